@@ -115,7 +115,8 @@ impl Chunk {
         }
     }
 
-    /// Returns the names of the style sheets in `static/css/labs/` that load with the chunk, in cascade order.
+    /// Returns the names of the style sheets that load with the chunk, in cascade order. A lab's id stands for its
+    /// `style.css`, and the others are in `static/css/chunks/`.
     pub fn stylesheets(self) -> Vec<&'static str> {
         match self {
             Chunk::Lab(id) => vec![id],

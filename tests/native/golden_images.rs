@@ -93,11 +93,13 @@ fn images_match_the_golden_files() {
 /// Writes the images to an HTML page with the site's styles, and returns its path.
 fn write_review_page(images: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("pictures.html");
-    let link_tag = |name: &str| {
-        let file = project::root().join("static/css").join(name);
+    let link_tag = |path: String| {
+        let file = project::root().join(path);
         format!("<link rel=\"stylesheet\" href=\"file://{}\">\n", file.display())
     };
-    let stylesheets = ["site.css", "labs.css"].map(link_tag).concat();
+    let shared = ["site", "chunks/pages"].map(|name| format!("static/css/{name}.css"));
+    let of_labs = faultline::content::LABS.iter().map(|lab| format!("src/labs/{}/style.css", lab.id));
+    let stylesheets: String = shared.into_iter().chain(of_labs).map(link_tag).collect();
     let page =
         format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed images</title>\n{stylesheets}{images}");
     fs::write(&path, page).expect("the build folder can be written");

@@ -14,7 +14,7 @@
 
 use crate::{
     assets, editor, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_ceilings,
-    verify_site, wasm,
+    styles, verify_site, wasm,
 };
 use anyhow::{Result, ensure};
 use std::{
@@ -29,11 +29,6 @@ pub const WORK_DIR: &str = "target/site";
 const TEMPLATE: &str = "index.html";
 /// Where the template's preloads go. The prerenderer adds each page's own, and explains the position.
 const PRELOADS_MARKER: &str = "<!-- preloads -->";
-
-/// The directory of per-lab style sheets, which load with the labs' chunks.
-const LAB_STYLES_DIR: &str = "static/css/labs";
-/// The style sheet that imports all of them, for unsplit builds.
-const ALL_LAB_STYLES: &str = "static/css/labs.css";
 
 /// The `<html>` attribute that makes `teach.css` hide the links to the LMS packages.
 const NO_LMS_ATTRIBUTE: &str = "data-without=\"courses\"";
@@ -235,7 +230,8 @@ pub fn stage_assets(mode: Mode, work: &WorkDir) -> Result<assets::HashedSite> {
 /// drops the combined lab style sheet, because each lab's styles load with its chunk.
 fn template(mode: Mode) -> Result<String> {
     let page = files::read_to_string(&crate::root().join(TEMPLATE))?;
-    let is_dropped = |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(ALL_LAB_STYLES);
+    let is_dropped =
+        |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(styles::COMBINED_SHEET);
     let lines = page.split_inclusive('\n').filter(|line| !is_dropped(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
     let (glue, main) = (wasm::GLUE, if mode.is_split() { wasm::PACKED_MAIN_MODULE } else { wasm::MAIN_MODULE });
@@ -251,7 +247,7 @@ fn template(mode: Mode) -> Result<String> {
     Ok(page.replace(PRELOADS_MARKER, &boot))
 }
 
-/// Copies `static/`, and adds the combined licence file and the vendored npm modules.
+/// Copies `static/`, and adds the labs' style sheets, the combined licence file and the vendored npm modules.
 fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     let (from, to) = (crate::root().join("static"), sources.join("static"));
     let is_copied =
@@ -259,6 +255,7 @@ fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     for path in files::list(&from)?.into_iter().filter(is_copied) {
         files::copy(&from.join(&path), &to.join(&path))?;
     }
+    styles::gather(&crate::root(), &sources.join(styles::DIR))?;
     files::write(&to.join("root").join(licences::FILE_NAME), licences::site_licence(mode)?)?;
     for (name, file) in setup::vendored_modules() {
         files::copy(&file, &to.join(format!("{name}.js")))?;
@@ -276,7 +273,7 @@ fn prerender(tools: NativeTools, template: &str, chunk_list: &str, work: &WorkDi
     command.arg("--out").arg(work.staging()).args(["--base-path", &options.base_path]);
     command.arg("--courses").arg(work.course_listing());
     if options.mode.is_split() {
-        command.arg("--stylesheets").arg(work.sources().join(LAB_STYLES_DIR));
+        command.arg("--stylesheets").arg(work.sources().join(styles::DIR).join(styles::CHUNKS_DIR));
     }
     if !options.mode.is_dev() {
         files::recreate_dir(&work.preview_inputs())?;
@@ -298,7 +295,10 @@ fn compress_content_bundles(site: &Path) -> Result<()> {
 fn render_previews(tools: NativeTools, work: &WorkDir) -> Result<()> {
     shell::progress("Rendering link preview images");
     let mut command = tools.command("faultline-previews");
-    command.arg("--styles").arg(crate::root().join("static/css"));
+    // The renderer needs the sheets as they were written, and those in the sources have been lowered.
+    let sheets = work.join("styles");
+    styles::gather(&crate::root(), &sheets)?;
+    command.arg("--styles").arg(sheets);
     command.arg("--pages").arg(work.preview_inputs()).arg("--out").arg(work.staging().join(first_load::PREVIEWS_DIR));
     shell::run(&mut command, "rendering link preview images")
 }
@@ -314,7 +314,7 @@ mod tests {
         {
             assert!(template.contains(text), "{text} in {template}");
         }
-        for text in ["=\"/", "data-trunk", ALL_LAB_STYLES] {
+        for text in ["=\"/", "data-trunk", styles::COMBINED_SHEET] {
             assert!(!template.contains(text), "{text} in {template}");
         }
     }

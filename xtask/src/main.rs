@@ -30,6 +30,7 @@ mod shell;
 mod single_file;
 mod size_ceilings;
 mod sizes;
+mod styles;
 mod test;
 mod verify_site;
 mod wasm;

@@ -34,7 +34,11 @@ impl Snapshot {
             paths.iter().for_each(|path| scan(&crate::root().join(path), &mut states));
             states
         };
-        Snapshot { code: scan_all(CODE_PATHS), assets: scan_all(ASSET_PATHS) }
+        // The labs' style sheets are next to their code, but are not compiled.
+        let (mut assets, code): (FileStates, FileStates) =
+            scan_all(CODE_PATHS).into_iter().partition(|(path, ..)| path.extension() == Some("css".as_ref()));
+        assets.extend(scan_all(ASSET_PATHS));
+        Snapshot { code, assets }
     }
 
     /// Blocks until a watched file changes, and returns the new snapshot.

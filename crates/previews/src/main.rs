@@ -35,7 +35,7 @@ fn run(arguments: &[String]) -> Result<usize, String> {
     // The global style sheet goes first, so that a lab's own rules override it.
     let mut paths = list_files(&styles, "css")?;
     paths.sort_by_key(|path| (path.file_name() != Some("app.css".as_ref()), path.clone()));
-    paths.extend(list_files(&styles.join("labs"), "css")?);
+    paths.extend(list_files(&styles.join("chunks"), "css")?);
     let sheets = paths.iter().map(|path| read(path)).collect::<Result<Vec<_>, _>>()?;
     let painter = Painter::new(&sheets);
     fs::create_dir_all(&out).map_err(|error| format!("{}: {error}", out.display()))?;

@@ -16,7 +16,7 @@ use crate::viz::primitives::text;
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
     size: [i32; 2],
-    /// Origin of the bit grid. `pitch` is the distance between bits. `flips.css` overlays the buttons at the same
+    /// Origin of the bit grid. `pitch` is the distance between bits. `style.css` overlays the buttons at the same
     /// positions, as fractions of `size`.
     bits: [i32; 2],
     pitch: [i32; 2],

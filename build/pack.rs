@@ -74,10 +74,12 @@ fn unzip_entry(entry: &[u8]) -> Option<(usize, Vec<u8>)> {
 
 /// Splits an archive before each entry, and before its central directory.
 fn split_archive(bytes: &[u8]) -> Vec<&[u8]> {
-    let positions = |signature: &'static [u8]| (0..bytes.len()).filter(move |at| bytes[*at..].starts_with(signature));
-    let mut cuts: Vec<usize> = [0].into_iter().chain(positions(ZIP_ENTRY)).collect();
+    let positions = |signature: &'static [u8], from: usize| {
+        (from..bytes.len()).filter(move |at| bytes[*at] == signature[0] && bytes[*at..].starts_with(signature))
+    };
+    let mut cuts: Vec<usize> = [0].into_iter().chain(positions(ZIP_ENTRY, 0)).collect();
     let last_entry = cuts[cuts.len() - 1];
-    cuts.extend(positions(ZIP_DIRECTORY).find(|at| *at > last_entry));
+    cuts.extend(positions(ZIP_DIRECTORY, last_entry + 1).next());
     cuts.push(bytes.len());
     cuts.windows(2).map(|cut| &bytes[cut[0]..cut[1]]).collect()
 }

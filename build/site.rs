@@ -62,7 +62,9 @@ fn build(root: &Path, source: &Path) -> Result<(), String> {
     for name in inherited {
         cargo.env_remove(name);
     }
-    cargo.env("CARGO_TARGET_DIR", source.join("target")).env("CARGO_PROFILE_DEV_DEBUG", "0");
+    cargo.env("CARGO_TARGET_DIR", source.join("target"));
+    // The copy is built only once, and never debugged.
+    cargo.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
     let built = cargo.stdin(Stdio::null()).output().map_err(|error| format!("cannot run cargo: {error}"))?;
     if built.status.success() {
         return Ok(());

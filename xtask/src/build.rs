@@ -13,13 +13,12 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, editor, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_ceilings,
-    styles, verify_site, wasm,
+    assets, editor, files, first_load, gzip, licences, lms, minify, native_tools, precache, setup, shell, single_file,
+    size_ceilings, styles, verify_site, wasm,
 };
 use anyhow::{Result, ensure};
 use std::{
     path::{Path, PathBuf},
-    process::Command,
     time::Instant,
 };
 
@@ -64,7 +63,7 @@ pub struct Options {
     pub site_url: Option<String>,
     /// Whether the service worker precaches a release. If not, it clears any existing cache and unregisters.
     pub offline_cache: bool,
-    /// Whether a release includes the LMS packages, which are three quarters of its size.
+    /// Whether a release includes the LMS packages, which are most of its size.
     pub lms_packages: bool,
     /// The directory that the finished site replaces.
     pub out_dir: PathBuf,
@@ -116,35 +115,15 @@ impl WorkDir {
     }
 }
 
-/// The way to run the native tools: the prerenderer and the preview renderer.
-#[derive(Clone, Copy)]
-pub enum NativeTools {
-    /// Through `cargo run`, which compiles them if necessary.
-    CargoRun,
-    /// Directly from `target/debug`, where the caller has compiled them.
-    Prebuilt,
-}
-
-impl NativeTools {
-    fn command(self, package: &str) -> Command {
-        match self {
-            NativeTools::Prebuilt => shell::command(shell::target_dir().join("debug").join(package)),
-            NativeTools::CargoRun => {
-                let mut cargo = shell::cargo();
-                cargo.args(["run", "--package", package, "--"]);
-                cargo
-            }
-        }
-    }
-}
-
 /// Builds the site and, for a release, prints its sizes.
 pub fn run(options: &Options) -> Result<()> {
     setup::prepare_build(options.mode)?;
     let start = Instant::now();
     let work = WorkDir::new("dist");
+    let tools = native_tools::compile_in_background(options.mode);
     let chunk_list = compile_wasm(options.mode, &work)?;
-    assemble(options, &work, &chunk_list, NativeTools::CargoRun)?;
+    tools.wait()?;
+    assemble(options, &work, &chunk_list)?;
     // Only the tests enforce the ceilings, because another compiler version may need a few more bytes.
     if !options.mode.is_dev()
         && let Some(violations) = size_ceilings::report(&options.out_dir)?
@@ -171,8 +150,8 @@ pub fn compile_wasm(mode: Mode, work: &WorkDir) -> Result<String> {
     wasm::build(&work.sources(), mode)
 }
 
-/// Runs the rest of the pipeline after [`compile_wasm`].
-pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str, tools: NativeTools) -> Result<()> {
+/// Runs the rest of the pipeline after [`compile_wasm`]. The [`native_tools`] must have been compiled.
+pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<()> {
     let (sources, staging) = (work.sources(), work.staging());
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
@@ -181,10 +160,10 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str, tools: Nati
     }
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
-    prerender(tools, &site.template, &chunk_list, work, options)?;
+    prerender(&site.template, &chunk_list, work, options)?;
     if is_release {
         compress_content_bundles(&staging)?;
-        render_previews(tools, work)?;
+        render_previews(work)?;
     }
     precache::write(&staging, &options.base_path, options.offline_cache && is_release)?;
 
@@ -263,12 +242,12 @@ fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     Ok(())
 }
 
-fn prerender(tools: NativeTools, template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
+fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
     shell::progress("Prerendering pages");
     let (template_file, chunk_list_file) = (work.join("template.html"), work.join("parts.txt"));
     files::write(&template_file, template)?;
     files::write(&chunk_list_file, chunk_list)?;
-    let mut command = tools.command("faultline");
+    let mut command = native_tools::command(native_tools::PRERENDERER);
     command.arg("pages").arg("--template").arg(template_file).arg("--chunks").arg(chunk_list_file);
     command.arg("--out").arg(work.staging()).args(["--base-path", &options.base_path]);
     command.arg("--courses").arg(work.course_listing());
@@ -292,9 +271,9 @@ fn compress_content_bundles(site: &Path) -> Result<()> {
 }
 
 /// Renders the Open Graph images.
-fn render_previews(tools: NativeTools, work: &WorkDir) -> Result<()> {
+fn render_previews(work: &WorkDir) -> Result<()> {
     shell::progress("Rendering link preview images");
-    let mut command = tools.command("faultline-previews");
+    let mut command = native_tools::command(native_tools::PREVIEW_RENDERER);
     // The renderer needs the sheets as they were written, and those in the sources have been lowered.
     let sheets = work.join("styles");
     styles::gather(&crate::root(), &sheets)?;

@@ -21,6 +21,7 @@ mod licences;
 mod lms;
 mod minify;
 mod minify_imports;
+mod native_tools;
 mod precache;
 mod record;
 mod references;
@@ -54,6 +55,7 @@ fn main() -> ExitCode {
             Ok(())
         }
     });
+    background::cancel_all();
     match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

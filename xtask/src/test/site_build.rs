@@ -3,14 +3,14 @@
 //! Each build starts with the test run and compiles its wasm while the lints and native tests run. The wasm builds have
 //! profiles of their own, so they never wait for cargo's lock on `target/debug`. A build then pauses until the native
 //! tools (the prerenderer and the preview renderer) exist, and assembles its site. The native tests compile those tools
-//! anyway; `cargo run` would compile them again, because selecting one package resolves different features.
+//! anyway; a build of only their packages would compile them again, because it resolves different features.
 //!
 //! The development site goes to `target/site/smoke/`, so the quick tier leaves a release in `dist/` untouched.
 
 use super::{Group, Options, playwright::NESTED_PATH};
 use crate::{
     background::{self, Task},
-    build::{self, Mode, NativeTools, WorkDir},
+    build::{self, Mode, WorkDir},
     setup::{self, Tool},
     shell,
 };
@@ -69,7 +69,7 @@ impl SiteBuilds {
             setup::ensure(test_tools)?;
             let chunk_list = build::compile_wasm(site.mode, &work)?;
             native_tools.recv().context("the test run ended")?;
-            build::assemble(&site, &work, &chunk_list, NativeTools::Prebuilt)
+            build::assemble(&site, &work, &chunk_list)
         })
     }
 

@@ -156,7 +156,7 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<(
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
     if !options.lms_packages {
-        site.template = site.template.replacen("<html ", &format!("<html {NO_LMS_ATTRIBUTE} "), 1);
+        site.template = without_lms_links(&site.template);
     }
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
@@ -182,6 +182,10 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<(
     }
     verify_site::verify(&staging, &options.base_path, &omitted)?;
     work.publish(&options.out_dir)
+}
+
+pub fn without_lms_links(page: &str) -> String {
+    page.replacen("<html ", &format!("<html {NO_LMS_ATTRIBUTE} "), 1)
 }
 
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.
@@ -227,7 +231,7 @@ fn template(mode: Mode) -> Result<String> {
 }
 
 /// Copies `static/`, and adds the labs' style sheets, the combined licence file and the vendored npm modules.
-fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
+pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     let (from, to) = (crate::root().join("static"), sources.join("static"));
     let is_copied =
         |path: &String| !path.starts_with(licences::FONT_LICENCE_PREFIX) && !path.starts_with(editor::EDITOR_SOURCES);
@@ -242,7 +246,8 @@ fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     Ok(())
 }
 
-fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
+/// Writes every page and the content files to the staging directory.
+pub fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
     shell::progress("Prerendering pages");
     let (template_file, chunk_list_file) = (work.join("template.html"), work.join("parts.txt"));
     files::write(&template_file, template)?;

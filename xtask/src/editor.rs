@@ -1,8 +1,8 @@
 //! Builds what only the protocol editor loads: the script worker, the JavaScript engine and the code editor.
 
 use crate::{files, fuel, gzip, minify, setup, shell, wasm};
-use anyhow::{Context, Result};
-use std::{env, path::Path};
+use anyhow::Result;
+use std::path::Path;
 
 /// The worker's scripts, relative to the repository's root.
 const WORKER_SOURCES: &str = "crates/script-worker/js";
@@ -32,14 +32,6 @@ pub fn build(module: &Path, dir: &Path, dev: bool) -> Result<()> {
     bundle(&crate::root().join("static").join(EDITOR_SOURCES).join(EDITOR_SCRIPT), &dir.join(EDITOR_SCRIPT))?;
     let engine = fuel::instrument(&files::read(&setup::vendored_packages().join("quickjs-wasi/quickjs.wasm"))?)?;
     files::write(&dir.join(MODULES[1]), if dev { gzip::compress_fast(&engine) } else { gzip::compress(&engine) })
-}
-
-/// Adds the files to the site that Trunk is building. Trunk runs this as a hook, and names its directory.
-pub fn add_to_trunk_site() -> Result<()> {
-    let site = env::var_os("TRUNK_STAGING_DIR").context("this command is a hook of `trunk serve`; run that instead")?;
-    setup::prepare_build(crate::build::Mode::Development)?;
-    let module = wasm::compile(wasm::SCRIPT_WORKER_PACKAGE, &crate::root(), true, &[])?;
-    build(&module, &Path::new(&site).join(wasm::SCRIPT_WORKER_DIR), true)
 }
 
 /// Bundles a module with everything that it imports.

@@ -33,6 +33,7 @@ mod size_ceilings;
 mod sizes;
 mod styles;
 mod test;
+mod trunk;
 mod verify_site;
 mod wasm;
 mod watch;
@@ -49,7 +50,7 @@ fn main() -> ExitCode {
         Command::Bench(options) => bench::run(&options),
         Command::Record(options) => record::run(&options),
         Command::Setup => setup::run(),
-        Command::TrunkHook => editor::add_to_trunk_site(),
+        Command::TrunkHook => trunk::complete_site(),
         Command::Help => {
             println!("{}", cli::USAGE);
             Ok(())

@@ -35,7 +35,7 @@ const UNBOUND_MODULE: &str = "faultline.wasm";
 pub const SCRIPT_WORKER_DIR: &str = "worker/";
 /// The jobs worker's directory within the bundle. It is optional: without it, jobs run on the main thread.
 pub const JOBS_WORKER_DIR: &str = "jobs/";
-pub const SCRIPT_WORKER_PACKAGE: &str = "faultline-script-worker";
+const SCRIPT_WORKER_PACKAGE: &str = "faultline-script-worker";
 const JOBS_WORKER_PACKAGE: &str = "faultline-jobs-worker";
 /// The message handler that both workers share.
 const MESSAGE_HANDLER: &str = "answers.js";
@@ -56,13 +56,11 @@ pub fn build(sources: &Path, mode: Mode) -> Result<String> {
     let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];
     args.extend(split.then_some("--features=faultline/split"));
     let app = compile("faultline", &crate::root(), dev, &args)?;
-    let module_of = |package: &str| app.with_file_name(format!("{package}.wasm"));
 
     shell::progress(if split { "Splitting the bundle and running wasm-bindgen" } else { "Running wasm-bindgen" });
     let dir = sources.join(BUNDLE_DIR);
     bind(&app, &dir, split)?;
-    editor::build(&module_of(SCRIPT_WORKER_PACKAGE), &dir.join(SCRIPT_WORKER_DIR), dev)?;
-    build_jobs_worker(&module_of(JOBS_WORKER_PACKAGE), &dir.join(JOBS_WORKER_DIR), dev)?;
+    build_workers(&app, &dir, dev)?;
     if dev {
         return Ok(String::new());
     }
@@ -72,6 +70,19 @@ pub fn build(sources: &Path, mode: Mode) -> Result<String> {
     let glue = sources.join(GLUE);
     files::write(&glue, minify_imports::dedupe_modules(&files::read_to_string(&glue)?))?;
     Ok(chunk_list)
+}
+
+/// Builds only the two workers and the code editor, for development, and writes them below `dir`.
+pub fn build_dev_workers(dir: &Path) -> Result<()> {
+    let module = compile(SCRIPT_WORKER_PACKAGE, &crate::root(), true, &["--package", JOBS_WORKER_PACKAGE])?;
+    build_workers(&module, dir, true)
+}
+
+/// Builds the workers from their compiled modules, which are in the same directory as `sibling`.
+fn build_workers(sibling: &Path, dir: &Path, dev: bool) -> Result<()> {
+    let module_of = |package: &str| sibling.with_file_name(format!("{package}.wasm"));
+    editor::build(&module_of(SCRIPT_WORKER_PACKAGE), &dir.join(SCRIPT_WORKER_DIR), dev)?;
+    build_jobs_worker(&module_of(JOBS_WORKER_PACKAGE), &dir.join(JOBS_WORKER_DIR), dev)
 }
 
 /// Writes a worker's module, glue and message handler to `dir`.

@@ -74,7 +74,7 @@ fn the_readme_example_shows_a_stale_read() {
     let (attributes, title) = example.split_once('>').expect("the element has a content");
     assert!(title.starts_with("A stale read</faultline-lab>"), "{title}");
     let attributes = attributes.split('"').collect::<Vec<_>>();
-    let settings = attributes.chunks_exact(2).filter(|pair| pair[0].trim() != "lock=");
+    let settings = attributes.as_chunks::<2>().0.iter().filter(|pair| pair[0].trim() != "lock=");
     let query = settings.map(|pair| format!("{}{}", pair[0].trim(), pair[1])).collect::<Vec<_>>().join("&");
     let report = (labs::descriptor("quorum").expect("the lab exists").report)(&encode_query(&query));
     assert!(report.warnings.is_empty() && report.text.contains("\nStale reads: 1\n"), "{query}: {}", report.text);

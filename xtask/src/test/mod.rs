@@ -8,6 +8,7 @@
 //! wait for an animation.
 
 pub mod playwright;
+mod rust_lints;
 mod site_build;
 mod steps;
 mod wasm_tests;

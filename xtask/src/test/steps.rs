@@ -2,7 +2,7 @@
 
 use super::{
     Group::{self, *},
-    TestRun, playwright, site_build, wasm_tests,
+    TestRun, playwright, rust_lints, site_build, wasm_tests,
 };
 use crate::{
     background, build, files, install_test, record,
@@ -10,10 +10,7 @@ use crate::{
     shell, size_ceilings,
 };
 use anyhow::{Context, Result, ensure};
-use std::{
-    env,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
 /// One check of a test run.
 pub struct Step {
@@ -26,11 +23,16 @@ pub struct Step {
 }
 
 pub const STEPS: &[Step] = &[
-    Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| check_formatting() },
+    Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| rust_lints::check_formatting() },
     Step { name: "JavaScript lint", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("lint") },
     Step { name: "JavaScript types", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("types") },
     Step { name: "JavaScript unit tests", groups: &[Quick, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("unit") },
-    Step { name: "Clippy", groups: &[Quick, Lint], tools: setup::LINT, run: |_| cargo("clippy", CLIPPY) },
+    Step {
+        name: "Clippy",
+        groups: &[Quick, Lint],
+        tools: setup::LINT,
+        run: |_| rust_lints::clippy(rust_lints::NATIVE),
+    },
     Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
     Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
     Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
@@ -45,9 +47,9 @@ pub const STEPS: &[Step] = &[
         name: "Clippy for wasm32",
         groups: &[Extended, Lint],
         tools: setup::LINT,
-        run: |_| cargo("clippy for wasm32", CLIPPY_WASM),
+        run: |_| rust_lints::clippy(rust_lints::WASM),
     },
-    Step { name: "Documentation", groups: &[Extended, Docs], tools: setup::NATIVE, run: |_| check_docs() },
+    Step { name: "Documentation", groups: &[Extended, Docs], tools: setup::NATIVE, run: |_| rust_lints::check_docs() },
     Step { name: "Prometheus rules", groups: &[Extended, Prometheus], tools: setup::PROMETHEUS, run: prometheus_tests },
     Step { name: "Release build", groups: &[Extended, E2e], tools: &[], run: |run| run.sites.wait_for_release() },
     Step {
@@ -68,38 +70,12 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-const CLIPPY: &str = "clippy --workspace --all-targets -- -D warnings";
-/// Uses the features of the release build.
-const CLIPPY_WASM: &str = "clippy --package faultline --lib --bins --test browser --target wasm32-unknown-unknown \
-                           --no-default-features --features split -- -D warnings";
-
 fn cargo(step: &str, args: &str) -> Result<()> {
     shell::run(shell::cargo().args(args.split_whitespace()), step)
 }
 
 fn npm_run(script: &str) -> Result<()> {
     shell::run(shell::command("npm").args(["run", script]).current_dir(setup::e2e_dir()), &format!("npm run {script}"))
-}
-
-fn check_formatting() -> Result<()> {
-    // `cargo fmt --all` covers only workspace members.
-    const STANDALONE: [&str; 4] =
-        ["xtask/bundle/src", "xtask/empty-app/src", "xtask/model-bench/src", "xtask/search-bench/src"];
-    cargo("the format check (fix it with `cargo fmt --all`)", "fmt --all --check")?;
-    let mut rustfmt = shell::command("rustfmt");
-    rustfmt.args(["--check", "--edition", "2024"]);
-    for dir in STANDALONE.map(|dir| crate::root().join(dir)) {
-        rustfmt.args(files::list(&dir)?.iter().filter(|path| path.ends_with(".rs")).map(|path| dir.join(path)));
-    }
-    shell::run(&mut rustfmt, "the format check (fix it with `rustfmt`)")
-}
-
-/// Documents the libraries and xtask. The `faultline` binary is left out: its output would overwrite the library's.
-fn check_docs() -> Result<()> {
-    let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
-    let mut cargo = shell::cargo();
-    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--keep-going"]);
-    shell::run(cargo.env("RUSTDOCFLAGS", flags.trim()), "rustdoc")
 }
 
 /// Checks and tests the golden rule files, which a native test keeps identical to what the site exports.

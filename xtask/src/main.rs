@@ -42,6 +42,9 @@ use cli::Command;
 use std::{path::PathBuf, process::ExitCode};
 
 fn main() -> ExitCode {
+    if cfg!(windows) {
+        eprintln!("warning: building the site needs Linux or macOS. On Windows, use WSL (`wsl --install`).");
+    }
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let result = cli::parse(&arguments).and_then(|command| match command {
         Command::Serve { port } => serve::run(port),

@@ -5,10 +5,10 @@ use super::{
     apt::{self, APT_LOCK},
     e2e_dir, parse_version, tools_dir,
 };
-use crate::shell;
+use crate::{files, shell};
 use anyhow::{Context, Result, bail};
 use std::{
-    env, fs,
+    env,
     path::{Path, PathBuf},
     sync::atomic::{AtomicBool, Ordering},
 };
@@ -49,17 +49,16 @@ pub fn chromium() -> Option<PathBuf> {
         .or_else(|| NAMES.iter().find_map(|name| shell::which(name)))
         .or_else(|| Some(PathBuf::from(MACOS_PATH)))
         .filter(|path| path.is_file())
-        .or_else(|| find_download(&["chrome-linux/chrome", "chrome-linux64/chrome"]))
+        .or_else(downloaded_chromium)
 }
 
 /// Finds the browser for Playwright: `$CHROME`, the headless shell or, if that is unavailable, the full browser.
 pub fn headless_chromium() -> Option<PathBuf> {
     const NAMES: [&str; 2] = ["chromium-headless-shell", "chrome-headless-shell"];
-    const DOWNLOADS: [&str; 2] = ["chrome-linux/headless_shell", "chrome-headless-shell-linux64/chrome-headless-shell"];
     if env::var_os("CHROME").is_some() || HEADLESS_SHELL_UNAVAILABLE.load(Ordering::Relaxed) {
         return chromium();
     }
-    NAMES.iter().find_map(|name| shell::which(name)).or_else(|| find_download(&DOWNLOADS))
+    NAMES.iter().find_map(|name| shell::which(name)).or_else(|| downloaded_headless_shell(&tools_dir("browsers")))
 }
 
 /// Finds chromedriver: `$CHROMEDRIVER`, `$CHROMEWEBDRIVER/chromedriver` (set on hosted CI runners), or the system's.
@@ -72,10 +71,18 @@ pub fn chromedriver() -> Option<PathBuf> {
         .filter(|path| path.is_file())
 }
 
-/// Finds a file that Playwright has downloaded. `paths` are relative to the directory of a browser version.
-fn find_download(paths: &[&str]) -> Option<PathBuf> {
-    let versions = fs::read_dir(tools_dir("browsers")).ok()?.flatten();
-    versions.flat_map(|version| paths.iter().map(move |path| version.path().join(path))).find(|path| path.is_file())
+/// Asks Playwright for the browser that it has downloaded, whose path depends on the system.
+fn downloaded_chromium() -> Option<PathBuf> {
+    let mut node = shell::command("node");
+    node.args(["--print", "require('@playwright/test').chromium.executablePath()"]).current_dir(e2e_dir());
+    let path = shell::output(node.env("PLAYWRIGHT_BROWSERS_PATH", tools_dir("browsers")))?;
+    Some(PathBuf::from(path)).filter(|path| path.is_file())
+}
+
+/// Searches Playwright's downloads for the headless shell, because Playwright has no API for its path.
+fn downloaded_headless_shell(dir: &Path) -> Option<PathBuf> {
+    let is_shell = |path: &String| matches!(files::file_name(path), "chrome-headless-shell" | "headless_shell");
+    files::list(dir).ok()?.into_iter().rfind(is_shell).map(|path| dir.join(path))
 }
 
 /// Finds chromedriver and checks that its major version is the browser's, without which it refuses every session.
@@ -133,4 +140,17 @@ fn install_chromedriver() -> Result<()> {
         "the tests need a chromedriver that matches the browser: install it (on Debian, `apt-get install \
          chromium-driver`), or set CHROMEDRIVER to its path"
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_the_downloaded_headless_shell_of_any_system() {
+        for path in ["1/chrome-headless-shell-mac-arm64/chrome-headless-shell", "1/chrome-linux/headless_shell"] {
+            let dir = files::TempDir::new(&[(path, ""), ("1/other", "")]);
+            assert_eq!(downloaded_headless_shell(&dir.0), Some(dir.0.join(path)));
+        }
+    }
 }

@@ -20,7 +20,7 @@ pub const WEBKIT: Tool = Tool {
     name: "WebKitGTK",
     find: || Ok(find_webkit()),
     install_time: "about a minute",
-    install: || install("WebKitGTK's WebDriver and Xvfb", &["webkit2gtk-driver", "xvfb", "xauth"]),
+    install: install_webkit,
     lock: &APT_LOCK,
 };
 pub const NGINX: Tool = Tool {
@@ -55,6 +55,17 @@ fn find_webkit() -> Option<String> {
 
 fn install(name: &str, packages: &[&str]) -> Result<()> {
     ensure!(apt::install(packages)?, "the tests need {name}: on Debian, run `apt-get install {}`", packages.join(" "));
+    Ok(())
+}
+
+/// The driver's package has a different name from Ubuntu 26.04 on.
+fn install_webkit() -> Result<()> {
+    let install = |driver| apt::install(&[driver, "xvfb", "xauth"]);
+    ensure!(
+        install("webkit2gtk-driver").or_else(|_| install("webkitgtk-webdriver"))?,
+        "the tests need WebKitGTK's WebDriver and Xvfb: on Debian or Ubuntu, run `apt-get install webkit2gtk-driver \
+         xvfb xauth`. On newer releases, the first package is `webkitgtk-webdriver`"
+    );
     Ok(())
 }
 

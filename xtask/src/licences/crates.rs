@@ -2,10 +2,10 @@
 //!
 //! `license-fetcher` resolves the dependencies from `Cargo.lock` and reads their licence files from cargo's registry.
 
-use crate::{build, files};
+use crate::{build, files, shell};
 use anyhow::{Context, Result, anyhow};
 use license_fetcher::prelude::{CargoDirective, ConfigBuilder, Package, package_list_with_licenses};
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
 
 /// A cargo configuration for the browser and for the systems that the command runs on. With a fixed list of targets,
 /// every machine generates the same notices.
@@ -23,7 +23,16 @@ licence file, its authors hold the copyright, and the standard text of its licen
 /// # Errors
 /// Fails if cargo cannot resolve or download the dependencies, or if a crate states no licence.
 pub fn notices() -> Result<String> {
-    render(&third_party_crates()?)
+    Ok(render(&third_party_crates()?)? + &super::section("QuickJS", &quickjs_licence()?))
+}
+
+/// Reads the JavaScript engine's own licence. `rquickjs-sys` keeps it in a subdirectory, which the library skips.
+fn quickjs_licence() -> Result<String> {
+    let args = ["metadata", "--locked", "--format-version=1", "--filter-platform=x86_64-unknown-linux-gnu"];
+    let metadata = shell::output(shell::cargo().args(args)).context("`cargo metadata` failed")?;
+    let manifest = metadata.split('"').find(|text| text.contains("/rquickjs-sys") && text.ends_with("/Cargo.toml"));
+    let manifest = Path::new(manifest.context("cannot find the source of rquickjs-sys")?);
+    files::read_to_string(&manifest.with_file_name("quickjs/LICENSE"))
 }
 
 fn third_party_crates() -> Result<Vec<Package>> {
@@ -66,7 +75,6 @@ fn render(packages: &[Package]) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shell;
 
     #[test]
     fn the_notices_cover_the_app_the_workers_and_the_command() {
@@ -88,6 +96,7 @@ mod tests {
             let is_bsd_text = |section: &str| section.starts_with(name) && section.contains("in binary form");
             assert!(text.split("\n\n--- ").any(is_bsd_text), "{name} has no licence text");
         }
+        assert!(text.contains("Fabrice Bellard"), "QuickJS has no notice");
         assert!(!text.contains("\nproptest "), "test dependencies are not shipped");
     }
 }

@@ -1,10 +1,12 @@
 //! Renders inline text from `content/` as HTML, including glossary terms with their definitions.
 //!
 //! A term is a button that opens a native popover. It closes on Escape or an outside click, and needs no script, so it
-//! works in the prerendered page before wasm has started.
+//! works in the prerendered page before wasm has started. In a browser without popovers, it opens the glossary.
 
 use std::collections::BTreeSet;
 
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::content::{self, Inline, Target, Term};
@@ -54,7 +56,21 @@ fn link_to(target: &Target, text: &[Inline]) -> Html {
 
 /// Renders a glossary term. Its popover is rendered once per page by [`definitions`].
 fn term_button(id: &str, label: Html) -> Html {
-    html! { <button type="button" class="term" popovertarget={definition_id(id)}>{ label }</button> }
+    let link_selector = format!("#{} > a", definition_id(id));
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if let Some(link) = fallback_link(&event.target_unchecked_into(), &link_selector) {
+            link.click();
+        }
+    });
+    html! { <button type="button" class="term" popovertarget={definition_id(id)} {onclick}>{ label }</button> }
+}
+
+/// Returns a popover's link to the glossary if the browser has no popovers: before Safari 17, Firefox 125 or Chrome 114.
+fn fallback_link(term: &Element, selector: &str) -> Option<HtmlElement> {
+    if js_sys::Reflect::has(term, &"popover".into()).ok()? {
+        return None;
+    }
+    Some(term.owner_document()?.query_selector(selector).ok()??.unchecked_into())
 }
 
 fn definition_id(term: &str) -> String {

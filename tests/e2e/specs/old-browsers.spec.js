@@ -1,6 +1,6 @@
 // The site without features that the oldest supported browsers lack, and in browsers that are older still.
 import { labPage, openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
@@ -60,6 +60,19 @@ test("without field-sizing, the lecturer's question grows and shrinks with its t
   const before = await height();
   await question.fill("Why?");
   await expect.poll(height).toBeLessThan(before);
+});
+
+test("without popovers, a term opens its entry in the glossary", async ({ page }) => {
+  await open(page, "topics/cap/");
+  const term = page.locator("button[popovertarget]").first();
+  const popover = page.locator(`#${await term.getAttribute("popovertarget")}`);
+  await term.click();
+  const entry = await popover.getByRole("link", { name: "Glossary" }).evaluate((link) => link.href);
+  await expect(page).toHaveURL(/topics\/cap\/$/);
+
+  await page.evaluate(() => delete HTMLElement.prototype.popover);
+  await term.click();
+  await expect(page).toHaveURL(entry);
 });
 
 test("presenter mode offers full screen only where the browser allows it", async ({ page }) => {

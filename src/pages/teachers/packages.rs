@@ -8,7 +8,7 @@ use crate::platform::course_path;
 use crate::platform::markup::html;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
-use crate::ui::widgets::{hint, select};
+use crate::ui::widgets::{hint, placeholder, select};
 
 /// A packaging standard, as (file name slug, display name).
 type Standard = (&'static str, &'static str);
@@ -19,6 +19,7 @@ const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
 
 const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. SCORM reports one score, so \
     Moodle’s default settings give the right grade. cmi5 reports a score for each topic once all its cards are answered.";
+const CMI5_NOTE: &str = "For Moodle, choose SCORM: its SCORM activity rejects cmi5 packages.";
 const TOPIC_NOTE: &str = "The score is the percentage of cards that the student knows.";
 const CHALLENGES_NOTE: &str = "The programming challenges under Write. One is solved when we find no run that breaks the \
     student’s program, and the SCORM score is the percentage solved. To set a single challenge, open it and choose “Set \
@@ -83,6 +84,7 @@ pub fn PackagePicker() -> Html {
         <>
             { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
             { select("Format", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
+            { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
             <a class="button" {href} download={file}>{ "Download" }<span class="hidden-name">{ " the package" }</span></a>
             <details>
                 <summary>{ "How it is graded" }</summary>

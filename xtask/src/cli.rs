@@ -52,6 +52,7 @@ xflags::xflags! {
             /// install     Test `cargo install --git`, with the site in dist/ (not in full; run nightly)
             /// browser     wasm-bindgen tests in Chromium (not in full; run nightly)
             /// archive     Test `cargo install` from a source archive (not in full; run before a release)
+            /// readme      Test the README's install command; needs dist/ (not in full; run before a release)
             repeated group: String
             /// Test the existing dist/, and the previous smoke build if there is one
             repeated --no-build

@@ -8,8 +8,10 @@
 //! Both installs embed the existing `dist/` instead of building a site. They are unoptimised and use the shared target
 //! directory, where most dependencies are already compiled. Installing is separate from checking so that it can run in
 //! the background of other tests.
+//!
+//! [`as_in_readme`] takes none of these shortcuts, and is the only test of the nested build in `build/site.rs`.
 
-use crate::{files, shell, test::playwright};
+use crate::{build, files, shell, test::playwright};
 use anyhow::{Context, Result, ensure};
 use std::{
     collections::BTreeSet,
@@ -19,7 +21,11 @@ use std::{
 };
 
 /// Selects the browser tests that run against the installed CLI's server.
-const PLAYWRIGHT_ARGS: [&str; 3] = ["quorum-lab", "downloads.spec", "--project=desktop"];
+const PLAYWRIGHT_ARGS: [&str; 2] = ["quorum-lab", "--project=desktop"];
+/// The browser test that compares the served downloads with those in `dist/`.
+const DOWNLOADS_SPEC: &str = "downloads.spec";
+/// The arguments of the README's install command.
+const README_ARGS: &str = "install --locked --path .";
 const REPORT_ARGS: [&str; 3] = ["report", "quorum", "r=1&do=0 write c0 x=1;30 read c1 x"];
 const EXPECTED_IN_REPORT: &str = "c1 read x: 1";
 
@@ -32,6 +38,8 @@ pub struct Installation {
     source: &'static str,
     /// The `--root` directory, which contains `bin/`.
     root: PathBuf,
+    /// Whether its site is the one in `dist/`.
+    embeds_dist: bool,
 }
 
 /// Installs the CLI from a git URL.
@@ -56,11 +64,23 @@ pub fn from_archive() -> Result<Installation> {
     installation
 }
 
+/// Runs the README's install command in this checkout: an optimised build that builds its own site.
+pub fn as_in_readme() -> Result<Installation> {
+    // The browser tests read the list of routes from there.
+    build::existing_dist()?;
+    let root = shell::target_dir().join("install/installed");
+    files::recreate_dir(&root)?;
+    let mut cargo = shell::cargo();
+    cargo.args(README_ARGS.split(' ')).env("CARGO_INSTALL_ROOT", &root).env_remove("FAULTLINE_SITE");
+    shell::run(&mut cargo, "the README's install command")?;
+    Ok(Installation { source: "the checkout", root, embeds_dist: false })
+}
+
 impl Installation {
     /// Checks that exactly one binary was installed, and that it can print a report and its licences, and serve the
     /// site.
     pub fn check(self, flaky_tests: &mut Vec<String>) -> Result<()> {
-        let Installation { source, root } = self;
+        let Installation { source, root, embeds_dist } = self;
         let binaries = files::list(&root.join("bin"))?;
         ensure!(binaries.iter().eq(["faultline"]), "installing from {source} gave {binaries:?}, not just `faultline`");
 
@@ -73,7 +93,8 @@ impl Installation {
 
         let port = playwright::free_port()?;
         let mut command = playwright::command(&crate::root().join("dist"), "", port)?;
-        command.args(PLAYWRIGHT_ARGS).env("FAULTLINE_SERVER", format!("\"{}\" --no-open --port {port}", cli.display()));
+        command.args(embeds_dist.then_some(DOWNLOADS_SPEC)).args(PLAYWRIGHT_ARGS);
+        command.env("FAULTLINE_SERVER", format!("\"{}\" --no-open --port {port}", cli.display()));
         playwright::run(&mut command, &format!("testing the CLI installed from {source}"), flaky_tests)
     }
 }
@@ -128,5 +149,16 @@ fn install(source: &'static str, source_args: &[&str]) -> Result<Installation> {
     for path in own_artefacts().difference(&before) {
         let _ = if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
     }
-    outcome.map(|()| Installation { source, root })
+    outcome.map(|()| Installation { source, root, embeds_dist: true })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_tested_command_is_the_one_in_the_readme() {
+        let readme = files::read_to_string(&crate::root().join("README.md")).unwrap();
+        assert!(readme.contains(&format!("\ncargo {README_ARGS}\n")));
+    }
 }

@@ -48,15 +48,17 @@ pub enum Group {
     E2e,
     /// Smoke tests of the site in `dist/` in Firefox and WebKit, and the nginx configuration.
     Compat,
-    /// `cargo install` from a git URL.
+    /// `cargo install` from a git URL. It belongs to neither tier and runs nightly.
     Install,
     /// The wasm-bindgen tests. They belong to neither tier and run nightly.
     Browser,
     /// `cargo install` from a source archive. It belongs to neither tier and runs before a release.
     Archive,
+    /// The README's `cargo install`, with its own site build. It belongs to neither tier and runs before a release.
+    Readme,
 }
 
-const GROUP_NAMES: [(&str, Group); 14] = [
+const GROUP_NAMES: [(&str, Group); 15] = [
     ("quick", Group::Quick),
     ("extended", Group::Extended),
     ("full", Group::Full),
@@ -71,6 +73,7 @@ const GROUP_NAMES: [(&str, Group); 14] = [
     ("install", Group::Install),
     ("browser", Group::Browser),
     ("archive", Group::Archive),
+    ("readme", Group::Readme),
 ];
 
 impl Group {
@@ -183,9 +186,10 @@ mod tests {
     }
 
     #[test]
-    fn only_browser_and_archive_are_outside_the_full_tier() {
+    fn only_the_wasm_and_install_tests_are_outside_the_full_tier() {
         let all: Vec<&str> = STEPS.iter().map(|step| step.name).collect();
-        assert_eq!([step_names(&[Group::Full]), step_names(&[Group::Archive, Group::Browser])].concat(), all);
+        let others = step_names(&[Group::Install, Group::Browser, Group::Archive, Group::Readme]);
+        assert_eq!([step_names(&[Group::Full]), others].concat(), all);
     }
 
     #[test]

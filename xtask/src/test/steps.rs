@@ -60,13 +60,19 @@ pub const STEPS: &[Step] = &[
     },
     Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
     Step { name: "Firefox, WebKit and nginx", groups: &[Extended, Compat], tools: setup::COMPAT, run: compat_tests },
-    Step { name: "Install from git", groups: &[Extended, Install], tools: setup::E2E, run: install_from_git },
+    Step { name: "Install from git", groups: &[Install], tools: setup::E2E, run: install_from_git },
     Step { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
     Step {
         name: "Install from an archive",
         groups: &[Archive],
         tools: setup::E2E,
         run: |run| install_test::from_archive()?.check(&mut run.flaky_tests),
+    },
+    Step {
+        name: "Install as in the README",
+        groups: &[Readme],
+        tools: setup::E2E,
+        run: |run| install_test::as_in_readme()?.check(&mut run.flaky_tests),
     },
 ];
 

@@ -9,47 +9,38 @@ on:
 permissions:
   contents: read
 
-env:
-  # Incremental compilation and debug information only cost time in CI.
-  CARGO_INCREMENTAL: 0
-  CARGO_PROFILE_DEV_DEBUG: 0
-
 jobs:
   # `.ci/run` runs the same two tiers on one machine.
   test:
     strategy:
       fail-fast: false
       matrix:
-        # Changes run the two halves of the full tier in parallel. The nightly run adds the wasm-bindgen tests, which
-        # compile the whole app once more.
-        groups: ${{ fromJSON(github.event_name == 'schedule' && '["full", "browser"]' || '["quick", "extended"]') }}
-    name: ${{ matrix.groups }}
-    runs-on: ubuntu-latest
+        # Changes run the two tiers in parallel, with the browser tests in three shards. The nightly run adds the
+        # install test and the wasm-bindgen tests, each of which compiles the whole app once more.
+        include: >-
+          ${{ fromJSON(github.event_name == 'schedule'
+          && '[{"group": "full", "args": "install"}, {"group": "browser"}]'
+          || '[{"group": "quick"},
+          {"group": "extended", "args": "-- --shard=1/3"},
+          {"group": "extended", "args": "-- --shard=2/3"},
+          {"group": "extended", "args": "-- --shard=3/3"}]') }}
+    name: ${{ matrix.group }} ${{ matrix.args }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     env:
       # A browser test that passes only on retry is always reported, and fails the nightly run.
       FAULTLINE_FAIL_ON_FLAKY: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
+      # The runner has rustup, Python, Chrome, chromedriver and Firefox.
+      - uses: ./.github/actions/setup
         with:
-          node-version: 24
-      # The runner has rustup, Python, Chrome, chromedriver and Firefox. WebKit needs root; `cargo xtask` installs the rest.
-      - run: rustup toolchain install stable --profile minimal && rustup default stable
-      - if: matrix.groups == 'extended' || matrix.groups == 'full'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb xauth
-      - uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/faultline
-            ~/.cargo/registry
-            target
-          key: ci-${{ runner.os }}-${{ matrix.groups }}-${{ hashFiles('**/Cargo.lock') }}
-          restore-keys: ci-${{ runner.os }}-${{ matrix.groups }}-
-      - run: cargo xtask test ${{ matrix.groups }}
+          cache: ci-${{ matrix.group }}
+          webkit: ${{ matrix.group == 'extended' || matrix.group == 'full' }}
+      - run: cargo xtask test ${{ matrix.group }} ${{ matrix.args }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: playwright ${{ matrix.groups }}
+          name: playwright-${{ matrix.group }}-${{ strategy.job-index }}
           path: tests/e2e/test-results
           if-no-files-found: ignore

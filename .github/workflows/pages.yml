@@ -16,25 +16,16 @@ concurrency:
 
 jobs:
   publish:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     environment:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
+      - uses: ./.github/actions/setup
         with:
-          node-version: 24
-      - run: rustup toolchain install stable --profile minimal && rustup default stable
-      - uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/faultline
-            ~/.cargo/registry
-            target
-          key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
-          restore-keys: pages-${{ runner.os }}-
+          cache: pages
       - id: pages
         uses: actions/configure-pages@v6
       # Link previews need the site's full URL, and 404.html needs its path.

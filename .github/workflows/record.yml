@@ -10,10 +10,10 @@ permissions:
 
 jobs:
   check:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - run: rustup toolchain install stable --profile minimal && rustup default stable
-      # `cargo xtask record` installs the servers with the runner's conda.
+      - uses: ./.github/actions/setup
+      # `cargo xtask record` installs the servers with the runner's conda, which later images lack.
       - run: PATH="$PATH:$CONDA/bin" cargo xtask record --check

@@ -5,7 +5,6 @@ use crate::{
     build::Mode,
     setup, shell,
 };
-use anyhow::Result;
 use std::{process::Command, thread};
 
 pub const PRERENDERER: &str = "faultline";

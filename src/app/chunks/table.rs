@@ -36,6 +36,6 @@ chunk_table! {
         definition: _, precached: true;
         presenter: Chunk::Lab(_), precached: true;
         real_system: Chunk::Lab(_), precached: false;
-        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Teaching, precached: false;
+        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Progress, precached: false;
     }
 }

@@ -38,7 +38,8 @@ pub fn clippy(targets: &str) -> Result<()> {
 pub fn check_docs() -> Result<()> {
     let flags = format!("{} {}", env::var("RUSTDOCFLAGS").unwrap_or_default(), level_flag());
     let mut cargo = shell::cargo();
-    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--keep-going"]);
+    // `--examples` enables the features of the dev-dependencies, so that the dependencies that clippy checked are reused.
+    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--examples", "--keep-going"]);
     shell::run(cargo.env("RUSTDOCFLAGS", flags.trim()), "rustdoc")
 }
 

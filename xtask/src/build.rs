@@ -29,9 +29,6 @@ const TEMPLATE: &str = "index.html";
 /// Where the template's preloads go. The prerenderer adds each page's own, and explains the position.
 const PRELOADS_MARKER: &str = "<!-- preloads -->";
 
-/// The `<html>` attribute that makes `teach.css` hide the links to the LMS packages.
-const NO_LMS_ATTRIBUTE: &str = "data-without=\"courses\"";
-
 /// The kind of site to build.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Mode {
@@ -156,7 +153,7 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<(
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
     if !options.lms_packages {
-        site.template = without_lms_links(&site.template);
+        site.template = hide_links(&site.template, "courses");
     }
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
@@ -184,8 +181,9 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<(
     work.publish(&options.out_dir)
 }
 
-pub fn without_lms_links(page: &str) -> String {
-    page.replacen("<html ", &format!("<html {NO_LMS_ATTRIBUTE} "), 1)
+/// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.
+pub fn hide_links(page: &str, omitted: &str) -> String {
+    page.replacen("<html ", &format!("<html data-without=\"{omitted}\" "), 1)
 }
 
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.

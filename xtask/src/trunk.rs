@@ -33,7 +33,8 @@ pub fn complete_site() -> Result<()> {
 ///
 /// The prerendered pages are not used, because their Content Security Policy would block Trunk's live reload.
 fn add_routes_and_content(site: &Path) -> Result<()> {
-    let page = build::without_lms_links(&files::read_to_string(&site.join("index.html"))?).replace("%DESCRIPTION%", "");
+    let page = files::read_to_string(&site.join("index.html"))?.replace("%DESCRIPTION%", "");
+    let page = build::hide_links(&page, "downloads");
     let work = WorkDir::new("trunk");
     files::recreate_dir(&work.staging())?;
     build::prerender(&page, "", &work, &build::Options::new(Mode::Development))?;

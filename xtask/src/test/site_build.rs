@@ -42,12 +42,17 @@ impl SiteBuilds {
     /// Starts the builds that the selected steps need.
     pub fn start(options: &Options) -> SiteBuilds {
         let mut builds = SiteBuilds::default();
+        let builds_release = options.includes(Group::E2e) && !options.no_build;
+        if builds_release {
+            // The splitter comes with wasm-bindgen, which the development build would otherwise compile separately.
+            background::spawn("tools", || setup::ensure_bundle_tools(true));
+        }
         let out_dir = smoke_server_root().join(NESTED_PATH);
         if options.includes(Group::Smoke) && !(options.no_build && out_dir.exists()) {
             let site = build::Options { out_dir, ..build::Options::new(Mode::Development) };
             builds.dev = Some(builds.spawn("dev-build", site, WorkDir::new("smoke"), setup::SMOKE));
         }
-        if options.includes(Group::E2e) && !options.no_build {
+        if builds_release {
             let site = build::Options::new(Mode::Release);
             builds.release = Some(builds.spawn("release-build", site, WorkDir::new("dist"), setup::E2E));
         }

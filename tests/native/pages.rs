@@ -201,7 +201,9 @@ fn url_error(page: &Page, element: &Element, href: &str) -> Option<String> {
         let is_content = element.get("rel") == Some("preload") && file.starts_with("assets/words-");
         // Files in `static/root/` are served from the site root.
         let is_file = ["", "static/root/"].iter().any(|folder| project::root().join(folder).join(&file).is_file());
-        let is_asset = element.name != "a" && (is_content || is_file);
+        // xtask generates this one, and checks the link when it verifies a development build.
+        let is_generated = file == "static/css/labs.css";
+        let is_asset = element.name != "a" && (is_content || is_file || is_generated);
         return (!is_asset && !is_package(&file)).then(|| format!("`{href}` is a broken link"));
     };
     let exists = fragment.as_deref().is_none_or(|fragment| target.ids().any(|id| id == fragment));
@@ -228,8 +230,7 @@ fn the_trunk_template_uses_absolute_paths() {
         let text = std::fs::read_to_string(project::root().join(file)).expect("the project has it");
         for name in [" src=\"", " href=\"", "data-js=\"", "data-wasm=\"", "data-root=\"", "data-words=\""] {
             let urls = text.match_indices(name).map(|(at, _)| &text[at + name.len()..]);
-            // Trunk itself reads the `static` folder that it copies.
-            let mut others = urls.filter(|url| !url.starts_with('/') && !url.starts_with("static\""));
+            let mut others = urls.filter(|url| !url.starts_with('/'));
             assert_eq!(others.next().map(|url| url.split('"').next()), None, "{file}");
         }
     }

@@ -103,6 +103,7 @@ test("a lecturer stores everything beforehand, and every lab opens without a net
   for (const lab of ["raft", "storm", "cache", "alarm"]) {
     await visit(page, `${host.address}labs/${lab}/`);
     await expect(page.getByRole("region", { name: "Story", exact: true })).toBeVisible();
+    await labPage(page, lab).waitUntilLoaded();
     await expect(page.getByRole("alert")).toHaveCount(0);
   }
 });

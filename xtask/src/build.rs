@@ -13,13 +13,12 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, editor, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_budget,
-    verify_site, wasm,
+    assets, editor, files, first_load, gzip, licences, lms, minify, native_tools, precache, setup, shell, single_file,
+    size_ceilings, styles, verify_site, wasm,
 };
 use anyhow::{Result, ensure};
 use std::{
     path::{Path, PathBuf},
-    process::Command,
     time::Instant,
 };
 
@@ -29,14 +28,6 @@ pub const WORK_DIR: &str = "target/site";
 const TEMPLATE: &str = "index.html";
 /// Where the template's preloads go. The prerenderer adds each page's own, and explains the position.
 const PRELOADS_MARKER: &str = "<!-- preloads -->";
-
-/// The directory of per-lab style sheets, which load with the labs' chunks.
-const LAB_STYLES_DIR: &str = "static/css/labs";
-/// The style sheet that imports all of them, for unsplit builds.
-const ALL_LAB_STYLES: &str = "static/css/labs.css";
-
-/// The `<html>` attribute that makes `teach.css` hide the links to the LMS packages.
-const NO_LMS_ATTRIBUTE: &str = "data-without=\"courses\"";
 
 /// The kind of site to build.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -69,7 +60,7 @@ pub struct Options {
     pub site_url: Option<String>,
     /// Whether the service worker precaches a release. If not, it clears any existing cache and unregisters.
     pub offline_cache: bool,
-    /// Whether a release includes the LMS packages, which are three quarters of its size.
+    /// Whether a release includes the LMS packages, which are most of its size.
     pub lms_packages: bool,
     /// The directory that the finished site replaces.
     pub out_dir: PathBuf,
@@ -121,38 +112,18 @@ impl WorkDir {
     }
 }
 
-/// The way to run the native tools: the prerenderer and the preview renderer.
-#[derive(Clone, Copy)]
-pub enum NativeTools {
-    /// Through `cargo run`, which compiles them if necessary.
-    CargoRun,
-    /// Directly from `target/debug`, where the caller has compiled them.
-    Prebuilt,
-}
-
-impl NativeTools {
-    fn command(self, package: &str) -> Command {
-        match self {
-            NativeTools::Prebuilt => shell::command(shell::target_dir().join("debug").join(package)),
-            NativeTools::CargoRun => {
-                let mut cargo = shell::cargo();
-                cargo.args(["run", "--package", package, "--"]);
-                cargo
-            }
-        }
-    }
-}
-
 /// Builds the site and, for a release, prints its sizes.
 pub fn run(options: &Options) -> Result<()> {
     setup::prepare_build(options.mode)?;
     let start = Instant::now();
     let work = WorkDir::new("dist");
+    let tools = native_tools::compile_in_background(options.mode);
     let chunk_list = compile_wasm(options.mode, &work)?;
-    assemble(options, &work, &chunk_list, NativeTools::CargoRun)?;
-    // Only the tests enforce the budgets, because another compiler version may need a few more bytes.
+    tools.wait()?;
+    assemble(options, &work, &chunk_list)?;
+    // Only the tests enforce the ceilings, because another compiler version may need a few more bytes.
     if !options.mode.is_dev()
-        && let Some(violations) = size_budget::report(&options.out_dir)?
+        && let Some(violations) = size_ceilings::report(&options.out_dir)?
     {
         println!("note: {violations:#}");
     }
@@ -176,20 +147,20 @@ pub fn compile_wasm(mode: Mode, work: &WorkDir) -> Result<String> {
     wasm::build(&work.sources(), mode)
 }
 
-/// Runs the rest of the pipeline after [`compile_wasm`].
-pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str, tools: NativeTools) -> Result<()> {
+/// Runs the rest of the pipeline after [`compile_wasm`]. The [`native_tools`] must have been compiled.
+pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<()> {
     let (sources, staging) = (work.sources(), work.staging());
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
     if !options.lms_packages {
-        site.template = site.template.replacen("<html ", &format!("<html {NO_LMS_ATTRIBUTE} "), 1);
+        site.template = hide_links(&site.template, "courses");
     }
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
-    prerender(tools, &site.template, &chunk_list, work, options)?;
+    prerender(&site.template, &chunk_list, work, options)?;
     if is_release {
         compress_content_bundles(&staging)?;
-        render_previews(tools, work)?;
+        render_previews(work)?;
     }
     precache::write(&staging, &options.base_path, options.offline_cache && is_release)?;
 
@@ -208,6 +179,11 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str, tools: Nati
     }
     verify_site::verify(&staging, &options.base_path, &omitted)?;
     work.publish(&options.out_dir)
+}
+
+/// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.
+pub fn hide_links(page: &str, omitted: &str) -> String {
+    page.replacen("<html ", &format!("<html data-without=\"{omitted}\" "), 1)
 }
 
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.
@@ -235,7 +211,8 @@ pub fn stage_assets(mode: Mode, work: &WorkDir) -> Result<assets::HashedSite> {
 /// drops the combined lab style sheet, because each lab's styles load with its chunk.
 fn template(mode: Mode) -> Result<String> {
     let page = files::read_to_string(&crate::root().join(TEMPLATE))?;
-    let is_dropped = |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(ALL_LAB_STYLES);
+    let is_dropped =
+        |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(styles::COMBINED_SHEET);
     let lines = page.split_inclusive('\n').filter(|line| !is_dropped(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
     let (glue, main) = (wasm::GLUE, if mode.is_split() { wasm::PACKED_MAIN_MODULE } else { wasm::MAIN_MODULE });
@@ -251,14 +228,15 @@ fn template(mode: Mode) -> Result<String> {
     Ok(page.replace(PRELOADS_MARKER, &boot))
 }
 
-/// Copies `static/`, and adds the combined licence file and the vendored npm modules.
-fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
+/// Copies `static/`, and adds the labs' style sheets, the combined licence file and the vendored npm modules.
+pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     let (from, to) = (crate::root().join("static"), sources.join("static"));
     let is_copied =
         |path: &String| !path.starts_with(licences::FONT_LICENCE_PREFIX) && !path.starts_with(editor::EDITOR_SOURCES);
     for path in files::list(&from)?.into_iter().filter(is_copied) {
         files::copy(&from.join(&path), &to.join(&path))?;
     }
+    styles::gather(&crate::root(), &sources.join(styles::DIR))?;
     files::write(&to.join("root").join(licences::FILE_NAME), licences::site_licence(mode)?)?;
     for (name, file) in setup::vendored_modules() {
         files::copy(&file, &to.join(format!("{name}.js")))?;
@@ -266,17 +244,18 @@ fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     Ok(())
 }
 
-fn prerender(tools: NativeTools, template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
+/// Writes every page and the content files to the staging directory.
+pub fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
     shell::progress("Prerendering pages");
     let (template_file, chunk_list_file) = (work.join("template.html"), work.join("parts.txt"));
     files::write(&template_file, template)?;
     files::write(&chunk_list_file, chunk_list)?;
-    let mut command = tools.command("faultline");
+    let mut command = native_tools::command(native_tools::PRERENDERER);
     command.arg("pages").arg("--template").arg(template_file).arg("--chunks").arg(chunk_list_file);
     command.arg("--out").arg(work.staging()).args(["--base-path", &options.base_path]);
     command.arg("--courses").arg(work.course_listing());
     if options.mode.is_split() {
-        command.arg("--stylesheets").arg(work.sources().join(LAB_STYLES_DIR));
+        command.arg("--stylesheets").arg(work.sources().join(styles::DIR).join(styles::CHUNKS_DIR));
     }
     if !options.mode.is_dev() {
         files::recreate_dir(&work.preview_inputs())?;
@@ -295,10 +274,13 @@ fn compress_content_bundles(site: &Path) -> Result<()> {
 }
 
 /// Renders the Open Graph images.
-fn render_previews(tools: NativeTools, work: &WorkDir) -> Result<()> {
+fn render_previews(work: &WorkDir) -> Result<()> {
     shell::progress("Rendering link preview images");
-    let mut command = tools.command("faultline-previews");
-    command.arg("--styles").arg(crate::root().join("static/css"));
+    let mut command = native_tools::command(native_tools::PREVIEW_RENDERER);
+    // The renderer needs the sheets as they were written, and those in the sources have been lowered.
+    let sheets = work.join("styles");
+    styles::gather(&crate::root(), &sheets)?;
+    command.arg("--styles").arg(sheets);
     command.arg("--pages").arg(work.preview_inputs()).arg("--out").arg(work.staging().join(first_load::PREVIEWS_DIR));
     shell::run(&mut command, "rendering link preview images")
 }
@@ -314,7 +296,7 @@ mod tests {
         {
             assert!(template.contains(text), "{text} in {template}");
         }
-        for text in ["=\"/", "data-trunk", ALL_LAB_STYLES] {
+        for text in ["=\"/", "data-trunk", styles::COMBINED_SHEET] {
             assert!(!template.contains(text), "{text} in {template}");
         }
     }

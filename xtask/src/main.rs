@@ -16,12 +16,12 @@ mod files;
 mod first_load;
 mod fuel;
 mod gzip;
-mod html;
 mod install_test;
 mod licences;
 mod lms;
 mod minify;
 mod minify_imports;
+mod native_tools;
 mod precache;
 mod record;
 mod references;
@@ -29,9 +29,11 @@ mod serve;
 mod setup;
 mod shell;
 mod single_file;
-mod size_budget;
+mod size_ceilings;
 mod sizes;
+mod styles;
 mod test;
+mod trunk;
 mod verify_site;
 mod wasm;
 mod watch;
@@ -40,6 +42,9 @@ use cli::Command;
 use std::{path::PathBuf, process::ExitCode};
 
 fn main() -> ExitCode {
+    if cfg!(windows) {
+        eprintln!("warning: building the site needs Linux or macOS. On Windows, use WSL (`wsl --install`).");
+    }
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let result = cli::parse(&arguments).and_then(|command| match command {
         Command::Serve { port } => serve::run(port),
@@ -48,12 +53,13 @@ fn main() -> ExitCode {
         Command::Bench(options) => bench::run(&options),
         Command::Record(options) => record::run(&options),
         Command::Setup => setup::run(),
-        Command::TrunkHook => editor::add_to_trunk_site(),
+        Command::TrunkHook => trunk::complete_site(),
         Command::Help => {
             println!("{}", cli::USAGE);
             Ok(())
         }
     });
+    background::cancel_all();
     match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

@@ -1,7 +1,7 @@
 //! Builds the LMS packages of a small site, and checks their contents, manifests and reproducibility.
 
 use super::*;
-use crate::{files::TempDir, html};
+use crate::files::TempDir;
 use ::zip::ZipArchive;
 use std::{
     collections::BTreeMap,
@@ -12,8 +12,9 @@ use std::{
 const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n\
     step\tread\ttopics/cap/\tCAP\nstep\tlab\tlabs/cap/\tCAP lab\nstep\tcards\tcards/cap/\tCards: 100 %\n\
     also\tglossary/\nwords\tcards-cap.bin\ncard\twhat-is-c\tmarked\ncard\twhat-is-a\ttold\n\
+    chunk\tcap\nchunk\tstudying\nchunk\tdefinition\n\
     topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
-    card\tproxy\ttold\n";
+    chunk\tdefinition\ncard\tproxy\ttold\n";
 
 const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
                      cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n\
@@ -40,6 +41,7 @@ fn site() -> TempDir {
         ("assets/lab.css", "p{}".to_owned()),
         ("assets/boot.js", "if (isAsked) import(\"./print.js\");".to_owned()),
         ("assets/print.js", "new URL(\"./lab.css\", here)".to_owned()),
+        ("assets/cap.bin", "lab".to_owned()),
         ("assets/cap_tabs.bin", "tabs".to_owned()),
         ("assets/cap_more.bin", "more".to_owned()),
         ("assets/cap_static.bin", "static view".to_owned()),
@@ -116,6 +118,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/a.css",
         "site/assets/b.svg",
         "site/assets/boot.js",
+        "site/assets/cap.bin",
         "site/assets/cap_more.bin",
         "site/assets/cap_static.bin",
         "site/assets/cap_tabs.bin",
@@ -229,7 +232,7 @@ fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
     for (name, bytes) in packages() {
         let entries = entries(&bytes);
         for (path, page) in entries.iter().filter(|(path, _)| path.ends_with(".html") && !path.contains('/')) {
-            let tags = html::tags(page);
+            let tags = faultline_strict_html::parse(page).expect("well-formed HTML");
             let policy = tags.iter().find_map(|tag| tag.get("http-equiv").and(tag.get("content"))).expect("a policy");
             assert!(policy.starts_with("default-src 'none'; script-src 'self';"), "{policy}");
             assert_eq!(policy.contains("connect-src 'none'"), !name.contains("cmi5"), "{name}: {policy}");
@@ -237,7 +240,7 @@ fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
                 let target = tag.get("src").or_else(|| tag.get("href").filter(|_| tag.name == "link"));
                 assert!(target.is_none_or(|target| entries.contains_key(target)), "{path}: {target:?}");
                 let is_data = tag.get("type") == Some("application/json");
-                assert!(tag.name != "script" || is_data || tag.body.is_empty(), "{path}: an inline script");
+                assert!(tag.name != "script" || is_data || tag.text.is_empty(), "{path}: an inline script");
                 assert!(tag.attributes.iter().all(|(name, _)| *name != "style" && !name.starts_with("on")), "{path}");
             }
         }

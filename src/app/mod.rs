@@ -20,7 +20,6 @@ use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::LoadState;
-use crate::platform::markup::html;
 use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
 use crate::platform::route::Route;
 use crate::ui::icon::{self, icon};

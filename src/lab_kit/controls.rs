@@ -8,7 +8,6 @@ use yew::prelude::*;
 use super::session::Session;
 use super::setting::{Config, Control, Setting};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::format::format_thousands;
 use crate::ui::number::Quantity;
 use crate::ui::slider::{Drag, Slider, slider};

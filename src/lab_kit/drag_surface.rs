@@ -8,7 +8,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// Marks the parts that a finger drags, instead of scrolling the page.
 const DRAGGABLE: &str = ".draggable";

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::dynamic_text;

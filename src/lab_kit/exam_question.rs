@@ -11,7 +11,6 @@ use super::editor_controls::{action_button, sign};
 use super::layout::{LabLayout, Mode};
 use super::session::Session;
 use super::setting::Config;
-use crate::platform::markup::html;
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{LazyView, use_lazy_fn};
 use crate::ui::widgets::dynamic_text;

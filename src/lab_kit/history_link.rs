@@ -16,7 +16,6 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;

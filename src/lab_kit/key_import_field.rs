@@ -17,7 +17,6 @@ use yew::prelude::*;
 use super::key_cleanup::{Cleanup, write_csv};
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
-use crate::platform::markup::html;
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, placeholder};

@@ -23,7 +23,6 @@ use super::tabs::Tab;
 use crate::content;
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::loader::use_exercises;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};

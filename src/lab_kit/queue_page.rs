@@ -14,7 +14,6 @@ use super::service_inputs::sidebar_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
 use super::story::use_story;
-use crate::platform::markup::html;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, panel};

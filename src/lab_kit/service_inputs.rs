@@ -16,7 +16,6 @@ use super::controls::fields;
 use super::session::Session;
 use super::setting::{Config, Control, Lens, SettingValue};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::parse_integer;
 use crate::ui::format::format_thousands;

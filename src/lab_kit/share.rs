@@ -9,7 +9,6 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::platform::navigation::Site;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed, permalink};

@@ -14,7 +14,6 @@ use super::challenges::{LiveGoals, challenge_panel};
 use super::layout::LabLayout;
 use crate::content;
 use crate::lab_kit::share::share_panel;
-use crate::platform::markup::html;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
 

@@ -13,7 +13,6 @@ use super::session::Session;
 use super::setting::{Config, Lens};
 use super::story::{StoryPanel, use_autoplay, use_story};
 use super::tabs::TabSet;
-use crate::platform::markup::html;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Memo;
 use crate::ui::term::with_terms;

@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 use crate::content::Lab;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
 use crate::ui::widgets::placeholder;

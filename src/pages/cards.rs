@@ -10,7 +10,6 @@ use super::card_view::{CardMode, CardView};
 use crate::content::{self, Card, ListEntry, TextBundle, Texts, Topic};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::platform::browser;
 use crate::platform::file_import::mail::{self, MailText};
 use crate::platform::file_import::plain_text;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::exam::class_results::{ClassResults, Mistake, Source, Submission, parse_results};

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::due_today::DUE_TODAY;
 use crate::content::{self, LABS, Lab};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::study::progress::Progress;
 use crate::study::progress::activity::Activity;

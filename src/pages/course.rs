@@ -6,7 +6,6 @@ use super::progress_marks::{done_mark, lab_done_mark};
 use super::thumbnail::thumbnail;
 use crate::content::{self, Lab, Pillar, Topic};
 use crate::platform::course_path::{self, PART_HEADINGS, PARTS};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::study::progress::activity::{Activity, use_activity};

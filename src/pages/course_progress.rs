@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::progress_marks::{done_mark, lab_done_mark, lab_marks};
 use crate::content::{LABS, Lab, Topic};
 use crate::platform::course_path;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::progress::StorageStatus;

@@ -2,8 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
-
 /// Renders one entry of a `.doors` grid.
 pub fn door(art: Html, title: &'static str, text: &'static str, links: Html) -> Html {
     html! { <section class="door">{ art }<h2>{ title }</h2><p>{ text }</p><div>{ links }</div></section> }

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::due::schedule;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;

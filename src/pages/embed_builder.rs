@@ -16,7 +16,6 @@ use crate::pages::embed_snippet::{EmbedConfig, EmbedContent, THEMES, Theme, goal
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
 use crate::platform::loader::{use_exercises, use_text_bundles};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query;
 use crate::platform::query_values::choice_name;

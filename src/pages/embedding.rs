@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::pages::embed_snippet::EmbedConfig;
 use crate::pages::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
 

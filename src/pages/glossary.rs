@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::content::{self, Term};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{QueryParams, QueryWarning};
 use crate::platform::route::Route;

@@ -9,7 +9,6 @@ use super::lab_tile::lab_tile;
 use super::sketches;
 use super::thumbnail::thumbnail;
 use crate::content::{self, Lab, rows};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::study::progress::activity::use_activity;

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
 use crate::lab_kit::presenter::PresenterMode;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::lab_tile::lab_tile;
 use crate::content::{LABS, Lab};
 use crate::platform::course_path::{PART_HEADINGS, PARTS, labs_of, topics_in};
-use crate::platform::markup::html;
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::use_progress;
 

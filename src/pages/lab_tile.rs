@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::progress_marks::lab_marks;
 use super::thumbnail::thumbnail;
 use crate::content::Lab;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::progress::activity::Activity;

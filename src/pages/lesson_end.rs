@@ -7,7 +7,6 @@ use web_sys::{Element, Window};
 use yew::prelude::*;
 
 use crate::content::Topic;
-use crate::platform::markup::html;
 use crate::study::progress::activity::{Kind, record};
 
 #[derive(Properties, PartialEq)]

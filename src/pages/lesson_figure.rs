@@ -11,7 +11,6 @@ use crate::content::{self, Figure, FigureControl};
 use crate::labs::{self, StaticViewProps};
 use crate::platform::browser;
 use crate::platform::loader;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::lesson_figure::LessonFigure;
 use crate::content::{Block, Inline, plain};
-use crate::platform::markup::html;
 use crate::ui::rich_text::rich_text;
 use crate::ui::table::{Row, table};
 

@@ -50,7 +50,6 @@ mod topic_checkboxes;
 use yew::prelude::*;
 
 use crate::content::TextBundle;
-use crate::platform::markup::html;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
 use crate::ui::storage_warning::storage_warnings;

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::content::{self, Myth, Texts, Topic};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{QueryParams, QueryWarning};
 use crate::platform::route::Route;

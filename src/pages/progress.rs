@@ -12,7 +12,6 @@ use crate::content::{self, ListEntry, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;

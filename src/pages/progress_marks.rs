@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::study::progress::activity::LabProgress;
 use crate::ui::format::pluralise;
 use crate::ui::icon;

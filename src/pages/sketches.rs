@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, face};
 
 /// A drawing, as SVG paths and labels.

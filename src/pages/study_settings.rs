@@ -7,7 +7,6 @@ use super::due::active_topics;
 use super::topic_checkboxes::{toggled, topic_checkboxes};
 use crate::content::Topic;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::study::progress::{ProgressHandle, StudySettings};
 use crate::study::scheduler::{Day, Schedule};
 use crate::ui::flashcard::format_interval;

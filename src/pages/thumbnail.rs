@@ -7,7 +7,6 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::content::Lab;
-use crate::platform::markup::html;
 use crate::platform::{browser, loader};
 
 /// Renders a lab's thumbnail. It is decoration, so it is left out if it fails to load or if Save-Data is on.

@@ -6,7 +6,6 @@ use super::lesson_end::LessonEnd;
 use super::lesson_text::blocks;
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::next_link::next_link;

@@ -4,7 +4,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
-use crate::platform::markup::html;
 
 /// Renders a checkbox for each topic, with its card count. `on_toggle` receives the topic and its new state.
 pub fn topic_checkboxes(

@@ -16,7 +16,6 @@ use yew::prelude::*;
 use crate::content::{self, TextBundle};
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::markup::html;
 
 /// The error state of a fetch, with a retry callback. Callers check for themselves whether the data has arrived.
 #[derive(Clone)]

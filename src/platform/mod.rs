@@ -3,7 +3,6 @@
 //! - [`query`], `query_values`, [`permalink`]: the query string, which holds a page's state
 //! - [`route`], [`navigation`], [`embed`]: paths, client-side navigation, and running inside an iframe
 //! - `browser`: fallible wrappers around web-sys
-//! - `markup`: the compact `html!` macro
 //! - `loader`: lazy loading of chunks, text bundles and style sheets
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
 //! - `file_import`: decoding and parsing the files that users open
@@ -16,7 +15,6 @@ pub(crate) mod file_import;
 pub mod jobs;
 pub(crate) mod loader;
 pub mod local_date;
-pub(crate) mod markup;
 pub mod navigation;
 pub mod permalink;
 pub mod query;

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::platform::route::Route;
 
 /// The base URL of the site, as seen from the page.

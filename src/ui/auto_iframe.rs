@@ -6,8 +6,6 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
-
 /// Version of the `postMessage` protocol.
 const VERSION: f64 = 1.0;
 /// Limits on the height that an iframe may request, in pixels.

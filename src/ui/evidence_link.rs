@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content::{self, Evidence};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;

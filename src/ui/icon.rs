@@ -2,8 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
-
 pub const CRASH: &str = "M2-9-4 1H3L-2 9";
 pub const RESTART: &str = "M-4-5.5A7 7 0 1 0 4-5.5M0-9V-1";
 pub const SCISSORS: &str =

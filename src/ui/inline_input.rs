@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::format::format_thousands;
 use super::number::Quantity;
 use super::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::platform::markup::html;
 
 #[derive(Properties, PartialEq)]
 pub struct InlineInputProps {

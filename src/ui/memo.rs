@@ -11,7 +11,6 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// Delay before a deferred view renders, in milliseconds: one frame.
 const DEFER_MS: u32 = 20;

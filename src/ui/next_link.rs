@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::icon::{self, icon};
 use crate::platform::course_path;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 

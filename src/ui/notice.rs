@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::widgets::message;
-use crate::platform::markup::html;
 use crate::platform::query::QueryWarning;
 
 /// Renders a boxed notice that screen readers announce when it appears.

@@ -15,7 +15,6 @@ use yew::prelude::*;
 use super::widgets::placeholder;
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -10,7 +10,6 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::content::{self, Inline, Target, Term};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::{Route, myth_query, term_query};

@@ -4,7 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -7,7 +7,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::widgets::dynamic_text;
-use crate::platform::markup::html;
 
 /// Whether a slider on the page is being dragged, in which case its next value continues the same gesture.
 pub type Drag = Rc<Cell<bool>>;

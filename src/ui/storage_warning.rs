@@ -8,7 +8,6 @@ use super::widgets::{button, placeholder};
 use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::study::progress::storage::{ACTIVITY, DECKS, PROGRESS, StoredDocument};
 use crate::study::progress::{ProgressHandle, StorageStatus};
 

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::widgets::dynamic_text;
-use crate::platform::markup::html;
 
 /// A table row: its header and its cells.
 #[derive(Debug, Clone, Default)]

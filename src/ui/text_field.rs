@@ -11,7 +11,6 @@ use yew::prelude::*;
 use super::number::{NumberError, Quantity, normalise};
 use super::widgets::{dynamic_text, message};
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 
 /// Parses the input, returning its canonical form or an error message with the fix.
 pub type Validator = Rc<dyn Fn(&str) -> Result<String, Html>>;

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::widgets::select;
 use crate::platform::browser::{self, storage};
-use crate::platform::markup::html;
 
 const KEY: &str = "faultline.theme";
 

@@ -4,7 +4,6 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 
 /// Renders a titled panel with the given CSS class.
 pub fn panel(class: &'static str, title: &'static str, parts: Vec<Html>) -> Html {

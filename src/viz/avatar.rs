@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::primitives::text;
-use crate::platform::markup::html;
 
 /// A client's facial expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

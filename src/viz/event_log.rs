@@ -15,7 +15,6 @@ use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::strings;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::memo::{Deferred, Memo};
 
 /// Number of lines rendered on each side of the playhead.

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::playback::trace_index::TraceIndex;
 use super::strings;
-use crate::platform::markup::html;
 
 /// The visual category of a message type. Each has its own colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -4,7 +4,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 
 /// Renders SVG text with the given font size.

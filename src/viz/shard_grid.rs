@@ -8,7 +8,6 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::hash_ring::layout::{N_STYLES, node_style};
-use crate::platform::markup::html;
 
 /// Maximum number of nodes for the layout in rows.
 pub const ROWS_MAX: usize = 16;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::playback::Playhead;
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, panel};
 
 /// The view model of one verdict.

@@ -12,7 +12,6 @@ use crate::source::{code_only, has_word, referenced_paths};
 /// A file belongs to the longest entry that contains it, so a folder can have layers of its own.
 const LAYERS: &[&str] = &[
     "content",
-    "platform::markup",
     "platform::query",
     "platform::local_date",
     "platform::browser",

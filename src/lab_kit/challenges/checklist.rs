@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::content::{self, Challenge};
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 use crate::platform::navigation::use_site;
 use crate::ui::presenter_link;
 use crate::ui::widgets::{dynamic_text, placeholder};

@@ -13,7 +13,6 @@ use super::{PREDICT_FIRST, prediction};
 use crate::content::{self, Challenge, Preset};
 use crate::lab_kit::layout::{LabLayout, Mode, next_link};
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed, query};

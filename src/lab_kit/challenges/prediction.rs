@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::content::Preset;
 use crate::lab_kit::story::{choice_buttons, verdict};
-use crate::platform::markup::html;
 use crate::study::shuffle::shuffled;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;

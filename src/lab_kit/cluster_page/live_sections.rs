@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::lab_kit::live::{Guarantee, LiveStrings};
 use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
-use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action};

@@ -27,7 +27,6 @@ use super::sim::finite::FiniteRun;
 use super::sim::live_params::{CHANGES_MAX, config_at, initial_config};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
 use super::story::{Story, use_autoplay, use_story};
-use crate::platform::markup::html;
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{LazyView, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::{Memo, use_stable_callback};

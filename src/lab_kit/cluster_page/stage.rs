@@ -8,7 +8,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::icon::{self, icon};
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;

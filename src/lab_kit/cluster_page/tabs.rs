@@ -17,7 +17,6 @@ use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
 use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section};
-use crate::platform::markup::html;
 use crate::ui::widgets::{client_only, panel, placeholder};
 use crate::viz::cluster::view_model::NEVER;
 use crate::viz::event_log::event_log;

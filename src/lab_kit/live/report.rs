@@ -10,7 +10,6 @@ use super::run_cache::user_actions;
 use crate::content::strip_terms;
 use crate::lab_kit::descriptor::{Report, StaticViewProps};
 use crate::lab_kit::sim::live_params::{config_at, phases};
-use crate::platform::markup::html;
 use crate::viz::cluster::actions::{UserAction, UserActionKind, describe_action};
 use crate::viz::cluster::canvas::Canvas;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, NEVER};

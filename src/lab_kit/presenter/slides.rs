@@ -16,7 +16,6 @@ use super::votes::{self, Ballot};
 use super::wake_lock::use_wake_lock;
 use crate::content::{self, Preset, Step};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::remote;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::ui::presenter_link;
 use crate::ui::widgets::dynamic_text;

@@ -9,7 +9,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::platform::browser::{IS_BROWSER, storage};
-use crate::platform::markup::html;
 
 use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -11,7 +11,6 @@ use super::replay::{Replay, ReplayStep, rest};
 use crate::content::strip_terms;
 use crate::lab_kit::history_link;
 use crate::lab_kit::layout::STAGE_ID;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::platform::{browser, query};

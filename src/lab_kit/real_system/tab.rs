@@ -9,7 +9,6 @@ use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::widgets::{button, panel, placeholder};
 

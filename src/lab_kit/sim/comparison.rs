@@ -7,7 +7,6 @@ use super::client_stats::ClientStats;
 use super::counterexample::SearchButton;
 use super::panels::{sorted_verdicts, verdict_lines};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, table, text};
 use crate::ui::widgets::{hint, panel};
 use crate::viz::playback::Playhead;

@@ -12,7 +12,6 @@ use super::system::System;
 use crate::content;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::memo::Memo;
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::view_model::ClusterRun;

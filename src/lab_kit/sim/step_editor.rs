@@ -6,7 +6,6 @@ use faultline_model::scenario::{AT_MAX, Action, HoldTarget, STEPS_MAX, Step, Ste
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::ui::text_field::{InputValue, TextField, Validator};
 use crate::ui::widgets::message;
 use crate::viz::playback::Playhead;

@@ -24,7 +24,6 @@ use super::setting::Config;
 use crate::content::{self, Step};
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::query;
 use crate::platform::query_values::parse_duration_in;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::{Position, end_time};
 use crate::content::{self, Step};
 use crate::lab_kit::layout::{LabLayout, Mode, next_link};
-use crate::platform::markup::html;
 use crate::study::shuffle::shuffled;
 use crate::ui::flashcard::shortcuts::{Shortcut, shortcut_for};
 use crate::ui::icon::{self, icon};

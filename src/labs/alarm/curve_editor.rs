@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::settings::AlarmConfig;
 use super::view_model::{Layout, edit_curve};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 
 /// Renders the transparent overlay that captures pointer events. Each stroke is one undo step.
 pub fn curve_editor(session: &Session<AlarmConfig>, layout: &'static Layout) -> Html {

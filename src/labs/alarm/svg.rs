@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::run::AlertMetrics;
 use super::strings;
 use super::view_model::{BAR_OFFSETS, Curves, Layout, RuleStatus, Snapshot, TALL, WIDE, curves, snapshot};
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{MARGIN, reveal};

@@ -18,7 +18,6 @@ use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, paragraph, placeholder, select};
 use crate::viz::verdicts::verdicts;

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::strings;
-use crate::platform::markup::html;
 use crate::platform::query_values::{parse_builtin, parse_percent};
 use crate::ui::number::Quantity;
 use crate::ui::slider::{Slider, slider};

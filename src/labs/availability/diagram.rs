@@ -13,7 +13,6 @@ use super::draw::{block_shape, key};
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// CSS selector of the diagram's tab stop: the selected block, or else the first component.
 pub const SELECTED_BLOCK: &str = ".availability .block[tabindex='0']";

@@ -5,7 +5,6 @@ use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::chart::heatmap::MONTHS;
 
 /// Distance between days, and the side of a day's square.

@@ -7,7 +7,6 @@ use super::crashes::{carries_requests, n_crashed};
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
-use crate::platform::markup::html;
 
 /// Returns a block's unique key.
 pub fn key(path: &BlockPath) -> String {

@@ -11,7 +11,6 @@ use super::notation::normalise;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, new_component};
-use crate::platform::markup::html;
 use crate::platform::query_values::{parse_builtin, parse_count};
 use crate::ui::icon::{self, icon};
 use crate::ui::number::Quantity;

@@ -12,7 +12,6 @@ use super::context::EditorContext;
 use super::run::{AvailabilityRun, common_cause};
 use super::strings;
 use crate::lab_kit::controls::{field, fields};
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::significant;
 use crate::ui::slider::{Slider, slider};

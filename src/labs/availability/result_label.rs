@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{Direction, ViewModel};
-use crate::platform::markup::html;
 
 /// Width of a character, in percent of the font size.
 const CHAR_WIDTH: i32 = 52;

@@ -7,7 +7,6 @@ use super::context::EditorContext;
 use super::downtime_days::DowntimeCalendar;
 use super::run::{AvailabilityRun, shared_components};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{error_message, hint, panel, paragraph};
 

@@ -11,7 +11,6 @@ use super::draw::{path, text, wires};
 use super::strings;
 use super::view_model::{BlockBox, Direction, Metrics, ViewModel, view_model};
 use super::working::{Step, decimal, dependence, k_of_n, steps};
-use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::run::AvailabilityRun;
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{error_message, hint, panel, paragraph, status};

@@ -10,7 +10,6 @@ use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Direction, Metrics, view_model};
-use crate::platform::markup::html;
 
 /// Renders a configuration's diagram and result.
 pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {

@@ -16,7 +16,6 @@ use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 
 /// Inputs of the tabs.
 #[derive(Clone)]

@@ -7,7 +7,6 @@ use super::context::EditorContext;
 use super::controls::names_in;
 use super::crashes::instance_ids;
 use super::strings;
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, placeholder};

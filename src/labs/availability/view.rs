@@ -17,7 +17,6 @@ use crate::lab_kit::session::use_session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::story::use_story;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::term::with_terms;
 

@@ -11,7 +11,6 @@ use super::draw::{path, text};
 use super::run::AvailabilityRun;
 use super::strings;
 use crate::lab_kit::controls::session_tools;
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{button, placeholder};

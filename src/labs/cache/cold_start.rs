@@ -11,7 +11,6 @@ use yew::prelude::*;
 use super::run::{is_healthy, outage, second_at};
 use super::settings::CacheConfig;
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, face};
 use crate::viz::primitives::{label, squares};
 

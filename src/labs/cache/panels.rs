@@ -16,7 +16,6 @@ use super::view::{JOB_STRINGS, zipf_slider};
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::session::Session;
 use crate::platform::jobs;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};

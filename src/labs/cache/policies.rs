@@ -5,7 +5,6 @@ use faultline_model::caching::hits::HitCounts;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 
 const ROW: i32 = 44;
 const TOP: i32 = 44;

@@ -5,7 +5,6 @@ use faultline_model::caching::step_through::CacheStep;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 
 const CELL: i32 = 36;
 const LEFT: i32 = 14;

@@ -18,7 +18,6 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::{use_autoplay, use_story};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;

@@ -8,7 +8,6 @@ use super::triangle::is_partitioned;
 use crate::lab_kit::controls::{basic_fields, wrapper_classes};
 use crate::lab_kit::live::{Participant, UserActionKind};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::is_link_down;

@@ -14,7 +14,6 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::strings as labels;
-use crate::platform::markup::html;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, hint, panel, paragraph, select, status};

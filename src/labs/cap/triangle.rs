@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::layout::Arrangement;
 use crate::lab_kit::live::{Expression, Panel, Participant, Speech, TimeSeries, UserActionKind, participant_name};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::{UserAction, is_link_down};
 use crate::viz::cluster::canvas::OverlayContext;

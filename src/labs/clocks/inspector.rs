@@ -11,7 +11,6 @@ use super::view_model::Scene;
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign, switch};
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, select};
 
 /// Renders the switch for the view, and the one for its timestamps or its delivery order.

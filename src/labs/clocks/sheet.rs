@@ -15,7 +15,6 @@ use super::view_model::{Geometry, Scene};
 use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties, Clone, PartialEq)]

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::settings::{Stamp, View};
 use super::strings;
 use super::view_model::{Geometry, Scene};
-use crate::platform::markup::html;
 use crate::viz::primitives::text;
 
 /// The attributes with the index of an event, and of the process that a handle or a line belongs to.

@@ -11,7 +11,6 @@ use crate::lab_kit::exam_question::{Question, use_exam};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 
 lazy_view! { static LAZY_TABS: ClocksTabProps = clocks_tabs::clocks_tabs(tabs::render_tabs); }

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::caption::focus;
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::primitives::{crash_mark, server_box, text};
 
 /// Dimensions of one layout, in SVG units.

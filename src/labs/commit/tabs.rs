@@ -12,7 +12,6 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};

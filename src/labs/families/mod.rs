@@ -28,7 +28,6 @@ use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
-use crate::platform::markup::html;
 use crate::ui::lazy::lazy_view;
 use run::FamiliesRun;
 use settings::FamiliesConfig;

@@ -7,7 +7,6 @@ use super::settings::FamiliesConfig;
 use super::strings;
 use super::tabs::FamiliesTabProps;
 use crate::lab_kit::controls::fields;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::format::fixed;

@@ -7,7 +7,6 @@ use super::strings;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::live_params::initial_config;
-use crate::platform::markup::html;
 use crate::platform::query::encode_query;
 use crate::ui::widgets::dynamic_text;
 

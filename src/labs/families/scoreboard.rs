@@ -7,7 +7,6 @@ use super::live::design_and_client;
 use super::run::FAMILIES;
 use super::strings;
 use crate::lab_kit::live::{ClientResult, OpStatus};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::view_model::ClusterRun;

@@ -19,7 +19,6 @@ use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::hint;
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};

@@ -7,7 +7,6 @@ use super::settings::{FlipsConfig, mask};
 use super::strings;
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// The grid of bit buttons. It uses a roving tabindex: Tab enters the grid once, and the arrow keys move between bits.
 #[component]

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::run::undetected_error;
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::primitives::text;
 
 /// Geometry of the bit grid, in SVG units. `pitch` is the space per bit.

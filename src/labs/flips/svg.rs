@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::run::CodeResult;
 use super::settings::{FlipsConfig, mask};
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::primitives::text;
 
 /// Dimensions of one layout, in SVG units.

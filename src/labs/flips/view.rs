@@ -14,7 +14,6 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
 

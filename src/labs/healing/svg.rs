@@ -11,7 +11,6 @@ use super::pods::{PodLayout, PodPaths};
 use super::settings::seconds;
 use super::strings;
 use super::view_model::{Activity, Curves, Layout, TALL, WIDE, curves};
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, ana};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{reveal, translate};

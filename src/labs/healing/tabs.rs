@@ -13,7 +13,6 @@ use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
-use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel};
 use crate::viz::verdicts::verdicts;

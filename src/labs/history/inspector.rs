@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::edit::{self, Edited};
 use super::strings;
 use crate::lab_kit::editor_controls::{action_button, labelled_button, switch};
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, hint};
 
 /// Receives an edited history, and the operation to select.

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::sheet::{Sheet, SheetProps};
 use crate::platform::jobs::{ProgressStrings, progress_bar, use_job};
-use crate::platform::markup::html;
 
 const PROGRESS: ProgressStrings = ProgressStrings {
     running: "Searching for a linearization …",

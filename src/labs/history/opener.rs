@@ -11,7 +11,6 @@ use crate::lab_kit::editor_controls::action_button;
 use crate::platform::browser;
 use crate::platform::file_import::history::{self, BYTES_MAX, ImportedHistory, TOO_LARGE};
 use crate::platform::file_import::read_bytes;
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{error_message, hint};
 

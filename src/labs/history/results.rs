@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::strings::{self, model_text};
 use super::view_model::{SPAN_RANGE, Window, last_tick};
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
-use crate::platform::markup::html;
 use crate::ui::format::{format_thousands, join_words, pluralise};
 use crate::ui::widgets::{dynamic_text, hint};
 

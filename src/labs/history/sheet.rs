@@ -16,7 +16,6 @@ use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_dr
 use crate::lab_kit::editor_controls::action_button;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::ui::widgets::placeholder;
 
 #[derive(Properties, Clone, PartialEq)]

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::Scene;
-use crate::platform::markup::html;
 use crate::ui::format::pluralise;
 use crate::viz::primitives::{label, text};
 

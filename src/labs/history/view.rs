@@ -14,7 +14,6 @@ use crate::lab_kit::exam_question::{Question, use_exam};
 use crate::lab_kit::layout::{Mode, PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::platform::markup::html;
 use crate::platform::navigation::{NavigationKind, use_site};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};

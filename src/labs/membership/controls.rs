@@ -8,7 +8,6 @@ use super::strings::{self, milliseconds, per_cent};
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::{fields, wrapper_classes};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;

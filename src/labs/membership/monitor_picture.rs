@@ -8,7 +8,6 @@ use super::monitor::{MONITOR, Monitor, Verdict, overdue_after};
 use super::ring::omit_fault_labels;
 use super::strings::{milliseconds, per_cent};
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;

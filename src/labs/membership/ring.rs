@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::observations::{Mark, cause, detection, false_positive, last_transition, name};
 use super::settings::DetectorKind;
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;

@@ -22,7 +22,6 @@ use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
-use crate::platform::markup::html;
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;

@@ -12,7 +12,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::primitives::text;
 use crate::viz::strings::display_name;

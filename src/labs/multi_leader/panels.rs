@@ -10,7 +10,6 @@ use super::settings::{MultiConfig, TOPOLOGIES};
 use super::strings;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings as labels;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph};
 

@@ -19,7 +19,6 @@ use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::settings::{COUNT_MAX, MultiConfig, VectorCounts};
 use super::strings;
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, panel, placeholder, status};
 

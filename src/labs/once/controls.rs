@@ -10,7 +10,6 @@ use super::view_model::StepStatus;
 use crate::lab_kit::controls::{field, wrapper_classes};
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 
 type OnceSession = Session<OnceConfig>;

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::caption::focus;
 use super::strings;
 use super::view_model::{RowVm, ServerVm, StepStatus, row, transaction_start};
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, face};
 use crate::viz::primitives::{RowSelection, crash_mark, selectable_row, server_box, text};
 

@@ -14,7 +14,6 @@ use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::Tab;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::viz::primitives::RowSelection;

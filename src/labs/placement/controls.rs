@@ -7,7 +7,6 @@ use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf
 use super::strings;
 use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::widgets::{panel, placeholder};
 

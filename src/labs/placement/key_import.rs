@@ -16,7 +16,6 @@ use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::key_import_field::{KeyImport, KeyImportField, import_report, to_csv};
 use crate::platform::browser::{IS_BROWSER, storage};
-use crate::platform::markup::html;
 use crate::platform::query::truncate;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{hint, panel, placeholder};

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::run::{Measure, PlacementRun, StrategyOutcome};
 use super::strings;
 use super::view_model::{self, ColumnVm, Lanes, Layout, format_tenths};
-use crate::platform::markup::html;
 use crate::ui::viewport::Viewport;
 use faultline_model::placement::ring::node_label;
 

@@ -8,7 +8,6 @@ use yew::prelude::*;
 use super::run::{Measure, PlacementRun, StrategyOutcome};
 use super::strings;
 use super::view_model::busiest;
-use crate::platform::markup::html;
 
 /// Largest per-server difference at which two measures share a chart, in thousandths of an equal share.
 const MERGE_TOLERANCE: u32 = 50;

@@ -6,7 +6,6 @@ use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, s
 use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::controls::fields;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 

@@ -9,7 +9,6 @@ use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::settings::{AccessKind, PlacementConfig};
 use super::strings;
 use super::view_model::busiest;
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};
 

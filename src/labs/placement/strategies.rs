@@ -10,7 +10,6 @@ use super::tabs::PlacementTabProps;
 use super::view::PlacementState;
 use super::view_model::Layout;
 use crate::lab_kit::layout::LabLayout;
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, hint, placeholder};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.

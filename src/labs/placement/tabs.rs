@@ -17,7 +17,6 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::jobs::Offload;
-use crate::platform::markup::html;
 use crate::ui::widgets::client_only;
 
 /// Input of the lab's tabs.

@@ -12,7 +12,6 @@ use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};

@@ -11,7 +11,6 @@ use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 
 /// Props of the lazy-loaded views.
 pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;

@@ -16,7 +16,6 @@ use super::tabs::{self, QueuesTabProps};
 use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::browser::IS_BROWSER;
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::lazy::lazy_view;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::placeholder;

@@ -8,7 +8,6 @@ use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 

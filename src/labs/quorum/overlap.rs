@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
-use crate::platform::markup::html;
 use crate::viz::cluster::draw::coord;
 
 /// The top of the rows for N, W and R, each level with its slider.

@@ -8,7 +8,6 @@ use super::{log_editor, strings};
 use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::widgets::button;
 

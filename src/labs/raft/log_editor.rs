@@ -14,7 +14,6 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::live_params::initial_config;
-use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, message, select};
 

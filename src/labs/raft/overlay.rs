@@ -10,7 +10,6 @@ use super::history::{ClusterHistory, Overwritten, ServerState, Status};
 use super::layout::{HEADER, TableArea};
 use super::narration::name;
 use crate::lab_kit::live::Rect;
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;

@@ -18,7 +18,6 @@ use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{button, client_only, hint, panel, placeholder};

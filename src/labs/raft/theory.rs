@@ -3,7 +3,6 @@
 use faultline_model::protocols::raft::Raft;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::panel;
 

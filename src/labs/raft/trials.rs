@@ -13,7 +13,6 @@ use super::strings;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::widgets::{button, dynamic_text, hint};
 
 /// Marks per row. `STEP` is the distance between marks.

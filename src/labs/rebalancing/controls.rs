@@ -10,7 +10,6 @@ use super::settings::{N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
 use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_integer;
 use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -11,7 +11,6 @@ use yew::prelude::*;
 use super::run::{RebalancingRun, SchemeResult, placements};
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::widgets::placeholder;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, squares, text};

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KINDS, RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, status};

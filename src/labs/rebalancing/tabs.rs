@@ -22,7 +22,6 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::jobs::Offload;
-use crate::platform::markup::html;
 use crate::ui::memo::Memo;
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
 

@@ -19,7 +19,6 @@ use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerender
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, placeholder};

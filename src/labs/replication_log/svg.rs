@@ -5,7 +5,6 @@ use faultline_model::replication_log::{Column, ReplayOutcome, Table};
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::widgets::{by_key, placeholder};
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};

@@ -15,7 +15,6 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

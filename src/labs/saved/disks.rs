@@ -6,7 +6,6 @@ use faultline_model::storage::power_cut::{Page, RecoveryResult};
 use yew::prelude::*;
 
 use super::view_model::RecoveredDisk;
-use crate::platform::markup::html;
 
 /// Candidate widths of a disk, widest first. Its height is two thirds of its width.
 const WIDTHS: [i32; 9] = [51, 42, 36, 27, 21, 15, 9, 6, 3];

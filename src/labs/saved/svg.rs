@@ -10,7 +10,6 @@ use super::caption::focus;
 use super::disks::disks;
 use super::strings;
 use super::view_model::{RecoveredDisk, recover, without_power_cut, worst};
-use crate::platform::markup::html;
 use crate::viz::avatar::{Expression, face};
 use crate::viz::primitives::{RowSelection, crash_mark, selectable_row, server_box, text};
 

@@ -17,7 +17,6 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::platform::markup::html;
 use crate::ui::flashcard::ordering::sortable_list;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};

@@ -7,7 +7,6 @@ use super::strings;
 use crate::lab_kit::controls::{basic_fields, fields};
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, panel};
 
 type LeaderSession = Session<LeaderConfig>;

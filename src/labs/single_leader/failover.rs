@@ -8,7 +8,6 @@ use super::run::{FailoverCost, Variant, compare_variants};
 use super::settings::LeaderConfig;
 use super::strings;
 use crate::lab_kit::sim::{Experiment, strings as labels};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::table::{Row, table, text};

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{Curves, Layout, ServerState, Snapshot, TALL, WIDE, curves, snapshot};
-use crate::platform::markup::html;
 use crate::viz::avatar::ana;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{reveal, set_attribute, translate};

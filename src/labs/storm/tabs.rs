@@ -16,7 +16,6 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel};
 use crate::viz::verdicts::verdicts;

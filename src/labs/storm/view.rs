@@ -14,7 +14,6 @@ use super::tabs::{self, StormTabProps};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;

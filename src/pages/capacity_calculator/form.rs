@@ -4,7 +4,6 @@ use faultline_model::maths::capacity::{Balancing, Fleet, Service};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_choice, take_choice};
 use crate::ui::inline_input::InlineInput;

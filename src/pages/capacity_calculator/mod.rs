@@ -19,7 +19,6 @@ use self::form::Edit;
 use self::lab_links::LabLink;
 use super::query_state::use_query_state;
 use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
 use crate::ui::format::format_thousands;

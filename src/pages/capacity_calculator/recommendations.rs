@@ -11,7 +11,6 @@ use super::{lab_links, link_view};
 use crate::lab_kit::prometheus_rules::{self, BLIND_SPOT};
 use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::format::format_thousands;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, dynamic_text};

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::answering::{CardController, Response, Revealed};
 use super::{CardMode, text};
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::study::progress::{AnswerMode, Rating};
 use crate::ui::flashcard::format_interval;
 use crate::ui::widgets::dynamic_text;

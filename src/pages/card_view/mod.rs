@@ -18,7 +18,6 @@ use yew::prelude::*;
 use self::answering::CardController;
 use crate::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::study::practice::NumericQuestion;
 use crate::study::progress::{Review, use_progress};
 use crate::study::shuffle::{Arrangement, shuffled_for_attempt};

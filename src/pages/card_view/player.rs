@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::content::{Evidence, Picture};
 use crate::lab_kit::clip::{RunClip, pause_time};
 use crate::labs::{self, StaticViewProps};
-use crate::platform::markup::html;
 use crate::platform::{loader, query};
 use crate::ui::lazy::use_lazy_fn;
 use crate::ui::viewport::{Viewport, use_viewport};

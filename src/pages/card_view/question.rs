@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::answering::{CardController, Response};
 use super::text;
 use crate::content::{CardKind, Inline, feedback_for};
-use crate::platform::markup::html;
 use crate::ui::evidence_link::run_link;
 use crate::ui::flashcard::numeric::{number_field, number_result};
 use crate::ui::flashcard::ordering::{ordering_question, ordering_result};

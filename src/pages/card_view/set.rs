@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content::{self, Term};
-use crate::platform::markup::html;
 use crate::ui::rich_text::definition;
 use crate::ui::widgets::{dynamic_text, placeholder};
 

@@ -11,7 +11,6 @@ use super::player::{self, RunProps};
 use super::timeline;
 use crate::content::{self, Card, Evidence, Inline, Term, plain};
 use crate::pages::card_origin;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content::TimedOperation;
-use crate::platform::markup::html;
 
 /// The plot's left edge and width, and the height of a row, in SVG units.
 const LEFT: u32 = 24;

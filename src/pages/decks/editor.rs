@@ -11,7 +11,6 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::query::truncate;
 use crate::study::decks::{CardDraft, DecksHandle, Edit, UserDeck, editable_texts};
 use crate::ui::widgets::{button, hint, message, placeholder};

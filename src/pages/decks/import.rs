@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
-use crate::platform::markup::html;
 use crate::study::decks::{self, BYTES_MAX, DeckCollection, DecksHandle, ImportError, ParsedDeck, TITLE_MAX, UserDeck};
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{button, hint, message, placeholder};

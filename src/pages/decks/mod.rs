@@ -12,7 +12,6 @@ use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::file_import::{self, ImportOptions};
 use crate::platform::loader::{LoadState, use_text_bundles};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;

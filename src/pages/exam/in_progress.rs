@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::storage::AttemptHandle;
 use crate::content::Inline;
 use crate::pages::topic_checkboxes::checkbox;
-use crate::platform::markup::html;
 use crate::study::exam::{
     Answer, AnswerText, Attempt, ExamConfig, ExamQuestion, QuestionKind, QuestionSet, Response, format_duration,
 };

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::setup::ExamSetup;
-use crate::platform::markup::html;
 use crate::platform::query::QueryWarning;
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;

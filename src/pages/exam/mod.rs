@@ -22,7 +22,6 @@ use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::study::decks::{StorageStatus, use_decks};
 use crate::study::exam::{AnswerText, ExamConfig, QuestionSet, Report};

@@ -9,7 +9,6 @@ use super::setup::exam_link;
 use super::storage::AttemptHandle;
 use crate::content::feedback_for;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::Site;
 use crate::platform::route::Route;
 use crate::study::exam::class_results::NAME_PREFIX;

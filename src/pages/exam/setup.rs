@@ -11,7 +11,6 @@ use crate::content::Topic;
 use crate::pages::query_state::QueryState;
 use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::query::QueryWarning;
 use crate::platform::query_values::parse_seed;

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::layout::demo_layout;
 use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::draw::view_box;
 use crate::viz::cluster::draw::{self, card, coord};

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::content;
 use crate::pages::home_demo::{DemoRun, DemoSettings, demo_view};
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::viz::playback::{PlaySegment, animated, use_clip};

@@ -17,7 +17,6 @@ use crate::content::{self, Card, InterviewQuestion, Texts};
 use crate::pages::card_view::set::{Mark, set_header};
 use crate::pages::cards::card_query;
 use crate::platform::browser::{self, storage};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Location, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;

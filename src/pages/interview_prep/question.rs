@@ -8,7 +8,6 @@ use super::session::{PrepSession, QueuedQuestion};
 use crate::content::InterviewQuestion;
 use crate::pages::card_view::{CardMode, CardView};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::study::progress::Review;
 use crate::ui::rich_text::rich_text;
 use crate::ui::widgets::dynamic_text;

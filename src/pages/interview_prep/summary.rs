@@ -7,7 +7,6 @@ use super::Questions;
 use super::session::{PrepSession, minutes};
 use crate::content::{InterviewQuestion, plain};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::format::pluralise;

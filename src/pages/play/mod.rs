@@ -14,7 +14,6 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::loader::fetch_text;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QueryParams;
 use crate::platform::route::{CLI_RUN, Route};

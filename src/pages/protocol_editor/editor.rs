@@ -12,7 +12,6 @@ use yew::prelude::*;
 use super::{api, strings};
 use crate::platform::browser;
 use crate::platform::jobs::web_worker::assets_url;
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
 
 /// Path of the element's script, relative to the wasm bundle's folder.

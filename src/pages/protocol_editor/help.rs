@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::params::EditorParams;
 use super::storage::SavedProgram;
 use super::{api, strings};
-use crate::platform::markup::html;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// Renders a button that replaces the program.

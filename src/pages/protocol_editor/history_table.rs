@@ -13,7 +13,6 @@ use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::captions::action_caption;
 use crate::viz::playback::Playhead;

@@ -12,7 +12,6 @@ use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::teachers::packages::STANDARDS;
 use crate::pages::topic_checkboxes::checkbox;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::route::Route;

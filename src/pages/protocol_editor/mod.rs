@@ -51,7 +51,6 @@ use self::worker_client::ScriptWorker;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::{self, EDITOR_STYLES};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryWarning};
 use crate::platform::route::Route;

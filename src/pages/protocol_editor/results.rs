@@ -9,7 +9,6 @@ use super::params::{EditorParams, Task};
 use super::storage::SavedProgram;
 use super::{SearchState, strings};
 use crate::platform::embed;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};

@@ -14,7 +14,6 @@ use super::history_table::{history_sentences, history_table};
 use super::strings;
 use crate::lab_kit::sim::panels::forked;
 use crate::lab_kit::sim::strings::ACTIONS;
-use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
 use crate::viz::captions::with_display_names;

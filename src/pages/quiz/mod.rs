@@ -14,7 +14,6 @@ use super::sketches::{self, Sketch};
 use crate::content::{self, Topic};
 use crate::platform::browser;
 use crate::platform::course_path;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;

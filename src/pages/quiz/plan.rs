@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::content::{self, Topic};
 use crate::pages::study_settings::update_settings;
 use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
-use crate::platform::markup::html;
 use crate::platform::navigation::use_site;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, estimate_minutes, forecast};

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::progress::{Mastery, Progress, StudySettings};

@@ -12,7 +12,6 @@ use yew::prelude::*;
 use self::index::{Index, SearchResults};
 use crate::content::TextBundle;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::ui::widgets::placeholder;

@@ -16,7 +16,6 @@ use super::due::schedule;
 use crate::content::{self, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::loader::{LoadState, use_text_bundles};
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;

@@ -11,7 +11,6 @@ use crate::pages::query_state::use_query_state;
 use crate::pages::topic_checkboxes::{checkbox, topic_checkboxes};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QUERY_MAX;
 use crate::platform::query_values::choice_name;

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::selection::{Entry, Selection, entries};
 use crate::content::{TextBundle, Topic, plain};
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::study::export;
 use crate::study::practice::NumericQuestion;
 use crate::ui::widgets::{button, placeholder};

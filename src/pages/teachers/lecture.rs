@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::content::{self, LABS, Lab, rows};
 use crate::pages::thumbnail::thumbnail;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::platform::{browser, course_path};

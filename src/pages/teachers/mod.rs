@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 pub use self::card_export::CardExportPage;
 use self::lecture::LecturePicker;
-use crate::platform::markup::html;
 use crate::platform::navigation::{Location, Site, use_site};
 use crate::platform::query::QueryParams;
 use crate::platform::route::Route;

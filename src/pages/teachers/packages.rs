@@ -5,7 +5,6 @@
 use yew::prelude::*;
 
 use crate::platform::course_path;
-use crate::platform::markup::html;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
 use crate::ui::widgets::{hint, placeholder, select};

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::packages::PackagePicker;
 use crate::pages::sketches::Sketch;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::selection::Entry;
 use crate::content::{Card, Inline, Topic};
 use crate::platform::loader::LoadState;
-use crate::platform::markup::html;
 use crate::study::export;
 use crate::study::practice::NumericQuestion;
 use crate::study::shuffle::shuffled;

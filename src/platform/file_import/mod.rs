@@ -27,7 +27,6 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
 pub const SHEET_MARKER: char = '\u{c}';

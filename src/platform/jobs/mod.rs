@@ -28,7 +28,6 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 /// The duration of a slice, in milliseconds: half a frame.
 const SLICE_MS: f64 = 8.0;

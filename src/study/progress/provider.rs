@@ -20,7 +20,6 @@ use super::storage::{LocalStorage, StorageStatus, StoredDocument};
 use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
 use crate::platform::browser::{self, storage};
-use crate::platform::markup::html;
 
 /// File name of a backup.
 pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";

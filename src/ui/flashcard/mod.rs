@@ -8,7 +8,6 @@ pub mod shortcuts;
 use yew::prelude::*;
 
 use crate::content::{Card, Feedback, Inline};
-use crate::platform::markup::html;
 
 /// Returns a choice's text by its index in the card; 0 is the correct answer.
 pub fn choice_text(card: &Card, at: usize) -> &[Inline] {

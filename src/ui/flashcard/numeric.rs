@@ -4,7 +4,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{Card, Unit};
-use crate::platform::markup::html;
 use crate::study::practice::{NumericQuestion, Value, Verdict, answer};
 use crate::ui::rich_text::rich_text;
 use crate::ui::widgets::placeholder;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::content::{Inline, plain};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::study::shuffle::{Arrangement, moved};
 use crate::ui::rich_text::definition;
 

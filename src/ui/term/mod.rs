@@ -14,7 +14,6 @@ use yew::prelude::*;
 
 use crate::content::split_terms;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy_if};
 use crate::ui::widgets::{dynamic_text, placeholder};
 

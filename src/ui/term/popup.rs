@@ -6,7 +6,6 @@ use yew::prelude::*;
 use crate::content::{self, TextBundle};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::{Route, term_query};
 use crate::ui::rich_text::definition;

@@ -3,7 +3,6 @@
 
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::study::scheduler::Day;
 use crate::ui::table::{head, row, table};
 

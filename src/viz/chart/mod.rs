@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::chart::axis::{label, log_ticks, log2, millionths, ticks};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::format::fixed;
 use crate::ui::table::{row, table, text};
 

@@ -4,7 +4,6 @@
 use yew::prelude::*;
 
 use super::heatmap::date_name;
-use crate::platform::markup::html;
 use crate::study::scheduler::Day;
 use crate::ui::table::{head, row, table};
 

@@ -15,7 +15,6 @@ use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
 

@@ -13,7 +13,6 @@ use super::actions::{UserAction, UserActionKind, describe_action_among};
 use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::icon;
 use crate::ui::memo::{Deferred, Memo};
 

@@ -17,7 +17,6 @@ use super::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::Participant;
 use crate::platform::browser;
-use crate::platform::markup::html;
 use crate::ui::icon::{LINK, SCISSORS};
 use crate::ui::memo::memo;
 

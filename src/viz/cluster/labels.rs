@@ -6,7 +6,6 @@ use super::draw::coord;
 use super::layout::{ClusterLayout, Point, bezier_point};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::Speech;
-use crate::platform::markup::html;
 
 pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
 pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };

@@ -10,7 +10,6 @@ use yew::prelude::*;
 
 use super::partition::{PartitionDraft, endpoints, partition_editor};
 use super::{ClusterControls, Selection};
-use crate::platform::markup::html;
 use crate::ui::widgets::{hint, select};
 use crate::viz::fault_state::ClusterState;
 use crate::viz::playback::Playhead;

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::ClusterControls;
 use crate::platform::browser;
-use crate::platform::markup::html;
 
 const CLOSE: &str = "Close";
 

@@ -5,7 +5,6 @@ use faultline_model::scenario::{Action, Links};
 use yew::prelude::*;
 
 use super::ClusterControls;
-use crate::platform::markup::html;
 use crate::ui::widgets::hint;
 use crate::viz::strings;
 

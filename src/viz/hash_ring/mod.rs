@@ -8,7 +8,6 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingLayout, node_style};
-use crate::platform::markup::html;
 
 /// A ring's layout with its labels and selection.
 #[derive(Debug, Clone, PartialEq)]

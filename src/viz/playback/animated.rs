@@ -4,7 +4,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::Playhead;
-use crate::platform::markup::html;
 
 /// Renders `view` at the playhead, and again on every animation frame. `view` should memoise what rarely changes.
 pub fn animated(playhead: &Playhead, view: impl Fn(Tick) -> Html + 'static) -> Html {

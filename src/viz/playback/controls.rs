@@ -11,7 +11,6 @@ use yew::prelude::*;
 use super::trace_index::TraceIndex;
 use super::{Playhead, speeds};
 use crate::platform::browser::IS_BROWSER;
-use crate::platform::markup::html;
 use crate::ui::widgets::select;
 use crate::viz::captions::event_caption;
 use crate::viz::strings;

@@ -7,7 +7,6 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::platform::markup::html;
 use crate::ui::slider::Drag;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::{animated, use_clip};

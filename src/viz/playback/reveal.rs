@@ -5,7 +5,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::Playhead;
-use crate::platform::markup::html;
 
 /// Margin above and below the plot, so that thick lines are not clipped.
 pub const MARGIN: i32 = 10;

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::avatar::{Expression, face};
 use super::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
-use crate::platform::markup::html;
 use crate::ui::format::fixed;
 
 const A_REQUEST: &str = "= 1 request";

@@ -20,7 +20,6 @@ use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
 use super::strings;
-use crate::platform::markup::html;
 use crate::ui::memo::{Deferred, Memo};
 
 /// Maximum number of messages with hover targets.

@@ -21,7 +21,6 @@ use super::page::SimPage;
 use super::panels::{sorted_verdicts, verdict_lines};
 use super::scenario::SimConfig;
 use super::system::System;
-use crate::platform::markup::html;
 use crate::ui::lazy::{LazyView, use_lazy};
 use crate::ui::widgets::dynamic_text;
 use crate::viz::verdicts::guarantees_panel_with;

@@ -13,7 +13,6 @@ use crate::lab_kit::layout::STAGE_ID;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
 use crate::platform::jobs::{self, use_job};
-use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, paragraph, tool_button};
 
 /// Runs of up to this many steps are searched automatically. Longer ones take minutes.

@@ -12,7 +12,6 @@ use super::settings::RebalancingConfig;
 use super::strings::overload as strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
-use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};

@@ -4,7 +4,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{LEGIBLE_FONT_SIZE, card, coord, participant_name, text_card, text_card_width, value_class};
-use crate::platform::markup::html;
 use crate::ui::format::fixed;
 use crate::viz::avatar::{self, face};
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point};

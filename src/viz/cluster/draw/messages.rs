@@ -4,7 +4,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{bezier_path, card, coord};
-use crate::platform::markup::html;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
 use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel};
 

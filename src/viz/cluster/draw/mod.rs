@@ -17,7 +17,6 @@ pub use self::servers::value_area;
 pub use self::topology::topology;
 use super::layout::Point;
 use super::view_model::{Participant, ValueCard, ValueStyle};
-use crate::platform::markup::html;
 use crate::viz::message_style::format_tenths;
 
 const SERVER_NAMES: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::{card, coord, crack};
-use crate::platform::markup::html;
 use crate::viz::cluster::layout::{ClusterLayout, Point, Rect};
 use crate::viz::cluster::view_model::{Participant, ServerView, ValueCard};
 

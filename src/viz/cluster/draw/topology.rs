@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::servers::{quorum_tags, server_box};
 use super::{bezier_path, coord, crack};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Rect, bezier_point};
 use crate::viz::cluster::snapshot::ClusterSnapshot;

@@ -8,7 +8,6 @@ use faultline_model::trace::Recording;
 use yew::prelude::*;
 
 use super::{Holdings, RecordedCluster};
-use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::to_endpoint;
 use crate::viz::cluster::draw::{coord, text_card, value_area, value_class};

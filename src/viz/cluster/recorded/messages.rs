@@ -5,7 +5,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::RecordedCluster;
-use crate::platform::markup::html;
 use crate::viz::captions::with_display_names;
 use crate::viz::cluster::draw::{coord, message_glyph, text_card, trail};
 use crate::viz::cluster::hops::to_participant;

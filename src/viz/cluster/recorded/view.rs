@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::RecordedCluster;
 use super::layout::Format;
-use crate::platform::markup::html;
 use crate::ui::memo::use_stable_callback;
 use crate::ui::viewport::use_viewport;
 use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};

@@ -1,15 +1,54 @@
-//! [`LabDescriptor`]: a lab's interface to the rest of the app (page, static view, report and embed options).
+//! A lab's interface to the rest of the app. A lab implements [`LabSpec`], and [`LabDescriptor`] erases its type.
 
 use yew::Html;
 
+use super::clip::RunClip;
+use super::setting::Config;
 use crate::content::Lab;
 use crate::platform::query::QueryWarning;
+use crate::ui::lazy::LazyView;
 use crate::ui::viewport::Viewport;
 
 /// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
 pub type EmbedOption = (&'static str, &'static str);
 
-/// A lab's metadata and entry points. Only the lab's own chunk and tests may refer to it, because a reference links in
+/// A lab's lazily loaded runs for cards to play.
+pub type LazyClip = LazyView<StaticViewProps, RunClip>;
+
+/// What a lab does with its configuration.
+pub trait LabSpec: Config {
+    /// The elements that an embed can hide, as CSS class and label.
+    const HIDEABLE: &'static [EmbedOption];
+    /// The lab's clips, in the chunk `<lab>_static`. Without them, cards show [`Self::picture`].
+    const CLIP: Option<&'static LazyClip> = None;
+
+    /// Renders the interactive page.
+    fn page() -> Html;
+
+    /// Renders the run without interaction, for lessons, cards and thumbnails.
+    fn picture(&self, props: &StaticViewProps) -> Html;
+
+    /// Runs the scenario and describes the outcome.
+    fn summary(&self) -> RunSummary;
+
+    /// Returns the unencoded queries of the runs that the live goals start from, and of their solutions.
+    fn goal_queries() -> Vec<String> {
+        Vec::new()
+    }
+}
+
+/// The part of a [`Report`] that depends only on the configuration.
+pub struct RunSummary {
+    pub text: String,
+    pub fingerprint: String,
+}
+
+/// Renders the picture of the lab `L` for a query.
+pub fn static_view<L: LabSpec>(props: &StaticViewProps) -> Html {
+    L::from_query(&props.query).0.picture(props)
+}
+
+/// A lab's metadata and entry points. Only unsplit builds may refer to it, because a reference links in
 /// all of the lab's code.
 pub struct LabDescriptor {
     pub lab: Lab,
@@ -25,10 +64,36 @@ pub struct LabDescriptor {
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
     pub static_view: fn(&StaticViewProps) -> Html,
-    /// Returns the unencoded queries of the runs that the live goals start from, and of their solutions.
+    /// See [`LabSpec::goal_queries`].
     pub goal_queries: fn() -> Vec<String>,
-    /// Query strings that must replay identically in all future versions, with their trace fingerprints.
-    pub pinned_links: &'static [(&'static str, &'static str)],
+    /// The text of the lab's `links.txt`: a `?` and a query string on each line.
+    links: &'static str,
+}
+
+impl LabDescriptor {
+    /// Creates the descriptor of the lab `L`.
+    pub const fn new<L: LabSpec>(lab: Lab, lockable: &'static [EmbedOption], links: &'static str) -> LabDescriptor {
+        LabDescriptor {
+            lab,
+            lockable,
+            hideable: L::HIDEABLE,
+            view: L::page,
+            report: |query| {
+                let (config, warnings) = L::from_query(query);
+                let RunSummary { text, fingerprint } = config.summary();
+                Report { text, fingerprint, warnings }
+            },
+            canonical: |query| L::from_query(query).0.to_query(),
+            static_view: static_view::<L>,
+            goal_queries: L::goal_queries,
+            links,
+        }
+    }
+
+    /// Returns the query strings that must replay in every release, besides those in the content.
+    pub fn pinned_links(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.links.lines().map(|line| line.trim_start_matches('?'))
+    }
 }
 
 impl PartialEq for LabDescriptor {

@@ -1,4 +1,4 @@
-//! The lab registry. Each entry in `content/labs.toml` has a module here.
+//! The lab registry. Each entry in `content/labs.toml` has a module here, whose type `Spec` implements [`LabSpec`].
 //!
 //! The entry also makes the lab a lazily loaded chunk. Code that needs only a lab's metadata uses [`content`], and so
 //! depends on no lab's code.
@@ -28,13 +28,14 @@ pub mod single_leader;
 pub mod storm;
 
 use crate::content;
-use crate::lab_kit::clip::RunClip;
-pub use crate::lab_kit::descriptor::{EmbedOption, LabDescriptor, Report, StaticViewProps};
+pub use crate::lab_kit::descriptor::{
+    EmbedOption, LabDescriptor, LabSpec, LazyClip, Report, RunSummary, StaticViewProps,
+};
 use crate::ui::lazy::LazyView;
 
 /// The predictions, which every lab has.
 pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::challenges::PREDICT_FIRST);
-/// The challenges, which every lab has.
+/// The goals in Challenges mode.
 pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::challenges::CHALLENGES);
 /// The share tab, which every lab has.
 pub const SHARE: EmbedOption = ("take", crate::lab_kit::share::SHARE);
@@ -60,20 +61,34 @@ pub struct EmbedOptions {
 pub type ChunkFuture<T> = std::pin::Pin<Box<dyn Future<Output = Result<T, wasm_split_helpers::SplitLoaderError>>>>;
 
 macro_rules! labs {
-    ($($lab:ident),* $(,)?) => {
+    ($($lab:ident $row:ident $static_chunk:ident),*) => {
+        $(mod $static_chunk {
+            use super::$lab::Spec;
+            use super::{EmbedOption, StaticViewProps};
+            use crate::lab_kit::descriptor::static_view;
+            use crate::lab_kit::setting::{Config, lockable, n_lockable};
+
+            pub const LOCKABLE: &[EmbedOption] = &lockable::<_, { n_lockable(Spec::SETTINGS) }>(Spec::SETTINGS);
+            crate::ui::lazy::lazy_view! {
+                pub static VIEW: StaticViewProps = $static_chunk::$static_chunk(static_view::<Spec>);
+            }
+        })*
+
         /// Each lab's embed options, in teaching order.
         pub static EMBED_OPTIONS: &[EmbedOptions] = &[$(
-            EmbedOptions {
-                lab: $lab::DESCRIPTOR.lab.id,
-                lockable: $lab::DESCRIPTOR.lockable,
-                hideable: $lab::DESCRIPTOR.hideable,
-            }
+            EmbedOptions { lab: stringify!($lab), lockable: $static_chunk::LOCKABLE, hideable: $lab::Spec::HIDEABLE }
         ),*];
         /// Each lab's static view for other pages, such as lessons. Each is a chunk of its own.
-        static STATIC_VIEWS: &[(&str, &LazyView<StaticViewProps>)] =
-            &[$(($lab::DESCRIPTOR.lab.id, &$lab::STATIC_VIEW)),*];
+        static STATIC_VIEWS: &[(&str, &LazyView<StaticViewProps>)] = &[$((stringify!($lab), &$static_chunk::VIEW)),*];
+        static CLIPS: &[(&str, Option<&LazyClip>)] = &[$((stringify!($lab), $lab::Spec::CLIP)),*];
         /// Every lab's descriptor, in teaching order.
-        pub static DESCRIPTORS: &[LabDescriptor] = &[$($lab::DESCRIPTOR),*];
+        pub static DESCRIPTORS: &[LabDescriptor] = &[$(
+            LabDescriptor::new::<$lab::Spec>(
+                content::rows::$row,
+                $static_chunk::LOCKABLE,
+                include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/src/labs/", stringify!($lab), "/links.txt")),
+            )
+        ),*];
 
         /// Loads a lab's chunk and returns its interactive view.
         #[cfg(feature = "split")]
@@ -81,9 +96,9 @@ macro_rules! labs {
             $(
                 #[wasm_split_helpers::wasm_split($lab, fallible)]
                 fn $lab() -> Result<fn() -> yew::Html, wasm_split_helpers::SplitLoaderError> {
-                    Ok($lab::DESCRIPTOR.view)
+                    Ok($lab::Spec::page)
                 }
-                if id == $lab::DESCRIPTOR.lab.id {
+                if id == stringify!($lab) {
                     return Box::pin($lab());
                 }
             )*
@@ -114,18 +129,8 @@ pub fn static_view(id: &str) -> Option<&'static LazyView<StaticViewProps>> {
 }
 
 /// Returns a lab's lazily loaded clips, if it has any. They share the chunk of its static view.
-pub fn clip(id: &str) -> Option<&'static LazyView<StaticViewProps, RunClip>> {
-    Some(match id {
-        "availability" => &availability::CLIP,
-        "cap" => &cap::CLIP,
-        "families" => &families::CLIP,
-        "membership" => &membership::CLIP,
-        "multi_leader" => &multi_leader::CLIP,
-        "quorum" => &quorum::CLIP,
-        "raft" => &raft::CLIP,
-        "single_leader" => &single_leader::CLIP,
-        _ => return None,
-    })
+pub fn clip(id: &str) -> Option<&'static LazyClip> {
+    CLIPS.iter().find(|(lab, _)| *lab == id)?.1
 }
 
 /// Returns a lab's descriptor.

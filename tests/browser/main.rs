@@ -72,7 +72,9 @@ fn key_placements_match_their_pinned_fingerprints() {
 #[wasm_bindgen_test]
 fn pinned_links_keep_their_fingerprints() {
     for descriptor in DESCRIPTORS {
-        for &(query, expected) in descriptor.pinned_links {
+        for query in descriptor.pinned_links() {
+            let link = links::current().find(|link| (link.lab, link.query) == (descriptor.lab.id, query));
+            let expected = link.expect("the corpus lists every pinned link").fingerprint;
             assert_eq!((descriptor.report)(query).fingerprint, expected, "{}?{query}", descriptor.lab.id);
         }
     }

@@ -250,14 +250,6 @@ fn getrandom_is_called_in_one_place() {
     assert_eq!(uses.collect::<Vec<_>>(), ["src/platform/browser.rs"], "only the new-seed button uses entropy");
 }
 
-#[test]
-fn the_list_of_labs_is_complete() {
-    let list = std::fs::read_to_string(project::root().join("docs/labs.md")).expect("docs/labs.md is readable");
-    let missing: Vec<&str> =
-        LABS.iter().map(|lab| lab.id).filter(|id| !list.contains(&format!("| `{id}` |"))).collect();
-    assert!(missing.is_empty(), "docs/labs.md has no row for {missing:?}");
-}
-
 fn check(path: &str, text: &str, expect: Expect) {
     expect.assert_eq(&violations(&File { path: path.to_owned(), text: text.to_owned() }));
 }

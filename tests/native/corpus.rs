@@ -31,6 +31,16 @@ fn the_corpus_lists_every_link_in_the_content_and_labs() {
     fs::write(&path, text).expect("the file can be written");
 }
 
+#[test]
+fn every_lab_has_pinned_links_and_twenty_links_in_all() {
+    let links: BTreeSet<_> = known_links().into_iter().chain(older_links()).collect();
+    for descriptor in DESCRIPTORS {
+        let id = descriptor.lab.id;
+        let n = links.iter().filter(|(lab, _)| lab == id).count();
+        assert!(n >= 20 && descriptor.pinned_links().count() > 0, "{n} links; add more to src/labs/{id}/links.txt");
+    }
+}
+
 /// Returns the links recorded for earlier model versions.
 fn older_links() -> Vec<(String, String)> {
     let folder = project::root().join("tests/links");
@@ -52,7 +62,7 @@ fn known_links() -> BTreeSet<(String, String)> {
         let queries =
             goals.iter().map(String::as_str).chain(presets.chain(challenges).chain(steps).map(|it| it as &str));
         links.extend(queries.map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
-        links.extend(descriptor.pinned_links.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
+        links.extend(descriptor.pinned_links().map(|query| (id.to_owned(), query.to_owned())));
     }
     for texts in TextBundle::all().into_iter().filter_map(TextBundle::texts) {
         // A numeric card's scenario is only a template.

@@ -80,32 +80,6 @@ fn the_readme_example_shows_a_stale_read() {
     assert!(report.warnings.is_empty() && report.text.contains("\nStale reads: 1\n"), "{query}: {}", report.text);
 }
 
-/// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.
-fn goals_of(lab: &str) -> Vec<String> {
-    let conditions = content::challenges_of(lab).iter().flat_map(|challenge| &challenge.conditions);
-    let all: BTreeMap<&str, &str> = conditions.rev().map(|(name, value)| (*name, *value)).collect();
-    all.into_iter().map(|(name, value)| format!("`{name}:{}`", value.split(',').next().unwrap_or_default())).collect()
-}
-
-/// `UPDATE_EXPECT=1` rewrites the table's existing rows.
-#[test]
-fn the_manual_lists_the_goals_of_every_lab() {
-    let mut manual = read("EMBEDDING.md");
-    for lab in LABS.iter().filter(|lab| !goals_of(lab.id).is_empty()) {
-        let prefix = format!("| `{}` | `", lab.id);
-        let row = format!("| `{}` | {} |", lab.id, goals_of(lab.id).join(", "));
-        let current = manual.lines().find(|line| line.starts_with(&prefix)).unwrap_or_default().to_owned();
-        if env::var_os("UPDATE_EXPECT").is_some() && !current.is_empty() {
-            manual = manual.replacen(&current, &row, 1);
-        } else {
-            assert_eq!(current, row, "the table of goals in EMBEDDING.md");
-        }
-    }
-    if env::var_os("UPDATE_EXPECT").is_some() {
-        fs::write(project::root().join("EMBEDDING.md"), manual).expect("the manual can be written");
-    }
-}
-
 #[test]
 fn embed_option_files_have_three_fields_per_line() {
     for options in EMBED_OPTIONS {
@@ -124,8 +98,7 @@ fn pair<'a>(query: &'a str, key: &str) -> Option<&'a str> {
 fn a_locked_setting_survives_any_other_configuration() {
     let mut n_preserved = 0;
     for descriptor in DESCRIPTORS {
-        let states: Vec<String> =
-            descriptor.pinned_links.iter().map(|(query, _)| (descriptor.canonical)(query)).collect();
+        let states: Vec<String> = descriptor.pinned_links().map(descriptor.canonical).collect();
         for (at, before) in states.iter().enumerate() {
             let next = &states[(at + 1) % states.len()];
             for (key, _) in descriptor.lockable {

@@ -8,6 +8,7 @@ mod architecture;
 mod card_pictures;
 mod content_errors;
 mod corpus;
+mod doc_tables;
 mod embed;
 mod embed_options;
 mod evidence;

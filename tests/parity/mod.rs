@@ -18,7 +18,7 @@ pub fn reports() -> String {
     let mut text = String::new();
     for descriptor in DESCRIPTORS {
         let presets = content::presets_of(descriptor.lab.id).iter().map(|preset| query::encode_query(preset.scenario));
-        let pinned = descriptor.pinned_links.iter().map(|(query, _)| (*query).to_owned());
+        let pinned = descriptor.pinned_links().map(str::to_owned);
         let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(pinned).collect();
         queries.dedup();
         for query in queries.into_iter().chain(live_queries(descriptor)) {

@@ -44,7 +44,9 @@ fn lab_rows(labs: &[Lab]) -> String {
         format!("pub const {name}: Lab = Lab {{ id: {id:?}, title: {title:?}, question: {question:?} }};\n")
     };
     let rows: String = labs.iter().map(row).collect();
-    let ids = labs.iter().map(|lab| lab.id.get_ref().as_str()).collect::<Vec<_>>().join(", ");
+    // Each lab's module, its constant and the chunk of its static view: a declarative macro cannot derive these names.
+    let names = |id: &str| format!("{id} {} {id}_static", id.to_uppercase());
+    let ids = labs.iter().map(|lab| names(lab.id.get_ref())).collect::<Vec<_>>().join(", ");
     format!(
         "pub mod rows {{\nuse super::Lab;\n{rows}}}\n\
          // The ids in content/labs.toml. Each needs its `pub mod` in src/labs/mod.rs.\n\

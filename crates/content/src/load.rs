@@ -29,7 +29,7 @@ pub struct Content {
     pub myths: Vec<Myth>,
     /// Every question and concept in the source notes.
     pub syllabus: Vec<SyllabusEntry>,
-    /// Search keywords for labs and cards.
+    /// Search keywords from `finds.toml`. Labs have theirs in their rows.
     pub keywords: Vec<SearchKeywords>,
     /// The interview questions, in the order asked.
     pub interview: Vec<InterviewQuestion>,
@@ -75,7 +75,14 @@ impl Content {
             terms: self.terms.iter().map(convert_term).collect(),
             misconceptions: self.misconceptions.iter().map(convert_misconception).collect(),
             myths: self.myths.iter().map(convert_myth).collect(),
-            keywords: self.keywords.iter().map(convert_keywords).collect(),
+            keywords: self
+                .keywords
+                .iter()
+                .map(|entry| (&entry.id, &entry.finds))
+                .chain(self.labs.iter().map(|lab| (&lab.id, &lab.finds)))
+                .filter(|(_, finds)| !finds.is_empty())
+                .map(|(id, finds)| types::ListEntry { id: id.get_ref().clone(), text: finds.join(" ") })
+                .collect(),
             interview: self
                 .interview
                 .iter()
@@ -95,10 +102,6 @@ fn convert_term(term: &Term) -> types::Term {
         topics: term.topics.clone(),
         source: term.source.clone(),
     }
-}
-
-fn convert_keywords(entry: &SearchKeywords) -> types::ListEntry {
-    types::ListEntry { id: entry.id.get_ref().clone(), text: entry.finds.join(" ") }
 }
 
 fn convert_interview_question(question: &InterviewQuestion) -> types::InterviewQuestion {

@@ -56,6 +56,12 @@ pub struct Lab {
     pub title: String,
     /// The question that the lab answers.
     pub question: String,
+    /// Its description in the manual's list of labs, as Markdown.
+    #[serde(default)]
+    pub teaches: String,
+    /// Search keywords, besides the words of its title and question.
+    #[serde(default)]
+    pub finds: Vec<String>,
     /// The key terms that its story must name, as they appear in the text.
     #[serde(default)]
     pub terms: Vec<String>,

@@ -5,6 +5,7 @@
 
 mod dispatch;
 mod live_sections;
+mod spec;
 mod stage;
 mod tabs;
 mod timeline;
@@ -17,6 +18,8 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::dispatch::{Moment, apply_action, apply_setting, next_tenth};
+pub use self::spec::ClusterSpec;
+pub(crate) use self::spec::cluster_spec;
 use self::stage::{Rewind, Stage, StageSlots, legend, server_menu};
 use self::timeline::LiveTimeline;
 use super::controls::field;
@@ -28,7 +31,7 @@ use super::sim::live_params::{CHANGES_MAX, config_at, initial_config};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
 use super::story::{Story, use_autoplay, use_story};
 use crate::platform::{browser, embed};
-use crate::ui::lazy::{LazyView, use_lazy_fn, use_lazy_idle};
+use crate::ui::lazy::{use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::{Memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{hint, placeholder, select, tool_button};
@@ -42,21 +45,6 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
 const NEXT_TENTH: Tick = Tick(100);
 const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
-
-/// What a lab supplies to its page, besides its [`LiveLab`] implementation.
-pub struct ClusterSpec<C: LiveLab> {
-    /// The lab's CSS class.
-    pub class: &'static str,
-    /// Renders the controls beside the picture.
-    pub controls: fn(&Session<C>) -> Html,
-    /// Runs a finite scenario. The flag selects the narrow layout.
-    pub finite: &'static LazyView<(C, bool), FiniteRun>,
-    /// Computes the fingerprint of a live run.
-    pub fingerprint: &'static LazyView<C, String>,
-    /// The menu of faults and requests in a finite scenario.
-    pub action_menu: &'static LazyView<SimPage<C>>,
-    pub tabs: &'static LazyView<SimPage<C>>,
-}
 
 #[derive(Properties)]
 pub struct ClusterPageProps<C: LiveLab> {

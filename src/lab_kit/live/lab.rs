@@ -73,6 +73,11 @@ pub trait LiveLab: SimConfig {
         Html::default()
     }
 
+    /// Returns the lines that the lab appends to the report of a run up to a time.
+    fn report_details(&self, _: &LiveViewModel, _: Tick) -> String {
+        String::new()
+    }
+
     /// Returns a view that takes the place of the history chart.
     fn history() -> Option<fn(&ClusterRun, Tick) -> Html> {
         None

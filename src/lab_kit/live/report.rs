@@ -8,33 +8,36 @@ use yew::prelude::*;
 use super::lab::LiveLab;
 use super::run_cache::user_actions;
 use crate::content::strip_terms;
-use crate::lab_kit::descriptor::{Report, StaticViewProps};
+use crate::lab_kit::descriptor::RunSummary;
+use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::live_params::{config_at, phases};
+use crate::ui::viewport::Viewport;
 use crate::viz::cluster::actions::{UserAction, UserActionKind, describe_action};
 use crate::viz::cluster::canvas::Canvas;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, NEVER};
 
-/// Returns the report of the live run in `query`, or `None` if the query is not in live mode.
-pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
-    let (config, warnings) = C::from_query(query);
+/// Runs a live run up to its end time, or returns `None` if the configuration is not in live mode.
+pub fn live_summary<C: LiveLab>(config: &C) -> Option<RunSummary> {
     let until = config.scenario().live.until?;
-    let model = C::simulate(&phases(&config), until);
-    let text = report_text(&config, &model, &user_actions(&config), until);
-    Some(Report { text, fingerprint: super::fingerprint(&config), warnings })
+    let model = C::simulate(&phases(config), until);
+    let text = report_text(config, &model, &user_actions(config), until);
+    Some(RunSummary { text, fingerprint: super::fingerprint(config) })
 }
 
-/// Renders one instant of a live run, or returns `None` if the query is not in live mode.
-pub fn render_static<C: LiveLab>(props: &StaticViewProps) -> Option<Html> {
-    let config = C::from_query(&props.query).0;
-    let scenario = config.scenario();
-    let (until, is_narrow) = (scenario.live.until?, props.viewport.is_narrow);
+/// Renders one instant of a live run, or of the finite scenario that `finite` runs.
+pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C, bool)) -> FiniteRun) -> Html {
+    let (scenario, is_narrow) = (config.scenario(), viewport.is_narrow);
+    let Some(until) = scenario.live.until else {
+        let run = finite(&(config.clone(), is_narrow));
+        return run.static_view(config.initial_playhead(run.timeline.end()), C::overlay);
+    };
     let at = scenario.at.unwrap_or(until).min(until);
-    let model = C::simulate(&phases(&config), until);
-    let current = config_at(&config, at);
+    let model = C::simulate(&phases(config), until);
+    let current = config_at(config, at);
     let layouts = (0..model.panels.len()).map(|panel| Rc::new(current.layout(&model, panel, at, is_narrow))).collect();
-    let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(&config)), stale_from: NEVER };
+    let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(config)), stale_from: NEVER };
     let canvas = Canvas { run, layouts, label: config.strings().label, overlay: C::overlay, input: None };
-    Some(html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.svg(panel, at)) }</> })
+    html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.svg(panel, at)) }</> }
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
@@ -60,5 +63,5 @@ pub fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[Use
         };
         text.push_str(&format!("{}: {sentence}\n", entry.at.compact()));
     }
-    text
+    text + &config.report_details(model, now)
 }

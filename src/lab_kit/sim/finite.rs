@@ -95,11 +95,6 @@ impl FiniteRun {
         &mut self.model_mut().panels[index]
     }
 
-    /// Renders the run at `at` as one SVG image, for lesson figures and previews.
-    pub fn static_view(&self, at: Tick) -> Html {
-        self.static_view_with(at, |_| Html::default())
-    }
-
     /// Returns a clip of the run that `build` lays out, given whether to use the narrow layout. A card's picture is
     /// about square, which suits one narrow system, or several side by side.
     pub fn clip(build: impl Fn(bool) -> FiniteRun, overlay: Overlay) -> RunClip {
@@ -110,7 +105,7 @@ impl FiniteRun {
         let result = move |at| run.latest_results(at);
         RunClip {
             stops,
-            frame: Rc::new(move |at| drawn.static_view_with(at, overlay)),
+            frame: Rc::new(move |at| drawn.static_view(at, overlay)),
             caption: Rc::new(move |at| strip_terms(&caption(at))),
             result: Rc::new(result),
         }
@@ -133,8 +128,8 @@ impl FiniteRun {
         Some((results.last()?.returned, text))
     }
 
-    /// Like [`Self::static_view`], with a lab's overlay.
-    pub fn static_view_with(&self, at: Tick, overlay: Overlay) -> Html {
+    /// Renders the run at `at` as one SVG image, for lesson figures and previews.
+    pub fn static_view(&self, at: Tick, overlay: Overlay) -> Html {
         let describe = |System { name, index, .. }: &System| format!("{name}. {}", strings::summary_at(index, at));
         let canvas = Canvas { run: self.run.clone(), layouts: self.layouts.clone(), label: "", overlay, input: None };
         canvas.static_view(at, self.systems.iter().map(describe).collect::<Vec<_>>().join(" "))

@@ -21,65 +21,45 @@ mod view_model;
 
 use yew::{Html, html};
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::timeline_page;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(AlarmConfig::SETTINGS) }>(AlarmConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <view::AlarmLab /> },
-    report,
-    canonical: |query| AlarmConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: Vec::new,
-    pinned_links: &[
-        ("", "xyw7vqx"),
-        ("errors=10m%201%25&objective=99.5&seed=7", "548vecw"),
-        ("errors=0s%200.05%25&load=10&least=2&short=off", "p2jcjfm"),
-        ("errors=10m%2010%25&load=1000", "dp66wtg"),
-        ("errors=0s%200.05%25&load=100&hour=off", "9xgx58q"),
-        ("errors=1h%205%25;%202h%200%25&least=3&seed=9", "bycpt3h"),
-        ("objective=99.99&short=off&ticket=off", "83kxj78"),
-        ("errors=10m%20100%25;%2010m20s%200%25&run=12h&at=1h", "jjkcm1z"),
-    ],
-};
+pub(super) type Spec = AlarmConfig;
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = alarm_static::alarm_static(render_static); }
+impl LabSpec for AlarmConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        labs::TIMELINE,
+        ("beside", timeline_page::SETTINGS),
+        ("quiet", strings::FALSE_ALERTS),
+        ("rules-file", strings::EXPORT),
+        ("results", timeline_page::RESULTS),
+        ("by-rule", strings::BY_RULE),
+        ("slow", strings::SLOW),
+        ("service", strings::SERVICE),
+        ("alarms", strings::ALARMS),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
 
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    view::static_view(&AlarmConfig::from_query(&props.query).0, props.viewport)
-}
+    fn page() -> Html {
+        html! { <view::AlarmLab /> }
+    }
 
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    labs::TIMELINE,
-    ("beside", timeline_page::SETTINGS),
-    ("quiet", strings::FALSE_ALERTS),
-    ("rules-file", strings::EXPORT),
-    ("results", timeline_page::RESULTS),
-    ("by-rule", strings::BY_RULE),
-    ("slow", strings::SLOW),
-    ("service", strings::SERVICE),
-    ("alarms", strings::ALARMS),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        view::static_view(self, props.viewport)
+    }
 
-fn report(query: &str) -> Report {
-    let (config, warnings) = AlarmConfig::from_query(query);
-    let outcome = run::outcome(&config.run);
-    let metrics = run::metrics(&config.run, &outcome);
-    let text = report::report(&config.run, &outcome, &metrics, &run::false_alerts_per_month(&config.run));
-    Report { text, fingerprint: outcome.fingerprint(), warnings }
+    fn summary(&self) -> RunSummary {
+        let outcome = run::outcome(&self.run);
+        let metrics = run::metrics(&self.run, &outcome);
+        let text = report::report(&self.run, &outcome, &metrics, &run::false_alerts_per_month(&self.run));
+        RunSummary { text, fingerprint: outcome.fingerprint() }
+    }
 }

@@ -35,11 +35,10 @@ mod view_model;
 mod working;
 mod year_strip;
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;
 use view_model::Direction;
@@ -47,50 +46,35 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <view::AvailabilityLab /> },
-    report,
-    canonical: |query| AvailabilityConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: Vec::new,
-    pinned_links: &[
-        ("", "9pf9z79"),
-        ("d=a+99%25+|+b+99%25&seed=7", "9162x80"),
-        ("d=2+of+3+app+mtbf+1000h+mttr+4h+>+db+3+nines&beta=5&mttr=30m&seed=42", "6dct6jc"),
-    ],
-};
+pub(super) type Spec = AvailabilityConfig;
 
-pub use self::clip::CLIP;
+impl LabSpec for AvailabilityConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        ("toolbar", strings::TOOLBAR_LABEL),
+        ("block-editor", strings::SELECTED),
+        ("results", strings::RESULT),
+        ("improve", strings::IMPROVE),
+        ("year", strings::YEAR),
+        ("replicas", strings::REPLICAS),
+        ("rhythms", strings::RELIABILITY),
+        ("nines", strings::NINES),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
+    const CLIP: Option<&'static LazyClip> = Some(&clip::CLIP);
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_static::availability_static(render_static); }
+    fn page() -> Html {
+        html! { <view::AvailabilityLab /> }
+    }
 
-/// Renders a scenario without interaction.
-fn render_static(props: &StaticViewProps) -> Html {
-    let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
-    static_view::static_diagram(&AvailabilityConfig::from_query(&props.query).0, direction)
-}
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
+        static_view::static_diagram(self, direction)
+    }
 
-/// The sections that an embedding page can hide: CSS class and heading.
-const HIDEABLE: &[EmbedOption] = &[
-    ("toolbar", strings::TOOLBAR_LABEL),
-    ("block-editor", strings::SELECTED),
-    ("results", strings::RESULT),
-    ("improve", strings::IMPROVE),
-    ("year", strings::YEAR),
-    ("replicas", strings::REPLICAS),
-    ("rhythms", strings::RELIABILITY),
-    ("nines", strings::NINES),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
-
-fn report(query: &str) -> Report {
-    let (config, warnings) = AvailabilityConfig::from_query(query);
-    let run = AvailabilityRun::new(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
+    fn summary(&self) -> RunSummary {
+        let run = AvailabilityRun::new(self);
+        RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
+    }
 }

@@ -11,40 +11,32 @@ use super::run::{CapRun, SideRun};
 use super::settings::{CapConfig, Side};
 use super::strings;
 use super::tabs;
-use super::triangle::{self, Response, Responses};
+use super::triangle::{Response, Responses};
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::live::TimeSeries;
-use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
-use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
-use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
-lazy_view! { static FINITE: (CapConfig, bool) => FiniteRun = cap_tabs::cap_finite(finite_run); }
-lazy_view! { static FINGERPRINT: CapConfig => String = cap_tabs::cap_fingerprint(fingerprint); }
-lazy_view! { static ACTION_MENU: SimPage<CapConfig> = cap_tabs::cap_action_menu(tabs::action_menu); }
-lazy_view! { static LAZY_TABS: SimPage<CapConfig> = cap_tabs::cap_tabs(tabs::render_tabs); }
-
-/// The parts of the lab's page.
-pub static PAGE: ClusterSpec<CapConfig> = ClusterSpec {
-    class: "simulated cap side-by-side",
-    controls,
-    finite: &FINITE,
-    fingerprint: &FINGERPRINT,
-    action_menu: &ACTION_MENU,
-    tabs: &LAZY_TABS,
-};
+cluster_spec! {
+    pub static PAGE: CapConfig = {
+        class: "simulated cap side-by-side",
+        controls: controls,
+        lazy_chunk: cap_tabs,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+    }
+}
 
 /// Runs a finite scenario, and makes room in each layout for the C/A/P diagram.
-fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
+pub fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
     let mut finite = FiniteRun::new(systems(config, &CapRun::new(config)), *is_narrow);
     let is_beside = finite.layouts.len() == 1 && !is_narrow;
     let (width, height) = if is_beside { Arrangement::Beside } else { Arrangement::Below }.extra_size();
@@ -92,12 +84,6 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
         System::new(strings::side(side.side), side.stats.experiment.clone(), styles, stored_at)
     };
     run.sides.iter().map(system).collect()
-}
-
-/// Renders a scenario without interaction.
-pub fn static_view(config: &CapConfig, viewport: Viewport) -> Html {
-    let finite = finite_run(&(config.clone(), viewport.is_narrow));
-    finite.static_view_with(config.initial_playhead(finite.timeline.end()), triangle::overlay)
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(clip); }

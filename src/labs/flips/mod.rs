@@ -19,58 +19,37 @@ mod view;
 
 use yew::{Html, html};
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(FlipsConfig::SETTINGS) }>(FlipsConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <view::FlipsLab /> },
-    report,
-    canonical: |query| FlipsConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: Vec::new,
-    pinned_links: &[
-        ("", "8fyvmh1"),
-        ("flips=44", "gf5z45n"),
-        ("flips=47-55", "kbj0b6r"),
-        ("flips=44-52-55", "3ndnqef"),
-        ("message=Hello&flips=1&lost=1", "5qj5wpk"),
-        ("lost=4", "twergp9"),
-        ("length=2975", "a7xrcyk"),
-    ],
-};
+pub(super) type Spec = FlipsConfig;
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = flips_static::flips_static(render_static); }
+impl LabSpec for FlipsConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        ("beside", strings::CONTROLS),
+        ("ways", strings::PATTERNS),
+        ("long", strings::LONG),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
 
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    let config = FlipsConfig::from_query(&props.query).0;
-    match config.is_long() {
-        true => crc_view::render(config.length, props.viewport.is_narrow, false),
-        false => svg::render(&config, &run::decode_all(&config), props.viewport.is_narrow),
+    fn page() -> Html {
+        html! { <view::FlipsLab /> }
     }
-}
 
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    ("beside", strings::CONTROLS),
-    ("ways", strings::PATTERNS),
-    ("long", strings::LONG),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        match self.is_long() {
+            true => crc_view::render(self.length, props.viewport.is_narrow, false),
+            false => svg::render(self, &run::decode_all(self), props.viewport.is_narrow),
+        }
+    }
 
-fn report(query: &str) -> Report {
-    let (config, warnings) = FlipsConfig::from_query(query);
-    Report { text: report::report(&config), fingerprint: run::fingerprint(&config), warnings }
+    fn summary(&self) -> RunSummary {
+        RunSummary { text: report::report(self), fingerprint: run::fingerprint(self) }
+    }
 }

@@ -21,76 +21,58 @@ mod tabs;
 mod view;
 mod view_matrix;
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use run::MembershipRun;
 use settings::MembershipConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::MEMBERSHIP;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <ClusterPage<MembershipConfig> spec={&view::PAGE} /> },
-    report,
-    canonical: |query| MembershipConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: crate::lab_kit::live::goal_queries::<MembershipConfig>,
-    pinned_links: &[
-        ("", "27nznnh"),
-        ("patience=8&do=1300+slow+r3+6000", "yad1xc4"),
-        ("servers=5&way=timeout&silence=3s&seed=7", "hmcwqfc"),
-        ("way=phi&phi=4&lat=exp+5ms&loss=5", "2435rja"),
-        ("every=300ms&answer=100ms&do=500+crash+r1;4000+restart+r1", "bz9adsz"),
-        ("servers=25&helpers=5&loss=20", "rwfrftj"),
-        ("patience=0&crowd=300", "nmmg4yf"),
-        ("servers=3&way=phi&phi=1&assume=exponential", "jmav4x2"),
-        ("servers=4&lat=wan&seed=9", "z8q5p70"),
-    ],
-};
+pub(super) type Spec = MembershipConfig;
 
-pub use self::view::CLIP;
+impl LabSpec for MembershipConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        labs::TIMELINE,
+        ("beside", strings::CONTROLS),
+        ("deeds-of-lab", labels::ACTIONS),
+        ("stages", strings::STAGES),
+        ("crowd", strings::LARGE_CLUSTER),
+        ("detector", strings::DETECTOR),
+        ("network", strings::NETWORK),
+        ("through-time", labels::SPACE_TIME),
+        ("log-panel", labels::LOG),
+        ("held", labels::STORED),
+        ("steps-panel", labels::STEPS),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
+    const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = membership_static::membership_static(render_static); }
-
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    crate::lab_kit::live::render_static::<MembershipConfig>(props)
-        .unwrap_or_else(|| view::static_view(&MembershipConfig::from_query(&props.query).0, props.viewport))
-}
-
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    labs::TIMELINE,
-    ("beside", strings::CONTROLS),
-    ("deeds-of-lab", labels::ACTIONS),
-    ("stages", strings::STAGES),
-    ("crowd", strings::LARGE_CLUSTER),
-    ("detector", strings::DETECTOR),
-    ("network", strings::NETWORK),
-    ("through-time", labels::SPACE_TIME),
-    ("log-panel", labels::LOG),
-    ("held", labels::STORED),
-    ("steps-panel", labels::STEPS),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
-
-fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::live_report::<MembershipConfig>(query) {
-        return report;
+    fn page() -> Html {
+        html! { <ClusterPage<MembershipConfig> spec={&view::PAGE} /> }
     }
-    let (config, warnings) = MembershipConfig::from_query(query);
-    let run = MembershipRun::compute(&config);
-    let fingerprint = run.experiment.recording.fingerprint();
-    Report { text: strings::report(&config, &run), fingerprint, warnings }
+
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        static_picture(self, props.viewport, view::finite_run)
+    }
+
+    fn summary(&self) -> RunSummary {
+        if let Some(summary) = live_summary(self) {
+            return summary;
+        }
+        let run = MembershipRun::compute(self);
+        let fingerprint = run.experiment.recording.fingerprint();
+        RunSummary { text: strings::report(self, &run), fingerprint }
+    }
+
+    fn goal_queries() -> Vec<String> {
+        goal_queries::<Self>()
+    }
 }

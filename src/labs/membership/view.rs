@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use yew::prelude::*;
-
 use super::controls::controls;
 use super::observations::{ROWS, downtime_bands};
 use super::ring::{self, omit_fault_labels};
@@ -11,38 +9,31 @@ use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::tabs;
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::live::{LiveLab, LiveViewModel};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
-use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
-use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
-lazy_view! { static FINITE: (MembershipConfig, bool) => FiniteRun = membership_tabs::membership_finite(finite_run); }
-lazy_view! { static FINGERPRINT: MembershipConfig => String = membership_tabs::membership_fingerprint(fingerprint); }
-lazy_view! { static ACTION_MENU: SimPage<MembershipConfig> = membership_tabs::membership_action_menu(tabs::action_menu); }
-lazy_view! { static LAZY_TABS: SimPage<MembershipConfig> = membership_tabs::membership_tabs(tabs::render_tabs); }
-
-/// The parts of the lab's page.
-pub static PAGE: ClusterSpec<MembershipConfig> = ClusterSpec {
-    class: "simulated membership",
-    controls,
-    finite: &FINITE,
-    fingerprint: &FINGERPRINT,
-    action_menu: &ACTION_MENU,
-    tabs: &LAZY_TABS,
-};
+cluster_spec! {
+    pub static PAGE: MembershipConfig = {
+        class: "simulated membership",
+        controls: controls,
+        lazy_chunk: membership_tabs,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+    }
+}
 
 /// Runs a finite scenario. Its history shows crashes, detections and false positives, as in a live run.
-fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
+pub fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
     let MembershipRun { experiment, views, .. } = MembershipRun::compute(config);
     let (protocol, setup, steps) = (config.protocol(), config.setup(), &config.scenario.steps);
     let marks = ring::marks(&views, config.detector, experiment.recording.journeys(), steps);
@@ -55,12 +46,6 @@ fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
     *model = LiveViewModel { bands: downtime_bands(steps), ..marked };
     omit_fault_labels(Rc::make_mut(&mut finite.layouts[0]));
     FiniteRun { rows: ROWS.into(), ..finite }
-}
-
-/// Renders a scenario without interaction.
-pub fn static_view(config: &MembershipConfig, viewport: Viewport) -> Html {
-    let finite = finite_run(&(config.clone(), viewport.is_narrow));
-    finite.static_view_with(config.initial_playhead(finite.timeline.end()), MembershipConfig::overlay)
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::membership_clip(clip); }

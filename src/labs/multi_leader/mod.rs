@@ -17,75 +17,60 @@ mod tabs;
 mod version_vectors;
 mod view;
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use run::MultiLeaderRun;
 use settings::MultiConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::MULTI_LEADER;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(MultiConfig::SETTINGS) }>(MultiConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <ClusterPage<MultiConfig> spec={&view::PAGE} /> },
-    report,
-    canonical: |query| MultiConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: crate::lab_kit::live::goal_queries::<MultiConfig>,
-    pinned_links: &[
-        ("", "yj3bdmr"),
-        ("story=cart&sites=3&followers=2&topology=ring&conflicts=merge&seed=7&lat=exp+5ms", "32ym1dt"),
-        (
-            "sites=3&followers=0&topology=star&conflicts=siblings&between=20ms&ask=turns&lat=2ms..8ms&loss=10&dup=10&seed=42&do=0..200/20+write+c0+x;7..200/30+write+c1+x;11..200/25+read+c2+x;60+crash+r0;140+restart+r0",
-            "25rp8mt",
-        ),
-    ],
-};
+pub(super) type Spec = MultiConfig;
 
-pub use self::view::CLIP;
+impl LabSpec for MultiConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        labs::TIMELINE,
+        ("beside", strings::MAIN_CONTROLS),
+        ("deeds-of-lab", labels::ACTIONS),
+        ("conflicts-of-leaders", strings::CONFLICTS_PANEL),
+        ("far", strings::REMOTE_LEADER),
+        ("comparing", strings::COMPARING),
+        ("topologies", strings::TOPOLOGIES),
+        ("network", strings::NETWORK),
+        ("more", strings::MORE),
+        ("through-time", labels::SPACE_TIME),
+        ("log-panel", labels::LOG),
+        ("held", labels::STORED),
+        ("steps-panel", labels::STEPS),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
+    const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_static::multi_leader_static(render_static); }
-
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    crate::lab_kit::live::render_static::<MultiConfig>(props)
-        .unwrap_or_else(|| view::static_view(&MultiConfig::from_query(&props.query).0, props.viewport))
-}
-
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    labs::TIMELINE,
-    ("beside", strings::MAIN_CONTROLS),
-    ("deeds-of-lab", labels::ACTIONS),
-    ("conflicts-of-leaders", strings::CONFLICTS_PANEL),
-    ("far", strings::REMOTE_LEADER),
-    ("comparing", strings::COMPARING),
-    ("topologies", strings::TOPOLOGIES),
-    ("network", strings::NETWORK),
-    ("more", strings::MORE),
-    ("through-time", labels::SPACE_TIME),
-    ("log-panel", labels::LOG),
-    ("held", labels::STORED),
-    ("steps-panel", labels::STEPS),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
-
-fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::live_report::<MultiConfig>(query) {
-        return report;
+    fn page() -> Html {
+        html! { <ClusterPage<MultiConfig> spec={&view::PAGE} /> }
     }
-    let (config, warnings) = MultiConfig::from_query(query);
-    let run = MultiLeaderRun::compute(&config);
-    let fingerprint = run.stats.experiment.recording.fingerprint();
-    Report { text: strings::report(&config, &run), fingerprint, warnings }
+
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        static_picture(self, props.viewport, view::finite_run)
+    }
+
+    fn summary(&self) -> RunSummary {
+        if let Some(summary) = live_summary(self) {
+            return summary;
+        }
+        let run = MultiLeaderRun::compute(self);
+        let fingerprint = run.stats.experiment.recording.fingerprint();
+        RunSummary { text: strings::report(self, &run), fingerprint }
+    }
+
+    fn goal_queries() -> Vec<String> {
+        goal_queries::<Self>()
+    }
 }

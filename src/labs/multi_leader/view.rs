@@ -10,36 +10,29 @@ use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::tabs;
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
-use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
-use crate::ui::viewport::Viewport;
 
-lazy_view! { static FINITE: (MultiConfig, bool) => FiniteRun = multi_leader_tabs::multi_leader_finite(finite_run); }
-lazy_view! { static FINGERPRINT: MultiConfig => String = multi_leader_tabs::multi_leader_fingerprint(fingerprint); }
-lazy_view! { static ACTION_MENU: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_action_menu(tabs::action_menu); }
-lazy_view! { static LAZY_TABS: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_tabs(tabs::render_tabs); }
-
-/// The parts of the lab's page.
-pub static PAGE: ClusterSpec<MultiConfig> = ClusterSpec {
-    class: "simulated leaders",
-    controls: main_controls,
-    finite: &FINITE,
-    fingerprint: &FINGERPRINT,
-    action_menu: &ACTION_MENU,
-    tabs: &LAZY_TABS,
-};
+cluster_spec! {
+    pub static PAGE: MultiConfig = {
+        class: "simulated leaders",
+        controls: main_controls,
+        lazy_chunk: multi_leader_tabs,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+    }
+}
 
 /// Runs a finite scenario.
-fn finite_run((config, is_narrow): &(MultiConfig, bool)) -> FiniteRun {
+pub fn finite_run((config, is_narrow): &(MultiConfig, bool)) -> FiniteRun {
     FiniteRun::new(vec![system(config)], *is_narrow)
 }
 
@@ -50,12 +43,6 @@ fn system(config: &MultiConfig) -> System {
     let (sites, config) = (config.site_layout(), config.clone());
     let values_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
     System::new(super::LAB.title, experiment, MULTI_LEADER, values_at).with_sites(sites)
-}
-
-/// Renders a finite scenario without interaction.
-pub fn static_view(config: &MultiConfig, viewport: Viewport) -> Html {
-    let run = finite_run(&(config.clone(), viewport.is_narrow));
-    run.static_view(config.initial_playhead(run.timeline.end()))
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::multi_leader_clip(clip); }

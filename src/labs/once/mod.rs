@@ -22,58 +22,38 @@ use faultline_model::delivery_semantics::{DeliveryRun, table};
 use faultline_model::prng::{Fnv1a, base32_id};
 use yew::{Html, html};
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use settings::OnceConfig;
 
 const LAB: Lab = content::rows::ONCE;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(OnceConfig::SETTINGS) }>(OnceConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <view::OnceLab /> },
-    report,
-    canonical: |query| OnceConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: Vec::new,
-    pinned_links: &[
-        ("", "6sz5db3"),
-        ("order=done-pay-note&tie=pay-note&crashes=3&work=40s", "zbadf2q"),
-        ("order=note-done-pay&tie=note-done&tries=2&crashes=2", "nba99t6"),
-        ("number=none&order=pay-done-note&wait=1s&work=3s&tries=3", "n57jwb6"),
-        ("error=forgotten&keep=forever&tie=pay-done&crashes=4&loss=30&row=3", "shgzvt6"),
-        ("number=try&error=kept&keep=1m&wait=2m", "dt086pq"),
-    ],
-};
+pub(super) type Spec = OnceConfig;
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = once_static::once_static(render_static); }
+impl LabSpec for OnceConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        ("beside", strings::CONTROLS),
+        ("happened", strings::EVENT_LOG),
+        ("orders", strings::ORDERS),
+        ("chances", strings::REDELIVERY),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
 
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    let config = OnceConfig::from_query(&props.query).0;
-    svg::render(&config.plan, &table(&config.plan), props.viewport.is_narrow, None, false)
-}
+    fn page() -> Html {
+        html! { <view::OnceLab /> }
+    }
 
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    ("beside", strings::CONTROLS),
-    ("happened", strings::EVENT_LOG),
-    ("orders", strings::ORDERS),
-    ("chances", strings::REDELIVERY),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        svg::render(&self.plan, &table(&self.plan), props.viewport.is_narrow, None, false)
+    }
 
-fn report(query: &str) -> Report {
-    let (config, warnings) = OnceConfig::from_query(query);
-    let runs = table(&config.plan);
-    Report { text: report::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
+    fn summary(&self) -> RunSummary {
+        let runs = table(&self.plan);
+        RunSummary { text: report::report(self, &runs), fingerprint: fingerprint(&runs) }
+    }
 }
 
 /// Returns a short hash of the events in all runs.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_model::world::World;
-use yew::prelude::*;
 
 use super::history::ClusterHistory;
 use super::layout::cluster_layout;
@@ -15,11 +14,9 @@ use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::RAFT;
-use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
-use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
 /// Runs a finite scenario.
@@ -46,12 +43,6 @@ pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
     (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));
     panel.lab_data = LabData::new(Rc::new(history));
     FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
-}
-
-/// Renders a scenario without interaction.
-pub fn render_static(config: &RaftConfig, viewport: Viewport) -> Html {
-    let finite = finite_run(&(config.clone(), viewport.is_narrow));
-    finite.static_view_with(config.initial_playhead(finite.timeline.end()), overlay)
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_clip(clip); }

@@ -23,7 +23,6 @@ use crate::lab_kit::live::{
     READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, trace_fingerprint,
     with_clients,
 };
-use crate::lab_kit::sim::live_params::phases;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
@@ -77,6 +76,10 @@ impl LiveLab for RaftConfig {
         let panel = &model.panels[0];
         let routes = panel.leader.at(at).map(|leader| [(0, *leader), (1, *leader)]);
         cluster_layout(panel.servers.len() as u8, 2, routes.as_ref().map_or(&[], |routes| routes), is_narrow)
+    }
+
+    fn report_details(&self, model: &LiveViewModel, now: Tick) -> String {
+        server_report(self, model, now)
     }
 
     fn overlay(context: &OverlayContext) -> Html {
@@ -219,13 +222,12 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
 }
 
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
-pub fn server_report(config: &RaftConfig, until: Tick) -> String {
-    let model = RaftConfig::simulate(&phases(config), until);
+fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> String {
     let (narration, mut text) = (&model.panels[0].narration, "Servers:\n".to_owned());
-    for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)) {
+    for (at, sentence) in narration.times().filter(|at| *at <= until).filter_map(|at| narration.entry_at(at)) {
         let _ = writeln!(text, "  {}: {}", at.compact(), strip_terms(sentence));
     }
-    let Some(history) = ClusterHistory::of(&model) else {
+    let Some(history) = ClusterHistory::of(model) else {
         return text;
     };
     for (server, state) in (0..config.servers).filter_map(|server| Some((server, history.state(server, until)?))) {

@@ -23,74 +23,57 @@ mod theory;
 mod trials;
 mod view;
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use settings::RaftConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::RAFT;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <ClusterPage<RaftConfig> spec={&view::PAGE} /> },
-    report,
-    canonical: |query| RaftConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: crate::lab_kit::live::goal_queries::<RaftConfig>,
-    pinned_links: &[
-        ("", "2ffbps9"),
-        ("servers=5", "eexg78y"),
-        ("newest=off", "hfed2nf"),
-        ("log=off&seed=2", "v7z0e75"),
-        ("servers=7&prevote=on", "6gcfcy2"),
-        ("match=off&loss=2", "xsqywbe"),
-    ],
-};
+pub(super) type Spec = RaftConfig;
 
-pub use self::finite::CLIP;
+impl LabSpec for RaftConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        labs::TIMELINE,
+        ("beside", strings::RULES),
+        ("deeds-of-lab", labels::ACTIONS),
+        ("trials", strings::TRIALS),
+        ("elections", strings::ELECTIONS),
+        ("network", strings::NETWORK),
+        ("through-time", labels::SPACE_TIME),
+        ("log-panel", labels::LOG),
+        ("held", labels::STORED),
+        ("steps-panel", labels::STEPS),
+        labs::NAMED_CONFIGS,
+        labs::REAL_SYSTEM,
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
+    const CLIP: Option<&'static LazyClip> = Some(&finite::CLIP);
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_static::raft_static(render_static); }
-
-/// Renders a scenario as a static visualisation.
-fn render_static(request: &StaticViewProps) -> Html {
-    crate::lab_kit::live::render_static::<RaftConfig>(request)
-        .unwrap_or_else(|| finite::render_static(&RaftConfig::from_query(&request.query).0, request.viewport))
-}
-
-/// The sections that an embed can hide, each with its CSS class and heading.
-const HIDEABLE: &[EmbedOption] = &[
-    labs::TIMELINE,
-    ("beside", strings::RULES),
-    ("deeds-of-lab", labels::ACTIONS),
-    ("trials", strings::TRIALS),
-    ("elections", strings::ELECTIONS),
-    ("network", strings::NETWORK),
-    ("through-time", labels::SPACE_TIME),
-    ("log-panel", labels::LOG),
-    ("held", labels::STORED),
-    ("steps-panel", labels::STEPS),
-    labs::NAMED_CONFIGS,
-    labs::REAL_SYSTEM,
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
-
-fn report(query: &str) -> Report {
-    let (config, warnings) = RaftConfig::from_query(query);
-    if let Some((report, until)) =
-        crate::lab_kit::live::live_report::<RaftConfig>(query).zip(config.scenario.live.until)
-    {
-        return Report { text: report.text + &live::server_report(&config, until), ..report };
+    fn page() -> Html {
+        html! { <ClusterPage<RaftConfig> spec={&view::PAGE} /> }
     }
-    let experiment = run::experiment(&config);
-    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), warnings }
+
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        static_picture(self, props.viewport, finite::finite_run)
+    }
+
+    fn summary(&self) -> RunSummary {
+        if let Some(summary) = live_summary(self) {
+            return summary;
+        }
+        let experiment = run::experiment(self);
+        RunSummary { text: strings::report(self, &experiment), fingerprint: experiment.recording.fingerprint() }
+    }
+
+    fn goal_queries() -> Vec<String> {
+        goal_queries::<Self>()
+    }
 }

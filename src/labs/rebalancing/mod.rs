@@ -24,66 +24,48 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{LabDescriptor, Report, StaticViewProps};
+use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
-use crate::ui::lazy::lazy_view;
 use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::REBALANCING;
 
-/// The lab's descriptor.
-pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
-    lab: LAB,
-    lockable: &lockable::<_, { n_lockable(RebalancingConfig::SETTINGS) }>(RebalancingConfig::SETTINGS),
-    hideable: HIDEABLE,
-    view: || html! { <view::RebalancingLab /> },
-    report,
-    canonical: |query| RebalancingConfig::from_query(query).0.to_query(),
-    static_view: render_static,
-    goal_queries: Vec::new,
-    pinned_links: &[
-        ("", "vj6xwg9"),
-        ("scheme=mod&n=10&v=100&keys=100000&do=add;+fail+n3;+grow+2;+remove+n0", "d6171ts"),
-        (
-            "n=6&w=n0=2+n3=4&v=1&shards=48&split=5&per=16&keys=5000&gb=80&mbs=50&do=add+2+weight+2;+shrink+1.5&seed=7",
-            "1z994jy",
-        ),
-    ],
-};
+pub(super) type Spec = RebalancingConfig;
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = rebalancing_static::rebalancing_static(render_static); }
+impl LabSpec for RebalancingConfig {
+    const HIDEABLE: &'static [EmbedOption] = &[
+        ("beside", strings::SETTINGS),
+        ("deeds", strings::ACTIONS),
+        ("changes", strings::CHANGES_LIST),
+        ("compared", strings::COMPARED),
+        ("asked", strings::KEY),
+        ("figures", strings::METRICS),
+        ("loads", strings::LOADS),
+        ("more", strings::MORE),
+        ("clients", strings::CLIENTS_TITLE),
+        ("tokens", strings::TOKENS),
+        ("moved-curve", strings::MOVED_CURVE),
+        ("even-curve", strings::EVEN_CURVE),
+        ("overload", strings::overload::TITLE),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
 
-/// Renders the static visualisation for a query.
-fn render_static(props: &StaticViewProps) -> Html {
-    view::static_view(&RebalancingConfig::from_query(&props.query).0)
-}
+    fn page() -> Html {
+        html! { <view::RebalancingLab /> }
+    }
 
-/// Sections that an embed can hide, as (CSS class, heading).
-const HIDEABLE: &[EmbedOption] = &[
-    ("beside", strings::SETTINGS),
-    ("deeds", strings::ACTIONS),
-    ("changes", strings::CHANGES_LIST),
-    ("compared", strings::COMPARED),
-    ("asked", strings::KEY),
-    ("figures", strings::METRICS),
-    ("loads", strings::LOADS),
-    ("more", strings::MORE),
-    ("clients", strings::CLIENTS_TITLE),
-    ("tokens", strings::TOKENS),
-    ("moved-curve", strings::MOVED_CURVE),
-    ("even-curve", strings::EVEN_CURVE),
-    ("overload", strings::overload::TITLE),
-    labs::PREDICTIONS,
-    labs::CHALLENGES,
-    labs::SHARE,
-];
+    fn picture(&self, _: &StaticViewProps) -> Html {
+        view::static_view(self)
+    }
 
-fn report(query: &str) -> Report {
-    let (config, warnings) = RebalancingConfig::from_query(query);
-    let run = RebalancingRun::compute(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
+    fn summary(&self) -> RunSummary {
+        let run = RebalancingRun::compute(self);
+        RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
+    }
 }

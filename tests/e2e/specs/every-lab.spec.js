@@ -4,6 +4,7 @@ import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pa
 import { LAB_IDS, labField, labPage, labPath, openLab } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
 import { expect, knobsOf, STILL, test } from "../support/faultline.js";
+import { labChecks } from "../support/lab-checks.js";
 import { expectNoViolations, expectToFit, smallLetters, violations } from "../support/look.js";
 import {
   asPhone,
@@ -30,54 +31,6 @@ const PROJECTORS = [
   { size: { width: 1024, height: 768 }, minFontSize: 0 },
 ];
 
-/** The labs that export their stage, each with the sections whose pictures it must offer too, by their `hide=` names. */
-const PICTURES = {
-  availability: ["year"],
-  replication_log: [],
-  single_leader: ["through-time"],
-  multi_leader: ["comparing", "through-time"],
-  quorum: ["through-time", "staleness"],
-  cap: ["through-time"],
-  raft: ["through-time"],
-  families: [],
-  placement: ["routing"],
-  rebalancing: ["moved-curve", "even-curve"],
-  cache: ["figures"],
-  balancing: [],
-  queues: ["times", "presence", "machines"],
-  once: [],
-  commit: [],
-  saved: [],
-  membership: ["through-time"],
-  healing: [],
-  alarm: [],
-};
-
-/** States that draw something the default state does not. They get their own accessibility and layout check. */
-const OTHER_STATES = {
-  alarm: ["errors=0s 0.05%&load=10"],
-  cache: ["room=2000", "show=rules", "show=steps"],
-  healing: ["trouble=load&pods=3&busy=67&scale=80", "trouble=bug"],
-  placement: ["data=users&access=celebrity&hot=1&weights=2"],
-  rebalancing: ["scheme=mod", "n=30&scheme=rendezvous", "scheme=jump&do=remove n0", "n=999&v=100&keys=100"],
-  storm: ["queue=100", "breaker=polly&run=60s"],
-};
-
-/** Lockable settings that have no form control in the default state. */
-const WITHOUT_CONTROL = {
-  multi_leader: ["a", "b", "gap"],
-  cap: ["each", "workload"],
-  clocks: ["b", "cut", "order"],
-  placement: ["percent", "show"],
-  rebalancing: ["per", "shards", "split", "at"],
-  cache: ["typed", "places"],
-  raft: ["logs"],
-  membership: ["silence", "phi", "assume"],
-};
-
-/** Settings that are edited inside a sentence, as a query that shows the sentence. */
-const INLINE_SETTINGS = { balancing: "load=300", cache: "load=300&hits=90&db=400", queues: "load=300", storm: "work=40ms" };
-
 for (const id of LAB_IDS) {
   test(`${id}: story, challenges, layout, presenter mode, export, accessibility, translation and embed`, async ({ page }) => {
     test.slow();
@@ -99,9 +52,9 @@ for (const id of LAB_IDS) {
       }));
     await test.step("presenter mode", () => atSize(page, PROJECTORS[0].size, () => checkPresenterMode(lab)));
     await test.step("all tabs fit small screens", () => checkAllTabsFit(lab));
-    if (id in PICTURES) await test.step("export", () => checkExport(lab));
+    if (labChecks(id).checksExport) await test.step("export", () => checkExport(lab));
     await test.step("accessibility", () => expectNoViolations(page));
-    for (const query of OTHER_STATES[id] ?? []) await test.step(query, () => checkOtherState(lab, query));
+    for (const query of labChecks(id).otherStates) await test.step(query, () => checkOtherState(lab, query));
     await test.step("translation", () => checkTranslation(lab));
     await test.step("embed", () => checkEmbed(lab));
   });
@@ -206,7 +159,7 @@ async function checkAllTabsFit(lab) {
 
 async function checkExport(lab) {
   const { page, id } = lab;
-  const sections = [lab.stage, ...PICTURES[id].map((name) => page.locator(`section.${name}`))];
+  const sections = [lab.stage, ...labChecks(id).pictures.map((name) => page.locator(`section.${name}`))];
   for (const section of sections) await expect(section.locator("svg").first()).toBeVisible({ timeout: 15_000 });
   const [stage, ...others] = await Promise.all(sections.map((section) => section.getAttribute("aria-label")));
   const { open, pictures, save } = imageDialog(lab);
@@ -268,10 +221,10 @@ async function checkTranslation(lab) {
 async function checkEmbed(lab) {
   const { page, id } = lab;
   const settings = knobsOf(id, "key").map(([, key, label]) => ({ key, label }));
-  const inline = [...new URLSearchParams(INLINE_SETTINGS[id]).keys()];
+  const inline = [...new URLSearchParams(labChecks(id).inlineSettings).keys()];
   await lab.open(`embed=1&lock=${settings.map(({ key }) => key)}`);
   for (const { key, label } of settings) {
-    if (inline.includes(key) || WITHOUT_CONTROL[id]?.includes(key)) continue;
+    if (inline.includes(key) || labChecks(id).withoutControl.includes(key)) continue;
     await lab.embed.expectLocked(label);
   }
 
@@ -287,6 +240,6 @@ async function checkEmbed(lab) {
   for (const name of parts) await expect(lab.embed.part(name), name).toBeAttached();
 
   if (inline.length === 0) return;
-  await lab.open(`embed=1&lock=${inline}&${INLINE_SETTINGS[id]}`);
+  await lab.open(`embed=1&lock=${inline}&${labChecks(id).inlineSettings}`);
   for (const key of inline) await expect(lab.embed.inlineSetting(key), key).toBeDisabled();
 }

@@ -1,0 +1,57 @@
+//! The parts that a simulator lab supplies to its page.
+
+use yew::Html;
+
+use crate::lab_kit::live::LiveLab;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::page::SimPage;
+use crate::ui::lazy::LazyView;
+
+/// What a lab supplies to its page, besides its [`LiveLab`] implementation.
+pub struct ClusterSpec<C: LiveLab> {
+    /// The lab's CSS class.
+    pub class: &'static str,
+    /// Renders the controls beside the picture.
+    pub controls: fn(&Session<C>) -> Html,
+    /// Runs a finite scenario. The flag selects the narrow layout.
+    pub finite: &'static LazyView<(C, bool), FiniteRun>,
+    /// Computes the fingerprint of a live run.
+    pub fingerprint: &'static LazyView<C, String>,
+    /// The menu of faults and requests in a finite scenario.
+    pub action_menu: &'static LazyView<SimPage<C>>,
+    pub tabs: &'static LazyView<SimPage<C>>,
+}
+
+/// Declares a [`ClusterSpec`]. The functions after `lazy_chunk` are loaded with that chunk.
+macro_rules! cluster_spec {
+    (pub static $spec:ident: $config:ty = {
+        class: $class:literal,
+        controls: $controls:path,
+        lazy_chunk: $chunk:ident,
+        finite: $finite:path,
+        action_menu: $action_menu:path,
+        tabs: $tabs:path,
+    }) => {
+        pub static $spec: $crate::lab_kit::cluster_page::ClusterSpec<$config> = {
+            use $crate::lab_kit::live::fingerprint;
+            use $crate::lab_kit::sim::{finite::FiniteRun, page::SimPage};
+            use $crate::ui::lazy::lazy_view;
+
+            lazy_view! { static FINITE: ($config, bool) => FiniteRun = $chunk::load_finite($finite); }
+            lazy_view! { static FINGERPRINT: $config => String = $chunk::load_fingerprint(fingerprint); }
+            lazy_view! { static ACTION_MENU: SimPage<$config> = $chunk::load_action_menu($action_menu); }
+            lazy_view! { static TABS: SimPage<$config> = $chunk::load_tabs($tabs); }
+            $crate::lab_kit::cluster_page::ClusterSpec {
+                class: $class,
+                controls: $controls,
+                finite: &FINITE,
+                fingerprint: &FINGERPRINT,
+                action_menu: &ACTION_MENU,
+                tabs: &TABS,
+            }
+        };
+    };
+}
+
+pub(crate) use cluster_spec;

@@ -33,6 +33,9 @@ pub enum Command {
         /// The lab's settings and steps, as an unencoded query string
         #[arg(allow_hyphen_values = true)]
         query: Option<String>,
+        /// Print one JSON object, with the lab, query, fingerprint, notes, lines and numeric results
+        #[arg(long)]
+        json: bool,
     },
     /// List the settings that an embed can lock and the elements that it can hide
     #[command(visible_alias = "knobs")]
@@ -136,7 +139,11 @@ mod tests {
             js: false,
         };
         let hunt = |js| Command::Hunt { file: "a.js".into(), challenge: "one-leader".into(), js };
-        let report = |lab: &str, query: Option<&str>| Command::Report { lab: lab.into(), query: query.map(Into::into) };
+        let report = |lab: &str, query: Option<&str>| Command::Report {
+            lab: lab.into(),
+            query: query.map(Into::into),
+            json: false,
+        };
         for (args, expected) in [
             (&[][..], serve(8080, false)),
             (&["--no-open", "--port", "9000"], serve(9000, true)),
@@ -156,6 +163,16 @@ mod tests {
             (&["hunt", "a.js", "one-leader", "--js"], hunt(true)),
         ] {
             assert_eq!(parse_args(args).expect("a valid command line"), expected, "{args:?}");
+        }
+    }
+
+    #[test]
+    fn the_json_flag_is_never_taken_for_a_query() {
+        for position in 1..=3 {
+            let mut args = vec!["report", "quorum", "r=1"];
+            args.insert(position, "--json");
+            let expected = Command::Report { lab: "quorum".into(), query: Some("r=1".into()), json: true };
+            assert_eq!(parse_args(&args).expect("a valid command line"), expected);
         }
     }
 

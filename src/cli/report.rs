@@ -1,23 +1,45 @@
-//! `faultline report` and `faultline embed-options`: a lab's results and embed options as text.
+//! `faultline report` and `faultline embed-options`: a lab's results and embed options.
 
 use faultline::content::LABS;
 use faultline::labs;
-use faultline::platform::query;
+use faultline::platform::permalink;
+use faultline::platform::query::{self, QueryParams};
+use serde_json::{Value, json};
 
-/// Runs a lab and returns its report. Warnings about the query go to stderr.
+/// Runs a lab and returns its report. Notes about the query go to stderr, or into the JSON.
 ///
 /// Without a `query`, `lab` may also be the URL of a lab.
-pub fn report(lab: &str, query: Option<&str>) -> Result<String, String> {
+pub fn report(lab: &str, query: Option<&str>, as_json: bool) -> Result<String, String> {
     let (lab, query) = match query {
         Some(query) => (lab, &*query::encode_query(query)),
         None => split_url(lab),
     };
     let descriptor = labs::descriptor(lab).ok_or_else(|| unknown_lab(lab))?;
     let report = (descriptor.report)(query);
-    for warning in &report.warnings {
-        eprintln!("note: {warning}");
+    let trace = QueryParams::parse(query).take_text("trace").filter(|trace| !trace.is_empty());
+    let mismatch = trace.and_then(|trace| permalink::mismatch_warning(&trace, &report.fingerprint));
+    let warnings = report.warnings.iter().map(ToString::to_string);
+    let notes: Vec<String> = warnings.chain(mismatch.map(|(title, text)| format!("trace: {title}. {text}"))).collect();
+    if !as_json {
+        notes.iter().for_each(|note| eprintln!("note: {note}"));
+        return Ok(format!("{}\nFingerprint: {}", report.text, report.fingerprint));
     }
-    Ok(format!("{}\nFingerprint: {}", report.text, report.fingerprint))
+    let results: Value =
+        (descriptor.numbers)(query).into_iter().map(|(key, value)| (key, json_number(value))).collect();
+    let object = json!({
+        "lab": lab,
+        "query": (descriptor.canonical)(query),
+        "fingerprint": report.fingerprint,
+        "notes": notes,
+        "lines": report.text.lines().collect::<Vec<_>>(),
+        "results": results,
+    });
+    Ok(object.to_string())
+}
+
+/// Writes a whole number without a fraction, so that typed languages can read a count as an integer.
+fn json_number(value: f64) -> Value {
+    if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
 }
 
 /// Returns a lab's embed options, as tab-separated lines of kind, name and label.
@@ -28,6 +50,7 @@ pub fn embed_options(lab: &str) -> Result<String, String> {
 
 /// Splits `https://…/labs/quorum/?r=1`, or any suffix of it that includes the lab's id, into the id and the query.
 fn split_url(url: &str) -> (&str, &str) {
+    let url = url.split_once('#').map_or(url, |(url, _)| url);
     let rest = url.rsplit_once("labs/").map_or(url, |(_, rest)| rest);
     let (lab, query) = rest.split_once('?').unwrap_or((rest, ""));
     (lab.trim_end_matches('/'), query)
@@ -44,15 +67,59 @@ mod tests {
 
     #[test]
     fn a_url_gives_the_same_report_as_its_lab_and_query() {
-        let expected = report("quorum", Some("r=1&do=0 crash r2")).expect("a report");
-        assert_eq!(report("https://example.org/course/labs/quorum/?r=1&do=0+crash+r2", None), Ok(expected.clone()));
-        assert_eq!(report("quorum", None), report("quorum", Some("")));
-        assert_ne!(report("quorum", None), Ok(expected));
+        let expected = report("quorum", Some("r=1&do=0 crash r2"), false).expect("a report");
+        assert_eq!(
+            report("https://example.org/course/labs/quorum/?r=1&do=0+crash+r2", None, false),
+            Ok(expected.clone())
+        );
+        assert_eq!(report("quorum", None, false), report("quorum", Some(""), false));
+        assert_ne!(report("quorum", None, false), Ok(expected));
+    }
+
+    fn json_report(url: &str) -> Value {
+        report(url, None, true).expect("a report").parse().expect("valid JSON")
+    }
+
+    #[test]
+    fn only_a_trace_that_differs_is_noted() {
+        let copied = json_report("labs/quorum/?live=156ms&r=1&do=&at=100ms&trace=2.v0nc2w6#main");
+        assert_eq!((&copied["fingerprint"], &copied["notes"]), (&json!("v0nc2w6"), &json!([])));
+        let note = json_report("quorum?r=1&trace=2.aaaaaaa")["notes"][0].to_string();
+        assert!(note.contains("aaaaaaa") && note.contains("9nbp71g"), "{note}");
+    }
+
+    #[test]
+    fn the_json_has_the_lines_of_the_text_and_the_query_that_ran() {
+        let (json, text) = (json_report("quorum?w=99&r=1"), report("quorum", Some("r=1"), false).unwrap());
+        assert_eq!((&json["lab"], &json["query"]), (&json!("quorum"), &json!("r=1")));
+        assert_eq!(json["notes"].as_array().unwrap().len(), 1);
+        assert_eq!(json["lines"], json!(text.rsplit_once('\n').unwrap().0.lines().collect::<Vec<_>>()));
+        assert_eq!(json_report("commit")["results"], json!({}));
+    }
+
+    #[test]
+    fn the_results_are_right_and_documented() {
+        let manual = include_str!("../../docs/reports.md");
+        for (url, key, expected) in [
+            ("quorum", "read_availability", 0.999_702),
+            ("quorum?live=156ms&r=1&do=&set=100ms+r=3", "overlap", 2.0),
+            ("cap", "cp_failed_requests", 2.0),
+            ("cap?live=on", "ap_stale_reads", 0.0),
+            ("cap?live=on&workload=bank", "cp_overdrawn_months", 0.0),
+            ("availability?d=a+99%25+>+b+99%25", "availability", 0.9801),
+        ] {
+            let results = &json_report(url)["results"];
+            assert!((results[key].as_f64().expect(key) - expected).abs() < 1e-12, "{url}: {results}");
+            for key in results.as_object().unwrap().keys() {
+                let key = key.trim_start_matches("cp_").trim_start_matches("ap_");
+                assert!(manual.contains(&format!("`{key}`")), "docs/reports.md lacks {key}");
+            }
+        }
     }
 
     #[test]
     fn an_unknown_lab_lists_the_known_ones() {
-        let error = report("qorum", None).expect_err("no such lab");
+        let error = report("qorum", None, false).expect_err("no such lab");
         assert!(error.contains("`qorum`") && error.contains("quorum"), "{error}");
     }
 }

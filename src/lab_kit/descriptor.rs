@@ -15,6 +15,9 @@ pub type EmbedOption = (&'static str, &'static str);
 /// A lab's lazily loaded runs for cards to play.
 pub type LazyClip = LazyView<StaticViewProps, RunClip>;
 
+/// A run's main results, as keys and values.
+pub type Numbers = Vec<(String, f64)>;
+
 /// What a lab does with its configuration.
 pub trait LabSpec: Config {
     /// The elements that an embed can hide, as CSS class and label.
@@ -30,6 +33,11 @@ pub trait LabSpec: Config {
 
     /// Runs the scenario and describes the outcome.
     fn summary(&self) -> RunSummary;
+
+    /// Returns the main results as numbers. Their keys are documented in `docs/reports.md`, and never change.
+    fn numbers(&self) -> Numbers {
+        Numbers::new()
+    }
 
     /// Returns the unencoded queries of the runs that the live goals start from, and of their solutions.
     fn goal_queries() -> Vec<String> {
@@ -60,6 +68,8 @@ pub struct LabDescriptor {
     pub view: fn() -> Html,
     /// Runs the scenario in a query string and describes the outcome as text.
     pub report: fn(query: &str) -> Report,
+    /// See [`LabSpec::numbers`].
+    pub numbers: fn(query: &str) -> Numbers,
     /// Normalises a query string to its canonical form.
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
@@ -83,6 +93,7 @@ impl LabDescriptor {
                 let RunSummary { text, fingerprint } = config.summary();
                 Report { text, fingerprint, warnings }
             },
+            numbers: |query| L::from_query(query).0.numbers(),
             canonical: |query| L::from_query(query).0.to_query(),
             static_view: static_view::<L>,
             goal_queries: L::goal_queries,

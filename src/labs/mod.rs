@@ -29,7 +29,7 @@ pub mod storm;
 
 use crate::content;
 pub use crate::lab_kit::descriptor::{
-    EmbedOption, LabDescriptor, LabSpec, LazyClip, Report, RunSummary, StaticViewProps,
+    EmbedOption, LabDescriptor, LabSpec, LazyClip, Numbers, Report, RunSummary, StaticViewProps,
 };
 use crate::ui::lazy::LazyView;
 

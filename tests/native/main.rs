@@ -6,6 +6,7 @@
 
 mod architecture;
 mod card_pictures;
+mod checkers;
 mod content_errors;
 mod corpus;
 mod doc_tables;
@@ -20,6 +21,7 @@ mod pages;
 mod parity;
 mod project;
 mod real_systems;
+mod report_labels;
 mod reports;
 mod source;
 mod syllabus;

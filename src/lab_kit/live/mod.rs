@@ -17,6 +17,7 @@
 //!
 //! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Goal`]s.
 
+mod counts;
 mod fingerprint;
 #[cfg(test)]
 mod goal_checks;
@@ -26,6 +27,7 @@ mod report;
 mod run_cache;
 mod side_by_side;
 
+pub use counts::{finite_counts, live_counts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, goal_queries};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};

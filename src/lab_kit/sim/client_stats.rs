@@ -72,7 +72,7 @@ impl ClientStats {
     }
 
     /// Computes the statistics apart from the conflicts.
-    fn without_conflicts(experiment: Experiment) -> ClientStats {
+    pub fn without_conflicts(experiment: Experiment) -> ClientStats {
         let recording = &*experiment.recording;
         let (counts, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
         ClientStats { conflicts: Rc::from([]), counts, latency, experiment }

@@ -18,6 +18,7 @@ mod draw;
 mod editor;
 mod input_mode;
 mod notation;
+mod numbers;
 mod panels;
 mod redundancy_prompts;
 mod result_label;
@@ -35,7 +36,7 @@ mod view_model;
 mod working;
 mod year_strip;
 
-use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
+use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
@@ -71,6 +72,10 @@ impl LabSpec for AvailabilityConfig {
     fn picture(&self, props: &StaticViewProps) -> Html {
         let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
         static_view::static_diagram(self, direction)
+    }
+
+    fn numbers(&self) -> Numbers {
+        numbers::numbers(self)
     }
 
     fn summary(&self) -> RunSummary {

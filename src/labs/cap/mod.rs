@@ -10,6 +10,7 @@ mod challenge;
 mod controls;
 mod layout;
 mod live;
+mod numbers;
 mod panels;
 mod register;
 mod run;
@@ -19,7 +20,7 @@ mod tabs;
 mod triangle;
 mod view;
 
-use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
+use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
@@ -65,6 +66,10 @@ impl LabSpec for CapConfig {
 
     fn picture(&self, props: &StaticViewProps) -> Html {
         static_picture(self, props.viewport, view::finite_run)
+    }
+
+    fn numbers(&self) -> Numbers {
+        numbers::numbers(self)
     }
 
     fn summary(&self) -> RunSummary {

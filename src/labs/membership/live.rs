@@ -226,12 +226,13 @@ fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::live::live_summary;
     use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::setting::Config;
     use crate::platform::query::encode_query;
 
     fn report(query: &str) -> String {
-        live_report::<MembershipConfig>(&encode_query(query)).expect("a live run").text
+        live_summary(&MembershipConfig::from_query(&encode_query(query)).0).expect("a live run").text
     }
 
     #[test]

@@ -10,6 +10,7 @@ mod goals;
 mod live;
 mod live_layout;
 mod metrics;
+mod numbers;
 mod overlap;
 mod run;
 mod sampling;
@@ -19,7 +20,7 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
+use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
@@ -59,6 +60,10 @@ impl LabSpec for QuorumConfig {
 
     fn picture(&self, props: &StaticViewProps) -> Html {
         static_picture(self, props.viewport, view::finite_run)
+    }
+
+    fn numbers(&self) -> Numbers {
+        numbers::numbers(self)
     }
 
     fn summary(&self) -> RunSummary {

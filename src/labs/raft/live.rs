@@ -244,6 +244,7 @@ mod tests {
     use super::*;
     use crate::lab_kit::live::testing::{check_goals, check_run_cache};
     use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::live_params::phases;
     use crate::lab_kit::sim::scenario::SimConfig;
 
     fn config(more: &str) -> RaftConfig {
@@ -262,7 +263,8 @@ mod tests {
 
     #[test]
     fn an_election_is_narrated_in_order() {
-        let report = server_report(&config("160 crash r0"), Tick(300_000));
+        let (config, until) = (config("160 crash r0"), Tick(300_000));
+        let report = server_report(&config, &RaftConfig::simulate(&phases(&config), until), until);
         let parts =
             ["election timeout expires", "becomes a candidate in term 2", "votes for", "wins the election with 2 of 3"];
         let positions = parts.map(|part| report.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{report}")));

@@ -1,0 +1,29 @@
+//! The main results as numbers, for `faultline report --json`.
+
+use super::run::{ClosedForm, experiment};
+use super::settings::QuorumConfig;
+use crate::lab_kit::descriptor::Numbers;
+use crate::lab_kit::live::{LiveLab, finite_counts, live_counts};
+use crate::lab_kit::sim::client_stats::ClientStats;
+use crate::lab_kit::sim::live_params::{config_at, phases};
+
+/// Returns the run's counts, and the closed forms for the settings at its end.
+pub fn numbers(config: &QuorumConfig) -> Numbers {
+    let (last, counts) = match config.scenario.live.until {
+        Some(until) => (config_at(config, until), live_counts(&QuorumConfig::simulate(&phases(config), until), until)),
+        None => (config.clone(), finite_counts(&ClientStats::without_conflicts(experiment(config)))),
+    };
+    let exact = ClosedForm::new(&last);
+    let closed_forms = [
+        ("n", last.n.into()),
+        ("r", last.r.into()),
+        ("w", last.w.into()),
+        ("overlap", exact.overlap.into()),
+        ("read_crashes_survived", exact.crashes.0.into()),
+        ("write_crashes_survived", exact.crashes.1.into()),
+        ("read_availability", exact.availability.0.up),
+        ("write_availability", exact.availability.1.up),
+    ];
+    let counts = counts.into_iter().map(|(key, n)| (key, n as f64));
+    counts.chain(closed_forms).map(|(key, value)| (key.to_owned(), value)).collect()
+}

@@ -16,11 +16,11 @@ use super::controls::fields;
 use super::session::Session;
 use super::setting::{Config, Control, Lens, SettingValue};
 use crate::platform::browser;
+use crate::platform::number::Quantity;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::parse_integer;
 use crate::ui::format::format_thousands;
 use crate::ui::inline_input::InlineInput;
-use crate::ui::number::Quantity;
 use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, placeholder};
 
 /// Range of the simulated load, in requests per second.

@@ -16,12 +16,12 @@ use faultline_model::tick::Tick;
 
 use super::descriptor::EmbedOption;
 use super::service_inputs::ServiceInputs;
+use crate::platform::number::Quantity;
 use crate::platform::permalink::versioned_fingerprint;
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
     Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
 };
-use crate::ui::number::Quantity;
 use crate::ui::presenter_link;
 
 /// One setting of a lab.

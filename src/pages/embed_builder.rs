@@ -17,12 +17,12 @@ use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
 use crate::platform::loader::{use_exercises, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::number::Quantity;
 use crate::platform::query;
 use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
 use crate::ui::auto_iframe::AutoIframe;
 use crate::ui::notice::query_warnings;
-use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{client_only, placeholder, select};
 

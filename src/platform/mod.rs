@@ -6,6 +6,7 @@
 //! - `loader`: lazy loading of chunks, text bundles and style sheets
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
 //! - `file_import`: decoding and parsing the files that users open
+//! - `number`: numbers as people type them
 //! - [`local_date`]: calendar days in the user's time zone
 
 pub(crate) mod browser;
@@ -16,6 +17,7 @@ pub mod jobs;
 pub(crate) mod loader;
 pub mod local_date;
 pub mod navigation;
+pub mod number;
 pub mod permalink;
 pub mod query;
 pub(crate) mod query_values;

@@ -1,6 +1,7 @@
 //! Number formatting. It uses integer arithmetic, because the standard library's float formatting would be a tenth of
 //! the wasm bundle.
 
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
 /// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
@@ -55,6 +56,38 @@ pub fn exact_duration(duration: Tick) -> String {
         text.push(c);
     }
     if text.ends_with('m') { text + "in" } else { text }
+}
+
+/// Formats a share from 0 to 1 as a percentage: `12.5 %`.
+pub fn percent(share: f64, decimals: u32) -> String {
+    format!("{}\u{a0}%", fixed(share * 100.0, decimals))
+}
+
+/// Formats parts per million as a percentage.
+pub fn percent_from_ppm(ppm: u32, decimals: u32) -> String {
+    format!("{}\u{a0}%", fixed(f64::from(ppm) / 10_000.0, decimals))
+}
+
+/// Formats `part / whole` as a percentage with one decimal. An exact half rounds up.
+pub fn percent_of(part: u64, whole: u64) -> String {
+    let tenths = (u128::from(part) * 2_000 / u128::from(whole.max(1))).div_ceil(2);
+    format!("{}.{}\u{a0}%", tenths / 10, tenths % 10)
+}
+
+/// Formats a probability as a percentage, with enough digits to show its distance from 100 %.
+pub fn probability(probability: Probability) -> String {
+    format!("{}\u{a0}%", probability.percent())
+}
+
+/// Formats a time in whole seconds, rounded down: `45 s`.
+pub fn whole_seconds(time: Tick) -> String {
+    format!("{}\u{a0}s", time.0 / Tick::SECOND.0)
+}
+
+/// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
+pub fn response_time(us: f64) -> String {
+    let unit = if us < 100_000.0 { 100 } else { 1_000 };
+    Tick((us / unit as f64 + 0.5) as u64 * unit).to_string()
 }
 
 /// Formats an integer with thousands separators: `1,000,000`.

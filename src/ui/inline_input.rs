@@ -7,8 +7,8 @@ use faultline_model::tick::parse_duration;
 use yew::prelude::*;
 
 use super::format::format_thousands;
-use super::number::Quantity;
 use super::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::platform::number::Quantity;
 
 #[derive(Properties, PartialEq)]
 pub struct InlineInputProps {

@@ -10,7 +10,6 @@ pub mod lazy;
 pub mod memo;
 pub mod next_link;
 pub mod notice;
-pub mod number;
 pub mod presenter_link;
 pub mod rich_text;
 pub mod search_box;

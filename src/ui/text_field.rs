@@ -8,9 +8,9 @@ use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::number::{NumberError, Quantity, normalise};
 use super::widgets::{dynamic_text, message};
 use crate::platform::browser::IS_BROWSER;
+use crate::platform::number::{NumberError, Quantity, normalise};
 
 /// Parses the input, returning its canonical form or an error message with the fix.
 pub type Validator = Rc<dyn Fn(&str) -> Result<String, Html>>;

@@ -24,7 +24,7 @@ const LAYERS: &[&str] = &[
     "platform::navigation",
     "platform::loader",
     "platform::file_import",
-    "ui::number",
+    "platform::number",
     "study::shuffle",
     "study::practice",
     "study::progress",

@@ -1,9 +1,8 @@
 //! Checks that the embed scripts, the app and the docs agree with each other.
 
-use std::collections::BTreeMap;
-use std::{env, fs};
+use std::fs;
 
-use faultline::content::{self, EXERCISES, LABS};
+use faultline::content::EXERCISES;
 use faultline::labs::{self, DESCRIPTORS, EMBED_OPTIONS};
 use faultline::platform::embed;
 use faultline::platform::query::{QUERY_MAX, encode_query};

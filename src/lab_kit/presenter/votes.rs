@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::platform::browser::{IS_BROWSER, storage};
 
-use crate::ui::number::Quantity;
+use crate::platform::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 
 /// Maximum votes for one choice.

@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::strings;
+use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_percent};
-use crate::ui::number::Quantity;
+use crate::ui::format;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -30,7 +31,7 @@ pub fn controls(context: &EditorContext, system: Option<Probability>) -> Html {
         <>
             { availability_fields(context) }
             <section class="results" aria-label={strings::RESULT}>
-                <p class="headline"><b>{ figure(strings::percent) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
+                <p class="headline"><b>{ figure(format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
                 <p class="working"><b>{ figure(strings::yearly_downtime) }</b>{ " " }<span>{ strings::PER_YEAR }</span></p>
                 { for verdict }
             </section>

@@ -11,9 +11,9 @@ use super::notation::normalise;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, new_component};
+use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_count};
 use crate::ui::icon::{self, icon};
-use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, placeholder, select, tool_button};
 

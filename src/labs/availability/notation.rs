@@ -9,8 +9,8 @@ use super::context::EditorContext;
 use super::strings;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::platform::browser;
+use crate::platform::number::{self, NumberError, Quantity};
 use crate::platform::query_values::parse_builtin;
-use crate::ui::number::{self, NumberError, Quantity};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, panel};
 

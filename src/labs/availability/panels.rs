@@ -13,7 +13,7 @@ use super::run::{AvailabilityRun, common_cause};
 use super::strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::platform::query_values::parse_percent;
-use crate::ui::format::significant;
+use crate::ui::format::{self, significant};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
@@ -82,7 +82,7 @@ pub fn replicas(context: &EditorContext) -> Html {
     let answer = replicas_for_target(component, config.needed, common_cause(config), target);
     let count = |(n, availability): &(u8, Probability)| {
         let verdict = strings::replicas_verdict(*availability, target);
-        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), verdict])
+        row(strings::k_of_n(config.needed, *n), vec![format::probability(*availability), verdict])
     };
     let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
     panel(
@@ -124,7 +124,7 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
         Some(rates) => {
             let month = reliability(rates.mtbf, Tick::MONTH);
             let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
-            row(name, times.into_iter().chain([strings::percent_rounded(month)]).collect())
+            row(name, times.into_iter().chain([format::percent(month.up, 2)]).collect())
         }
         None => row(name, vec![strings::NONE.to_owned(); 3]),
     };

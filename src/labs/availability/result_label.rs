@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{Direction, ViewModel};
+use crate::ui::format;
 
 /// Width of a character, in percent of the font size.
 const CHAR_WIDTH: i32 = 52;
@@ -28,7 +29,7 @@ pub struct LabelLayout {
 
 /// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
 pub fn lines(system: Option<Probability>) -> [String; 2] {
-    system.map(|system| [strings::percent(system), strings::down_a_year(system)]).unwrap_or_default()
+    system.map(|system| [format::probability(system), strings::down_a_year(system)]).unwrap_or_default()
 }
 
 /// Places the result next to or below the diagram's end. The page scales a large diagram down, so the font size grows

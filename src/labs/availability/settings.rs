@@ -8,9 +8,9 @@ use super::strings;
 use crate::lab_kit::setting::{
     Config, Control, DURATION_FIELD, SeedSetting, Setting, SettingValue, TextSetting, fingerprint_field, lens, row,
 };
+use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
 use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
-use crate::ui::number::Quantity;
 
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];

@@ -14,7 +14,7 @@ use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
 use super::working::{self, Dependence, decimal};
-use crate::ui::format::{fixed, pluralise, significant};
+use crate::ui::format::{self, fixed, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
 pub const DIAGRAM_LABEL: &str = "Block diagram";
@@ -92,11 +92,6 @@ pub fn spec_short(spec: &Spec) -> String {
     }
 }
 
-/// Formats an availability as a percentage.
-pub fn percent(probability: Probability) -> String {
-    format!("{}\u{a0}%", probability.percent())
-}
-
 /// Formats the number of nines, or `∞` for a system that never fails.
 pub fn nines(probability: Probability) -> String {
     match probability.down > 0.0 {
@@ -138,7 +133,7 @@ pub fn component_label(name: &Name) -> String {
 fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
     let system = exact.system;
     let mut lines = vec![
-        format!("Availability: {}", percent(system)),
+        format!("Availability: {}", format::probability(system)),
         format!("Unavailability: {}", significant(system.down)),
         format!("Nines: {}", nines(system)),
     ];
@@ -199,11 +194,15 @@ fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> Strin
 
 /// Formats the simulated mean with its confidence interval.
 pub fn interval(simulation: &Simulation) -> String {
-    let mean = percent(simulation.mean());
+    let mean = format::probability(simulation.mean());
     let outages = pluralise(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
     match simulation.interval {
         Interval::Student { low, high } => {
-            format!("{outages}, mean {mean}, 95 % interval {} to {}", percent(low), percent(high))
+            format!(
+                "{outages}, mean {mean}, 95 % interval {} to {}",
+                format::probability(low),
+                format::probability(high)
+            )
         }
         Interval::NoOutageSeen { rate_max_per_year } => {
             format!(
@@ -245,7 +244,7 @@ pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &Avai
         ReplicasNeeded::Never { ceiling } => format!(
             "No number of replicas reaches {target}\u{a0}%. With β = {}\u{a0}%, common causes alone limit the availability to {}.",
             config.beta,
-            percent(ceiling)
+            format::probability(ceiling)
         ),
         ReplicasNeeded::TooMany => {
             format!("Even 64 replicas of {name} do not reach {target}\u{a0}%.")
@@ -383,7 +382,7 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
         }
         (None, _) => "Press a component to change it.".to_owned(),
     };
-    format!("The system is up {} of the time. {detail}", percent(exact.system))
+    format!("The system is up {} of the time. {detail}", format::probability(exact.system))
 }
 
 /// Counts the system's outages in the simulated year, unless they are hidden.
@@ -484,7 +483,7 @@ pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
         None => "never fails".to_owned(),
     };
     let down = downtime(probability, Period::Year);
-    format!("{} · {} nines · down {down} a year · {failure_text}", percent(probability), nines(probability))
+    format!("{} · {} nines · down {down} a year · {failure_text}", format::probability(probability), nines(probability))
 }
 
 /// Formats a notation error with its position.
@@ -541,7 +540,7 @@ pub fn per(period: Period) -> String {
 /// Formats the result's number of nines.
 pub fn nines_sentence(probability: Probability) -> String {
     match probability.down > 0.0 {
-        true => format!("An availability of {} is {} nines.", percent(probability), nines(probability)),
+        true => format!("An availability of {} is {} nines.", format::probability(probability), nines(probability)),
         false => "The system is never down.".to_owned(),
     }
 }
@@ -591,7 +590,7 @@ pub fn component_name(component: &ComponentResult) -> String {
 
 /// Formats a row header of the table of nines.
 pub fn nines_row(probability: Probability, is_here: bool) -> String {
-    format!("{}{}", percent(probability), if is_here { HERE } else { "" })
+    format!("{}{}", format::probability(probability), if is_here { HERE } else { "" })
 }
 
 /// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
@@ -630,7 +629,7 @@ pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
         Ok(exact) => format!(
             "The exact availability is {}, computed with a binary decision diagram of {} (Bryant 1986).",
-            percent(exact.system),
+            format::probability(exact.system),
             pluralise(exact.n_bdd_nodes, "node")
         ),
         Err(error) => error.to_string(),
@@ -660,16 +659,11 @@ pub fn replicas_hint(config: &AvailabilityConfig) -> String {
     format!("{assumption} Set your own target and the common cause β under Settings.")
 }
 
-/// Formats a probability as a percentage with two decimals, for values not close to 1.
-pub fn percent_rounded(probability: Probability) -> String {
-    format!("{}\u{a0}%", fixed(probability.up * 100.0, 2))
-}
-
 /// Introduces the reliability table.
 pub fn reliability_intro(system: Probability) -> String {
     format!(
         "There are many ways to reach {}. Each row is down for {} a year:",
-        percent(system),
+        format::probability(system),
         downtime(system, Period::Year)
     )
 }

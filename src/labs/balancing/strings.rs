@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::ui::format::{duration_against, exact_duration, fixed, fixed_against, format_thousands};
+use crate::ui::format::{self, duration_against, exact_duration, fixed, fixed_against, format_thousands};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -73,25 +73,15 @@ pub fn work(work: ServiceTimeDist) -> &'static str {
     }
 }
 
-/// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
-fn time(us: f64) -> String {
-    let unit = if us < 100_000.0 { 100 } else { 1_000 };
-    Tick((us / unit as f64 + 0.5) as u64 * unit).to_string()
-}
-
 /// Formats a time given in microseconds as whole milliseconds, for tables and reports.
 fn ms(us: f64) -> String {
     format!("{} ms", fixed(us / 1_000.0, 0))
 }
 
-fn percent(share: f64) -> String {
-    format!("{} %", fixed(share * 100.0, 1))
-}
-
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(result: &PolicyResult) -> (String, &'static str) {
     match result.is_stable() {
-        true if result.has_successes() => (time(result.mean.value), RESPONSE_TIME),
+        true if result.has_successes() => (format::response_time(result.mean.value), RESPONSE_TIME),
         true => ("Errors".to_owned(), "every time"),
         false => ("Too long".to_owned(), "and growing"),
     }
@@ -99,14 +89,17 @@ pub fn ana(result: &PolicyResult) -> (String, &'static str) {
 
 /// Summarises a policy's result in a sentence.
 pub fn outcome(result: &PolicyResult) -> String {
-    let (mean, first) = (time(result.mean.value), percent(result.first_server_share()));
+    let (mean, first) = (format::response_time(result.mean.value), format::percent(result.first_server_share(), 1));
     match () {
         () if !result.is_stable() => {
             "One server gets more than it can handle, so its queue grows without bound.".to_owned()
         }
         () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
         () if result.setup.is_failing => format!("{first} of the requests fail. The rest take {mean} on average."),
-        () => format!("The mean response time is {mean}, and the p99 is {}.", time(result.p99().0 as f64)),
+        () => format!(
+            "The mean response time is {mean}, and the p99 is {}.",
+            format::response_time(result.p99().0 as f64)
+        ),
     }
 }
 
@@ -125,7 +118,12 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
         }
         false => (unstable.to_owned(), "–".to_owned()),
     };
-    [mean, p99, result.closed_form_mean().map_or_else(|| "–".to_owned(), ms), percent(result.first_server_share())]
+    [
+        mean,
+        p99,
+        result.closed_form_mean().map_or_else(|| "–".to_owned(), ms),
+        format::percent(result.first_server_share(), 1),
+    ]
 }
 
 // --- Guarantees
@@ -210,7 +208,7 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
         let [second, minute] = max_admitted(limiter, config.limit);
         format!("{} a minute, {name}: up to {second} in a second, {minute} in 60 seconds", config.limit)
     }));
-    lines.join("\n") + "\n"
+    lines.join("\n").replace('\u{a0}', " ") + "\n"
 }
 
 fn report_rule(rule: BalancingPolicy) -> &'static str {
@@ -252,12 +250,15 @@ fn report_outcome(result: &PolicyResult) -> [String; 2] {
     if !result.has_successes() {
         return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
     }
-    let headline = format!("{} on average.", time(result.mean.value));
+    let headline = format!("{} on average.", format::response_time(result.mean.value));
     let detail = match result.setup.is_failing {
         true => {
-            format!("Server 1 gets {} of the requests, and all of them fail.", percent(result.first_server_share()))
+            format!(
+                "Server 1 gets {} of the requests, and all of them fail.",
+                format::percent(result.first_server_share(), 1)
+            )
         }
-        false => format!("1 request in 100 takes more than {}.", time(result.p99().0 as f64)),
+        false => format!("1 request in 100 takes more than {}.", format::response_time(result.p99().0 as f64)),
     };
     [headline, detail]
 }
@@ -281,7 +282,9 @@ pub fn goal_fault(word: &str) -> String {
 
 pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
     let now = match result.is_stable() && result.has_successes() {
-        true => duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| time(mean.0 as f64)),
+        true => {
+            duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| format::response_time(mean.0 as f64))
+        }
         false => ana(result).0.to_ascii_lowercase(),
     };
     format!("The mean response time is at most {} (now {now})", exact_duration(limit))

@@ -8,7 +8,8 @@ use faultline_model::tick::Tick;
 
 use super::run::{CacheRun, outage};
 use super::settings::CacheConfig;
-use super::strings::{self, misses_per_thousand, n_hits, percent, policy_name, since_emptied};
+use super::strings::{self, misses_per_thousand, n_hits, policy_name, since_emptied};
+use crate::ui::format;
 
 /// Seconds after the restart from which an outage is described as lasting.
 const LASTING_S: u32 = 60;
@@ -24,7 +25,7 @@ pub fn caption(config: &CacheConfig, run: &CacheRun, at: Tick) -> String {
 
 fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
     if second < EMPTIED_S {
-        let ratio = percent(run.warm_ppm);
+        let ratio = format::percent_from_ppm(run.warm_ppm, 1);
         return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", strings::warm_load(config, run));
     }
     let remedies = config.mitigations;

@@ -5,6 +5,7 @@ use faultline_model::caching::hits::HitCounts;
 use yew::prelude::*;
 
 use super::strings;
+use crate::ui::format;
 
 const ROW: i32 = 44;
 const TOP: i32 = 44;
@@ -17,7 +18,8 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
     let row = |(at, counts): (usize, &HitCounts)| {
         let (y, square, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_square);
         let n_hits = (counts.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
-        let (n_hits, ratio) = if is_asking { (0, "?".to_owned()) } else { (n_hits, strings::percent(counts.ppm())) };
+        let (n_hits, ratio) =
+            if is_asking { (0, "?".to_owned()) } else { (n_hits, format::percent_from_ppm(counts.ppm(), 1)) };
         let squares = |from: i32, to: i32| -> String {
             (from..to).map(|at| format!("M{} {y}h{square}v22h-{square}z", left + at * pitch)).collect()
         };

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use super::run::{CacheRun, N_REQUESTS, outage, second_at};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{fixed, fixed_against, format_thousands};
+use crate::ui::format::{self, fixed, fixed_against, format_thousands};
 
 // --- Settings
 
@@ -97,23 +97,9 @@ pub fn access_pattern(access_pattern: AccessPattern) -> &'static str {
 
 // --- Numbers
 
-/// Formats millionths as a percentage with one decimal.
-pub fn percent(ppm: u32) -> String {
-    format!("{}\u{a0}%", fixed(f64::from(ppm) / 10_000.0, 1))
-}
-
 /// Formats a ratio as a whole percentage. Rounds down, so that 100 % always means all.
 pub fn whole_percent(part: u32, all: u32) -> String {
     format!("{}\u{a0}%", u64::from(part) * 100 / u64::from(all.max(1)))
-}
-
-fn share(share: f64) -> String {
-    format!("{}\u{a0}%", fixed(share * 100.0, 1))
-}
-
-/// Formats a time in whole seconds: `45 s`.
-pub fn seconds(at: Tick) -> String {
-    format!("{}\u{a0}s", at.0 / Tick::SECOND.0)
 }
 
 // --- Cold start
@@ -161,7 +147,7 @@ pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
     let second = second_at(run, at);
     format!(
         "After {}, {} of requests succeed, and the hit ratio is {}. Database: {}.",
-        seconds(at),
+        format::whole_seconds(at),
         whole_percent(second.in_time, second.asked),
         whole_percent(second.hits, second.asked),
         waiting(second),
@@ -235,7 +221,8 @@ pub const FORMULAS: &str = "The formulae are Che’s approximation for LRU and F
 
 /// Lists the hit ratio of each policy in one sentence.
 pub fn hit_ratios(counts: &[HitCounts]) -> String {
-    let one = |counts: &HitCounts| format!("{} {}", policy_name(counts.rule), percent(counts.ppm()));
+    let one =
+        |counts: &HitCounts| format!("{} {}", policy_name(counts.rule), format::percent_from_ppm(counts.ppm(), 1));
     let all: Vec<String> = counts.iter().map(one).collect();
     format!("Hit ratios: {}.", all.join(", "))
 }
@@ -243,9 +230,9 @@ pub fn hit_ratios(counts: &[HitCounts]) -> String {
 /// Returns a row of [`POLICIES_COLUMNS`] without its first cell.
 pub fn policy_cells(config: &CacheConfig, counts: &HitCounts) -> Vec<String> {
     let mean = measured_hit_ratio(counts);
-    let formula = closed_form(config, counts.rule).map_or_else(|| "–".to_owned(), share);
+    let formula = closed_form(config, counts.rule).map_or_else(|| "–".to_owned(), |value| format::percent(value, 1));
     let half = fixed(mean.half * 100.0, 1);
-    vec![format!("{} ± {half}", share(mean.value)), formula, misses_per_thousand(counts)]
+    vec![format!("{} ± {half}", format::percent(mean.value, 1)), formula, misses_per_thousand(counts)]
 }
 
 pub fn misses_per_thousand(counts: &HitCounts) -> String {
@@ -324,8 +311,8 @@ pub fn expiry(config: &CacheConfig) -> String {
     format!(
         "With a read every {read_interval} and a TTL of {time_to_live}, the hit ratio is {} by formula, and {} ± {} \
          over 100,000 simulated reads.",
-        share(ttl_hit_ratio(read_interval, time_to_live)),
-        share(sampled.value),
+        format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
+        format::percent(sampled.value, 1),
         fixed(sampled.half * 100.0, 1)
     )
 }
@@ -370,7 +357,7 @@ fn cold_start_lines(config: &CacheConfig, run: &ColdStartOutcome) -> Vec<String>
         format!(
             "Cache: {}, room for {size}, {} hits while it is warm",
             policy_name(config.rule),
-            percent(run.warm_ppm)
+            format::percent_from_ppm(run.warm_ppm, 1)
         ),
         format!("Database: {}", report_warm_load(config, run)),
     ];
@@ -389,12 +376,12 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
     let head = format!("Cache: room for {size}, {} requests", format_thousands(N_REQUESTS.into()));
     let line = |counts: &HitCounts| {
         let mean = measured_hit_ratio(counts);
-        let closed_form =
-            closed_form(config, counts.rule).map(|closed_form| format!(" (formula {})", share(closed_form)));
+        let closed_form = closed_form(config, counts.rule)
+            .map(|closed_form| format!(" (formula {})", format::percent(closed_form, 1)));
         format!(
             "{}: {} hits ± {}{}; of 1,000 requests, the database gets {}",
             report_policy_name(counts.rule),
-            share(mean.value),
+            format::percent(mean.value, 1),
             fixed(mean.half * 100.0, 1),
             closed_form.unwrap_or_default(),
             misses_per_thousand(counts)
@@ -433,7 +420,7 @@ fn report_describe(run: &ColdStartOutcome, at: Tick) -> String {
     let second = second_at(run, at);
     format!(
         "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
-        seconds(at),
+        format::whole_seconds(at),
         whole_percent(second.in_time, second.asked),
         whole_percent(second.hits, second.asked),
         report_waiting(second),
@@ -488,8 +475,8 @@ fn report_expiry(config: &CacheConfig) -> String {
     let sampled = sample_ttl_hit_ratio(read_interval, time_to_live, seed);
     format!(
         "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
-        share(ttl_hit_ratio(read_interval, time_to_live)),
-        share(sampled.value),
+        format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
+        format::percent(sampled.value, 1),
         fixed(sampled.half * 100.0, 1)
     )
 }

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, MessageRecord, Recording};
 
 use super::settings::END;
-use super::strings;
+use crate::ui::format;
 use crate::viz::playback::trace_index::TraceIndex;
 
 /// A recording with one empty event per second. The visualisation reads its data from the run instead.
@@ -61,7 +61,7 @@ impl Recording for Seconds {
     }
 
     fn sentence(&self, event: &Event) -> String {
-        strings::seconds(event.at)
+        format::whole_seconds(event.at)
     }
 
     fn fingerprint(&self) -> String {

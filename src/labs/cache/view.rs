@@ -18,6 +18,7 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::{use_autoplay, use_story};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
+use crate::ui::format;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
@@ -156,8 +157,8 @@ fn timeline(playhead: &Playhead) -> Html {
         <div class="timeline" role="group" aria-label={TIMELINE}>
             { button(name, on_toggle) }
             <input type="range" min="0" max={second(playhead.end)} value={second(playhead.at)} {oninput}
-                aria-label={PLAYHEAD} aria-valuetext={strings::seconds(playhead.at)} />
-            <output>{ strings::seconds(playhead.at) }</output>
+                aria-label={PLAYHEAD} aria-valuetext={format::whole_seconds(playhead.at)} />
+            <output>{ format::whole_seconds(playhead.at) }</output>
         </div>
     }
 }

@@ -319,11 +319,6 @@ pub fn pods(n: usize) -> String {
     format!("{n} pod{}", if n == 1 { "" } else { "s" })
 }
 
-/// Formats an event's time for its button in the event log.
-pub fn time(at: Tick) -> String {
-    format!("{}\u{a0}s", at.0 / Tick::SECOND.0)
-}
-
 // --- Challenge conditions
 
 pub fn goal_downtime(max: u32, now_ms: u32) -> String {

@@ -13,6 +13,7 @@ use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
+use crate::ui::format;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel};
 use crate::viz::verdicts::verdicts;
@@ -32,7 +33,7 @@ static TABS: TabSet<HealingTabProps> = TabSet {
         challenges_section(render_challenges),
         section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, RESULTS, results_tab),
-        section(Tab::Run, LOG, |props| props.page.log(strings::time)),
+        section(Tab::Run, LOG, |props| props.page.log(format::whole_seconds)),
         section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
     report: |props| report::report(&props.run.session.config.run, &props.run.outcome),

@@ -7,8 +7,8 @@ use faultline_model::placement::strategy::Strategy;
 use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::server_load::HOT;
 use super::settings::PlacementConfig;
-use super::strings::{self, busiest_node, percent, pluralise};
-use crate::ui::format::fixed;
+use super::strings::{self, busiest_node, pluralise};
+use crate::ui::format::{self, fixed};
 
 /// Total load, in thousandths of the demand, above which requests count as amplified.
 const AMPLIFIED: u32 = 1_050;
@@ -58,7 +58,10 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
             "the ranges were fixed in advance, and many keys fall into its range"
         }
         _ if has_hot_key && !is_salted => {
-            return format!("one [hot key](term:hot-key) receives {} of them", percent(hottest, run.total(measure)));
+            return format!(
+                "one [hot key](term:hot-key) receives {} of them",
+                format::percent_of(hottest, run.total(measure))
+            );
         }
         _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) => {
             return format!("{n_nodes} servers cannot share {} equally", pluralise(n_shards.into(), "shard"));

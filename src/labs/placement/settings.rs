@@ -12,9 +12,9 @@ use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
+use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_integer};
-use crate::ui::number::Quantity;
 
 /// Maximum number of generated keys.
 const N_KEYS_MAX: u32 = 1_000_000;

@@ -12,7 +12,7 @@ use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
-use crate::ui::format::{fixed_against, format_thousands};
+use crate::ui::format::{self, fixed_against, format_thousands};
 use crate::viz::strings::display_name;
 
 pub const VISUALISATION: &str = "The load on each server";
@@ -238,12 +238,6 @@ pub fn load_description(which: Measure, thousandths: &[u32]) -> String {
     format!("{} compared with a fair share: {}.", measure(which), all.join(", "))
 }
 
-/// Formats `part / whole` as a percentage with one decimal.
-pub fn percent(part: u64, whole: u64) -> String {
-    let tenths = (u128::from(part) * 2_000 / u128::from(whole.max(1))).div_ceil(2);
-    format!("{}.{}\u{a0}%", tenths / 10, tenths % 10)
-}
-
 /// Returns the heading of the key marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
     let (n_displayed, n) = (run.placed.displayed.len(), run.placed.n_keys);
@@ -295,13 +289,13 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let requests = |at: usize| shards[at].reads + shards[at].writes;
     let hottest = (1..shards.len()).fold(0, |best, at| if requests(at) > requests(best) { at } else { best });
     let all = run.total(Measure::Reads) + run.total(Measure::Writes);
-    let shard = format!("Shard {hottest} gets {} of all requests", percent(requests(hottest), all));
+    let shard = format!("Shard {hottest} gets {} of all requests", format::percent_of(requests(hottest), all));
     let hottest_key = &run.placed.hottest;
     let n_requests = u64::from(hottest_key.reads) + u64::from(hottest_key.writes);
     match n_requests * 100 >= all * HOT_PERCENT {
         true => {
             let key = super::key_import::display_key(&hottest_key.key);
-            format!("{shard}. The key {key} alone gets {}.", percent(n_requests, all))
+            format!("{shard}. The key {key} alone gets {}.", format::percent_of(n_requests, all))
         }
         false => format!("{shard}. No single key stands out."),
     }
@@ -313,7 +307,10 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let fuller = |best: usize, at: usize| if shards[at].bytes > shards[best].bytes { at } else { best };
     let fullest = (1..shards.len()).fold(0, fuller);
     let n_empty = shards.iter().filter(|shard| shard.keys == 0).count();
-    let (share, mean) = (percent(shards[fullest].bytes, run.total(Measure::Data)), percent(1, shards.len() as u64));
+    let (share, mean) = (
+        format::percent_of(shards[fullest].bytes, run.total(Measure::Data)),
+        format::percent_of(1, shards.len() as u64),
+    );
     let empty =
         if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", format_thousands(n_empty as u64)) };
     format!(
@@ -336,7 +333,11 @@ pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> V
     let load = &outcome.nodes[at];
     let cell = |measure: Measure| {
         let share = run.shares(outcome, measure)[at];
-        format!("{} ({})", percent(measure.value(load), run.total(measure)), times(run.times_fair(share, at)))
+        format!(
+            "{} ({})",
+            format::percent_of(measure.value(load), run.total(measure)),
+            times(run.times_fair(share, at))
+        )
     };
     let mut cells = vec![format_thousands(run.n_shards_of(at).into()), format_thousands(load.own.keys)];
     cells.extend(Measure::ALL.map(cell));

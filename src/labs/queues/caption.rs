@@ -3,19 +3,23 @@
 use faultline_model::queueing::ServiceTimeDist;
 
 use super::run::QueuesRun;
-use super::strings::{self, time, utilisation};
-use crate::ui::format::fixed;
+use super::strings::{self, utilisation};
+use crate::ui::format::{self, fixed};
 
 /// Explains the run's response time, or why its queue is unstable.
 pub fn caption(run: &QueuesRun) -> String {
     if !run.is_stable() {
         return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
     }
-    let (setup, mean, p99) = (&run.setup, run.mean.value, time(run.p99().0 as f64));
+    let (setup, mean, p99) = (&run.setup, run.mean.value, format::response_time(run.p99().0 as f64));
     let service = setup.service.0 as f64;
     // With a slow server, the mean service time depends on how many requests that server takes.
     let parts = match setup.slowness {
-        1 => format!(": {} in the queue plus {} of service", time((mean - service).max(0.0)), time(service)),
+        1 => format!(
+            ": {} in the queue plus {} of service",
+            format::response_time((mean - service).max(0.0)),
+            format::response_time(service)
+        ),
         n => format!(", with one server {n} times slower than normal"),
     };
     let cause = match setup.work {
@@ -29,7 +33,7 @@ pub fn caption(run: &QueuesRun) -> String {
         "At {}\u{a0}% [utilisation](term:utilisation), the measured mean [response time](term:response-time) is \
          {}{parts}. The [p99](term:percentile) is {p99}.{cause}",
         utilisation(run),
-        time(mean),
+        format::response_time(mean),
     )
 }
 
@@ -43,7 +47,7 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
     let rho = run.paced().busy_permille() as f64 / 1_000.0;
     let rate = run.per_s.map_or(rho * f64::from(n) * 1e6 / service, f64::from);
     let response = run.closed_form.as_ref().map_or(run.mean.value, |closed| closed.mean_us());
-    let (lambda, s, r) = (decimal(rate, 2), time(service), time(response));
+    let (lambda, s, r) = (decimal(rate, 2), format::response_time(service), format::response_time(response));
     let first = match (n, setup.work) {
         (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),

@@ -12,6 +12,7 @@ use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
+use crate::ui::format;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
@@ -114,8 +115,9 @@ pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
 /// Renders the mean response time of three arrangements with the same load and total capacity.
 pub fn arrangements(run: &QueuesRun) -> Html {
     let n = run.setup.n_queues * run.setup.n_servers;
-    let line =
-        |(name, mean): (String, Option<f64>)| row(name, vec![mean.map_or_else(strings::no_formula, strings::time)]);
+    let line = |(name, mean): (String, Option<f64>)| {
+        row(name, vec![mean.map_or_else(strings::no_formula, format::response_time)])
+    };
     let rows =
         strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(&run.paced())).map(line).collect();
     panel(

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
-use crate::ui::format::{duration_against, exact_duration, fixed, format_thousands, significant};
+use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -83,12 +83,6 @@ pub fn work(work: ServiceTimeDist) -> &'static str {
     }
 }
 
-/// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
-pub fn time(us: f64) -> String {
-    let unit = if us < 100_000.0 { 100 } else { 1_000 };
-    Tick((us / unit as f64 + 0.5) as u64 * unit).to_string()
-}
-
 /// Formats a time given in microseconds as milliseconds with four significant digits, for reports.
 fn ms(us: f64) -> String {
     format!("{} ms", significant(us / 1_000.0))
@@ -96,7 +90,7 @@ fn ms(us: f64) -> String {
 
 /// Formats a time that a verdict compares with a limit.
 fn time_against(now: Tick, limit: Tick) -> String {
-    duration_against(now, limit, |now| time(now.0 as f64))
+    duration_against(now, limit, |now| format::response_time(now.0 as f64))
 }
 
 pub fn tick_ms(time: Tick) -> String {
@@ -107,16 +101,12 @@ fn servers(n: u16) -> String {
     if n == 1 { "1 server".to_owned() } else { format!("{n} servers") }
 }
 
-fn percent(share: f64) -> String {
-    format!("{} %", fixed(share * 100.0, 1))
-}
-
 // --- The visualisation
 
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     match run.is_stable() {
-        true => (time(run.mean.value), RESPONSE_TIME),
+        true => (format::response_time(run.mean.value), RESPONSE_TIME),
         false => ("Too long".to_owned(), "and growing"),
     }
 }
@@ -125,7 +115,11 @@ pub fn ana(run: &QueuesRun) -> (String, &'static str) {
 pub fn outcome(run: &QueuesRun) -> String {
     match run.is_stable() {
         true => {
-            format!("The mean response time is {}, and the p99 is {}.", time(run.mean.value), time(run.p99().0 as f64))
+            format!(
+                "The mean response time is {}, and the p99 is {}.",
+                format::response_time(run.mean.value),
+                format::response_time(run.p99().0 as f64)
+            )
         }
         false => "The queue grows without bound.".to_owned(),
     }
@@ -283,7 +277,7 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
         lines.push(format!("The same power. {}", arrangements.join("; ")));
         lines.push(format!("If they must agree: {}", report_scalability_summary(config)));
     }
-    lines.join("\n") + "\n"
+    lines.join("\n").replace('\u{a0}', " ") + "\n"
 }
 
 fn setup_line(run: &QueuesRun) -> String {
@@ -318,7 +312,7 @@ fn simulated_lines(run: &QueuesRun, slo: Tick) -> Vec<String> {
             format_thousands(run.setup.n_requests.into())
         ),
         format!("Simulated: {}", REPORT_PERCENTILES.map(percentile).join(", ")),
-        format!("Simulated: {} have to wait", percent(waited)),
+        format!("Simulated: {} have to wait", format::percent(waited, 1)),
     ]
 }
 
@@ -333,7 +327,7 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
     lines.extend(percentiles.map(|all| format!("Formula: {}", all.join(", "))));
     lines.push(format!(
         "Formula: {} have to wait, {} requests are there",
-        percent(closed.waits()),
+        format::percent(closed.waits(), 1),
         fixed(closed.present(), 2)
     ));
     lines

@@ -8,6 +8,7 @@ use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
+use crate::ui::format;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
@@ -16,7 +17,7 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html
     let config = &session.config;
     let sampled = availability_samples(config);
     let line = |name, crashes, probability, sampled| {
-        row(name, vec![strings::crashes(crashes), strings::percent(probability), strings::sampled_share(sampled)])
+        row(name, vec![strings::crashes(crashes), format::probability(probability), strings::sampled_share(sampled)])
     };
     let columns = head(&[strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::SAMPLED_AVAILABILITY]);
     let rows = vec![
@@ -45,7 +46,7 @@ pub fn staleness(
     let versions = K_VALUES
         .iter()
         .zip(&exact.within)
-        .map(|(k, probability)| row(k.to_string(), vec![strings::percent(*probability)]));
+        .map(|(k, probability)| row(k.to_string(), vec![format::probability(*probability)]));
     panel(
         "staleness",
         strings::STALENESS,

@@ -14,10 +14,10 @@ use crate::lab_kit::setting::{
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::platform::number::Quantity;
 use crate::platform::query_values::{
     Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
 };
-use crate::ui::number::Quantity;
 
 /// Maximum replication factor N.
 pub const N_MAX: u8 = 9;

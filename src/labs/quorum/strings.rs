@@ -9,7 +9,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::ui::format::{fixed, fixed_against, format_thousands, rounded};
+use crate::ui::format::{self, fixed, fixed_against, format_thousands, rounded};
 
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
@@ -113,17 +113,7 @@ pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> String {
     }
 }
 
-/// Formats a probability as a percentage.
-pub fn percent(probability: Probability) -> String {
-    format!("{}\u{a0}%", probability.percent())
-}
-
-/// Formats a probability as a percentage with two decimals.
-pub fn share(probability: Probability) -> String {
-    format!("{}\u{a0}%", fixed(probability.up * 100.0, 2))
-}
-
-/// Like [`share`], but a probability below 1 never reads as 100 %.
+/// Formats a percentage with two decimals. A probability below 1 never reads as 100 %.
 fn share_below_all(probability: Probability) -> String {
     format!("{}\u{a0}%", fixed_against(probability.up * 100.0, 100.0, 2))
 }
@@ -133,9 +123,9 @@ pub fn sampled_share(sampled: Share) -> String {
     let (low, high) = sampled.interval95();
     let n = format_thousands(sampled.trials.into());
     if sampled.hits == sampled.trials {
-        return format!("100\u{a0}% (at least {}, {n} trials)", percent(low));
+        return format!("100\u{a0}% (at least {}, {n} trials)", format::probability(low));
     }
-    let ends = format!("{} to {}", fixed(low.up * 100.0, 2), share(high));
+    let ends = format!("{} to {}", fixed(low.up * 100.0, 2), format::percent(high.up, 2));
     format!("{} ({ends}, {n} trials)", share_below_all(sampled.value()))
 }
 
@@ -169,7 +159,7 @@ pub fn crashes(n: u8) -> String {
 }
 
 fn within(exact: &ClosedForm) -> String {
-    let format_entry = |(k, probability): (&u8, &Probability)| format!("k={k} {}", percent(*probability));
+    let format_entry = |(k, probability): (&u8, &Probability)| format!("k={k} {}", format::probability(*probability));
     K_VALUES.iter().zip(&exact.within).map(format_entry).collect::<Vec<_>>().join(", ")
 }
 
@@ -249,8 +239,8 @@ pub fn report(
         format!("Replicas: {}", sizes(config)),
         format!("Overlap: {}", overlap(config, exact)),
         format!("Crashes survived: reads {}, writes {}", exact.crashes.0, exact.crashes.1),
-        format!("Read availability: {}", percent(exact.availability.0)),
-        format!("Write availability: {}", percent(exact.availability.1)),
+        format!("Read availability: {}", format::probability(exact.availability.0)),
+        format!("Write availability: {}", format::probability(exact.availability.1)),
         format!("Within the last k versions: {}", within(exact)),
     ];
     lines.extend(strings::outcome(experiment));

@@ -10,8 +10,8 @@ use super::settings::{N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
 use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
+use crate::platform::number::Quantity;
 use crate::platform::query_values::parse_integer;
-use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{select, tool_button};
 

@@ -13,9 +13,9 @@ use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue, SliderSetting,
     TextSetting, fingerprint_field, lens, row,
 };
+use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
 use crate::platform::query_values::Choices;
-use crate::ui::number::Quantity;
 
 /// Maximum initial number of nodes.
 const N_NODES_MAX: u32 = 1_000;

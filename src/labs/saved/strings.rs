@@ -7,7 +7,7 @@ use faultline_model::storage::power_cut::{CrashPoint, Disk, FsyncMode, Page, Pla
 use super::settings::SavedConfig;
 use super::step_order::format_steps;
 use super::view_model::tally;
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{self, fixed, format_thousands};
 
 pub const VISUALISATION: &str = "Disk states after each power cut";
 pub const CONTROLS: &str = "Story and controls";
@@ -181,13 +181,8 @@ pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
         (LOST_MEAN, fixed(lost_mean(rate, flush_interval), 1)),
         (LOST_MAX, fixed(lost_max(rate, flush_interval), 1)),
         (INTERVAL, interval.to_string()),
-        (COST, percent(checkpoint_cost(checkpoint, interval, mtbf))),
+        (COST, format::percent(checkpoint_cost(checkpoint, interval, mtbf), 1)),
     ]
-}
-
-/// Formats a fraction as a percentage with one decimal.
-pub fn percent(share: f64) -> String {
-    format!("{} %", fixed(share * 100.0, 1))
 }
 
 /// Describes the challenge condition that limits the number of forced writes.

@@ -18,7 +18,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::flashcard::ordering::sortable_list;
-use crate::ui::format::fixed;
+use crate::ui::format::{self, fixed};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 use crate::viz::primitives::guarantee_list;
@@ -133,7 +133,7 @@ fn metrics_table(config: &SavedConfig) -> Html {
     let lost = sample_lost(rate, flush_interval, N_TRIALS.min(N_CHANGES_MAX / per_cut), 1)
         .map(|mean| format!("{} to {}", fixed(mean.value - mean.half, 1), fixed(mean.value + mean.half, 1)));
     let cost = sample_cost(checkpoint, checkpoint_interval(checkpoint, mtbf), mtbf, N_TRIALS, 1).map(|mean| {
-        format!("{} to {}", strings::percent(mean.value - mean.half), strings::percent(mean.value + mean.half))
+        format!("{} to {}", format::percent(mean.value - mean.half, 1), format::percent(mean.value + mean.half, 1))
     });
     let simulated = [None, lost, None, None, cost].map(|figure| figure.unwrap_or_else(|| "–".to_owned()));
     let line = |((name, exact), simulated)| row(name, vec![exact, simulated]);

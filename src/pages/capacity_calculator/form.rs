@@ -4,10 +4,10 @@ use faultline_model::maths::capacity::{Balancing, Fleet, Service};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use crate::platform::number::Quantity;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_choice, take_choice};
 use crate::ui::inline_input::InlineInput;
-use crate::ui::number::Quantity;
 use crate::ui::widgets::select;
 use crate::viz::chart::axis::label;
 

@@ -12,12 +12,12 @@ use crate::pages::query_state::QueryState;
 use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site};
+use crate::platform::number::Quantity;
 use crate::platform::query::QueryWarning;
 use crate::platform::query_values::parse_seed;
 use crate::platform::route::Route;
 use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
 use crate::ui::notice::{notice, query_warnings};
-use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{client_only, placeholder, select, status};
 

@@ -19,8 +19,8 @@ use faultline_model::tick::Tick;
 use self::numeral::{Number, number, ratio};
 use super::value::{MILLION, Value};
 use crate::content::Unit;
+use crate::platform::number::{count_of_nines, to_ascii};
 use crate::platform::query::truncate;
-use crate::ui::number::{count_of_nines, to_ascii};
 
 /// Maximum input length, in characters.
 const CHARS_MAX: usize = 60;

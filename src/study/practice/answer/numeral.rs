@@ -1,7 +1,7 @@
 //! Parses decimal numerals, with a decimal point or comma, thousands separators and an exponent.
 
 use super::AnswerError;
-use crate::ui::number::{is_ambiguous, split_numeral};
+use crate::platform::number::{is_ambiguous, split_numeral};
 
 /// Maximum number of significant digits: 10¹⁸ fits in 64 bits.
 const DIGITS_MAX: usize = 18;

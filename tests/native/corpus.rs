@@ -16,8 +16,10 @@ fn the_corpus_lists_every_link_in_the_content_and_labs() {
     let path = project::root().join(format!("tests/links/v{}.txt", faultline_model::VERSION));
     let mut text = fs::read_to_string(&path).unwrap_or_default();
     let recorded: BTreeSet<String> = text.lines().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect();
-    let links =
-        known_links().into_iter().chain(older_links()).map(|(lab, query)| (format!("{lab}?{query}"), lab, query));
+    let links = known_links()
+        .into_iter()
+        .chain(recorded_links(faultline_model::VERSION - 1))
+        .map(|(lab, query)| (format!("{lab}?{query}"), lab, query));
     let new: BTreeSet<(String, String, String)> = links.filter(|(link, ..)| !recorded.contains(link)).collect();
     if env::var_os("UPDATE_EXPECT").is_none() {
         let new: Vec<&str> = new.iter().map(|(link, ..)| link.as_str()).collect();
@@ -33,7 +35,7 @@ fn the_corpus_lists_every_link_in_the_content_and_labs() {
 
 #[test]
 fn every_lab_has_pinned_links_and_twenty_links_in_all() {
-    let links: BTreeSet<_> = known_links().into_iter().chain(older_links()).collect();
+    let links: BTreeSet<_> = known_links().into_iter().chain(recorded_links(faultline_model::VERSION)).collect();
     for descriptor in DESCRIPTORS {
         let id = descriptor.lab.id;
         let n = links.iter().filter(|(lab, _)| lab == id).count();
@@ -41,10 +43,10 @@ fn every_lab_has_pinned_links_and_twenty_links_in_all() {
     }
 }
 
-/// Returns the links recorded for earlier model versions.
-fn older_links() -> Vec<(String, String)> {
+/// Returns the links recorded for the model versions up to `latest`.
+fn recorded_links(latest: u32) -> Vec<(String, String)> {
     let folder = project::root().join("tests/links");
-    let files = (1..faultline_model::VERSION).map(|version| fs::read_to_string(folder.join(format!("v{version}.txt"))));
+    let files = (1..=latest).map(|version| fs::read_to_string(folder.join(format!("v{version}.txt"))));
     let text: String = files.map(|text| text.expect("every version has its file")).collect();
     let links = text.lines().filter_map(|line| line.split_once(' ')?.0.split_once('?'));
     links.map(|(lab, query)| (lab.to_owned(), query.to_owned())).collect()

@@ -23,7 +23,6 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::lab_kit::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::AlarmConfig;

@@ -38,7 +38,6 @@ mod year_strip;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;

@@ -15,7 +15,6 @@ mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
 use crate::viz::queue::layout::QueueGeometry;
 use run::BalancingRun;

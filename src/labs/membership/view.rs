@@ -15,7 +15,6 @@ use crate::lab_kit::live::{LiveLab, LiveViewModel};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
-use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;

@@ -24,7 +24,6 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
 use run::PlacementRun;
 use settings::PlacementConfig;

@@ -24,7 +24,6 @@ use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
-use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use settings::QuorumConfig;

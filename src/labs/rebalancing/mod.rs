@@ -26,7 +26,6 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::labs::{self, EmbedOption};
 use run::RebalancingRun;
 use settings::RebalancingConfig;

@@ -19,7 +19,6 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::setting::Config;
 use crate::lab_kit::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::StormConfig;

@@ -104,7 +104,7 @@ mod tests {
             ("quorum", "read_availability", 0.999_702),
             ("quorum?live=156ms&r=1&do=&set=100ms+r=3", "overlap", 2.0),
             ("cap", "cp_failed_requests", 2.0),
-            ("cap?live=300ms&do=49+partition+r0+r1+|+r2", "cp_stale_reads", 0.0),
+            ("cap?live=150ms&workload=value&do=49+partition+r0+r1+|+r2", "cp_failed_requests", 1.0),
             ("cap?live=on&workload=bank", "cp_overdrawn_months", 0.0),
             ("availability?d=a+99%25+>+b+99%25", "availability", 0.9801),
         ] {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::live_sections;
 use crate::lab_kit::challenges::LiveGoals;
 use crate::lab_kit::history_link;
-use crate::lab_kit::live::{self, LiveLab, report_text};
+use crate::lab_kit::live::{self, LiveLab, live_report};
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::{LivePart, SimPage};
 use crate::lab_kit::sim::panels::stored_details;
@@ -60,28 +60,29 @@ impl<C: LiveLab> SimPage<C> {
         let since = initial_config::<C>().scenario().live.until.unwrap_or_default();
         let run = self.live.as_ref().map(|live| (live.run.clone(), [since, live.rewound_from.max(self.playhead.at)]));
         let reported = page.clone();
-        let report = move || match &reported.live {
-            Some(LivePart { run, rewound_from, .. }) => {
-                report_text(reported.config(), &run.model, &run.actions, reported.playhead.now().max(*rewound_from))
-            }
-            None => report(&props),
-        };
+        // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
+        let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
         let shared = Shared { permalink: Box::new(move || page.permalink_query()), report: Box::new(report) };
         self.layout.tab_bar(all, shared, LiveGoals { goals: C::GOALS, base_query: C::LIVE_QUERY, run })
     }
 
     /// Returns the permalink query for the playhead at the moment of the call.
     fn permalink_query(&self) -> String {
-        let at = self.playhead.now();
-        let Some(LivePart { config, rewound_from, .. }) = &self.live else {
-            let mut config = self.config().clone();
-            config.scenario_mut().at = Some(at);
-            return config.to_permalink_query(&fingerprint(&self.systems));
-        };
+        if let Some(config) = self.live_config() {
+            return config.to_permalink_query(&live::fingerprint(&config));
+        }
+        let mut config = self.config().clone();
+        config.scenario_mut().at = Some(self.playhead.now());
+        config.to_permalink_query(&fingerprint(&self.systems))
+    }
+
+    /// Returns the configuration that replays the live run so far, or `None` in a finite scenario.
+    fn live_config(&self) -> Option<C> {
+        let (LivePart { config, rewound_from, .. }, at) = (self.live.as_ref()?, self.playhead.now());
         let mut config = config.clone();
         let scenario = config.scenario_mut();
         (scenario.live.until, scenario.at) = (Some(at.max(*rewound_from)), (at < *rewound_from).then_some(at));
-        config.to_permalink_query(&live::fingerprint(&config))
+        Some(config)
     }
 
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.

@@ -31,7 +31,7 @@ pub use counts::{finite_counts, live_counts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, goal_queries};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
-pub use report::{live_summary, report_text, static_picture};
+pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 

@@ -18,10 +18,13 @@ use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, N
 
 /// Runs a live run up to its end time, or returns `None` if the configuration is not in live mode.
 pub fn live_summary<C: LiveLab>(config: &C) -> Option<RunSummary> {
+    Some(RunSummary { text: live_report(config)?, fingerprint: super::fingerprint(config) })
+}
+
+/// Returns only the text of [`live_summary`].
+pub fn live_report<C: LiveLab>(config: &C) -> Option<String> {
     let until = config.scenario().live.until?;
-    let model = C::simulate(&phases(config), until);
-    let text = report_text(config, &model, &user_actions(config), until);
-    Some(RunSummary { text, fingerprint: super::fingerprint(config) })
+    Some(report_text(config, &C::simulate(&phases(config), until), &user_actions(config), until))
 }
 
 /// Renders one instant of a live run, or of the finite scenario that `finite` runs.
@@ -41,7 +44,7 @@ pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
-pub fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
+fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
     let mut text = format!("Live run, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(config.strings().rows) {
         let results = model.results[..model.n_results(now)].iter().enumerate().filter(|(_, result)| result.row == row);

@@ -224,7 +224,7 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
 fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> String {
     let (narration, mut text) = (&model.panels[0].narration, "Servers:\n".to_owned());
-    for (at, sentence) in narration.times().filter(|at| *at <= until).filter_map(|at| narration.entry_at(at)) {
+    for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)) {
         let _ = writeln!(text, "  {}: {}", at.compact(), strip_terms(sentence));
     }
     let Some(history) = ClusterHistory::of(model) else {

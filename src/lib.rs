@@ -12,6 +12,8 @@ pub mod app;
 pub mod content;
 pub mod lab_kit;
 pub mod labs;
+#[cfg(test)]
+mod page_tests;
 mod pages;
 pub mod platform;
 #[cfg(not(target_arch = "wasm32"))]

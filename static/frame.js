@@ -232,8 +232,11 @@
     return { keys: new Map(of("key")), parts: new Map(of("part").map(([name]) => [name, `.${name}`])) };
   }
 
-  /** What the lab asks its visitors: lines of kind, id, title and more. */
-  const lessons = () => wordsOf(`lessons-${lab}.txt`);
+  /** The lab's presets or conditions, as name and label. */
+  async function listed(kind) {
+    const lines = lab ? await wordsOf(`lab-${lab}.txt`) : [];
+    return lines.filter((line) => line[0] === kind).map((line) => line.slice(1));
+  }
 
   async function wordsOf(file) {
     const answer = await fetch(new URL(file, words));
@@ -324,8 +327,7 @@
 
   async function readGoals() {
     if (!lab) return note("goal", "only labs have goals");
-    const challenges = (await lessons()).filter(([kind]) => kind === "challenge");
-    const written = challenges.flatMap((line) => line.slice(5)).map((condition) => condition.split("="));
+    const written = await listed("condition");
     const examples = new Map(written.map(([name, value]) => [name, `${name}:${value.split(",")[0].trim()}`]));
     conditions = [...examples.values()];
     if (!conditions.length) note("goal", "this lab has no goals");
@@ -333,8 +335,8 @@
 
   /** Shows the host's goal above the lab, from what the lab marks among its challenges. */
   function showGoal() {
-    const marked = [...document.querySelectorAll(".challenges .challenge")].at(-1);
-    if (!asked.has("goal") || marked?.querySelector("h3")?.textContent !== "Goal") return;
+    const marked = document.querySelector(".host-goal");
+    if (!marked) return;
     const items = [...marked.querySelectorAll("li")];
     const met = items.map((item) => [item.textContent, item.className]);
     const reached = marked.classList.contains("won");
@@ -344,7 +346,6 @@
     box.dataset.state = state;
     const strange = names("goal").filter((name) => !items.some((item) => item.dataset.condition === name));
     if (strange.length) addNote("goal", noSuch(strange, conditions));
-    marked.hidden = !met.length;
     if (!met.length) return;
     show(box);
     box.querySelector("ul").replaceChildren(...met.map(([text, name]) => element("li", name, text)));
@@ -359,7 +360,7 @@
   async function choosePreset() {
     const id = asked.get("preset");
     if (id === null) return;
-    const presets = (lab ? await lessons() : []).filter((line) => line[0] === "preset").map((line) => line[1]);
+    const presets = (await listed("preset")).map(([name]) => name);
     if (presets.includes(id)) root.dataset.preset = "";
     else note("preset", `there is no “${shortened(id)}” here; there is ${presets.join(", ") || "none"}`);
   }

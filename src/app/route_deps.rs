@@ -21,19 +21,19 @@ const PREFETCH_DELAY_MS: u32 = 3_000;
 pub struct RouteDeps {
     chunk: Chunk,
     bundles: Vec<TextBundle>,
-    /// The lab whose story the page shows.
-    story: Option<&'static str>,
+    /// The lab whose exercises the page shows.
+    lab: Option<&'static str>,
 }
 
 impl RouteDeps {
     pub fn for_route(route: &Route) -> RouteDeps {
-        let story = if let Route::Lab(lab) = route { Some(lab.id) } else { None };
-        RouteDeps { chunk: Chunk::for_route(route), bundles: text_bundles(route), story }
+        let lab = if let Route::Lab(lab) = route { Some(lab.id) } else { None };
+        RouteDeps { chunk: Chunk::for_route(route), bundles: text_bundles(route), lab }
     }
 
     pub fn are_loaded(&self) -> bool {
-        let has_story = self.story.is_none_or(|lab| content::story(lab).is_some());
-        has_story && self.chunk.is_loaded() && self.bundles.iter().all(|bundle| bundle.is_loaded())
+        let has_exercises = self.lab.is_none_or(|lab| content::loaded_exercises(lab).is_some());
+        has_exercises && self.chunk.is_loaded() && self.bundles.iter().all(|bundle| bundle.is_loaded())
     }
 
     /// Fetches the missing resources in parallel.
@@ -41,7 +41,7 @@ impl RouteDeps {
     /// # Errors
     /// Returns the first failure as a clause to end an error message with.
     pub async fn fetch(self) -> Result<(), String> {
-        let texts = PendingFetch::new(self.bundles, self.story)?;
+        let texts = PendingFetch::new(self.bundles, self.lab)?;
         self.chunk.fetch().await?;
         texts.finish().await
     }

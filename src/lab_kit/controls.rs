@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::page_state::Move;
 use super::session::Session;
 use super::setting::{Config, Control, Setting};
 use crate::platform::browser;
@@ -41,24 +42,36 @@ pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
 }
 
 fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Control, &Drag) -> Html) -> Html {
-    let config = &session.config;
-    let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
-    let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
-    let parse = {
-        let config = config.clone();
-        move |text: &str| {
-            let mut config = config.clone();
-            value.read(&mut config, text).map(|()| value.write(&config)).map_err(error_sentence)
-        }
-    };
-    let on_input = {
-        let session = session.clone();
-        Callback::from(move |input| session.set(key, input))
-    };
-    let text = value.write(config);
-    let field = Field { key, label, hint, text, parse: Rc::new(parse), on_input };
-    let control = render(field, value.control(config), &session.drag);
-    html! { <div key={*key} class={wrapper_classes(session, key)}>{ control }</div> }
+    let (field, control) = Field::new(session, key);
+    match session.is_brought(key) {
+        true => html! { <div key={field.key} hidden=true></div> },
+        false => wrapper(field.key, wrapper_classes(session, key), render(field, control, &session.drag)),
+    }
+}
+
+fn wrapper(key: &'static str, class: Classes, control: Html) -> Html {
+    html! { <div {key} {class} data-setting={key}>{ control }</div> }
+}
+
+/// The controls that the open goal brings beside the picture. Their usual places are empty meanwhile.
+#[derive(Clone)]
+pub(super) struct BroughtControls {
+    fields: Vec<(Field, Control)>,
+    drag: Drag,
+}
+
+impl BroughtControls {
+    pub fn new<C: Config>(session: &Session<C>) -> BroughtControls {
+        let fields = session.mode().brought_controls().iter().map(|key| Field::new(session, key));
+        let fields = fields.filter(|(_, control)| *control != Control::Hidden).collect();
+        BroughtControls { fields, drag: session.drag.clone() }
+    }
+}
+
+pub(super) fn brought_controls(BroughtControls { fields, drag }: &BroughtControls) -> Html {
+    let render =
+        |(field, control): (Field, Control)| wrapper(field.key, classes!("setting"), field.render(control, drag));
+    html! { <div class="fields">{ for fields.iter().cloned().map(render) }</div> }
 }
 
 /// Returns the classes for a control's wrapper, which is highlighted while the story refers to the setting.
@@ -67,6 +80,7 @@ pub fn wrapper_classes<C: Config>(session: &Session<C>, key: &str) -> Classes {
 }
 
 /// The lab-independent data needed to render a control.
+#[derive(Clone)]
 struct Field {
     key: &'static str,
     label: &'static str,
@@ -78,6 +92,25 @@ struct Field {
 }
 
 impl Field {
+    /// Returns the field of the setting `key`, and the kind of its control. Panics if there is no such setting.
+    fn new<C: Config>(session: &Session<C>, key: &str) -> (Field, Control) {
+        let config = &session.config;
+        let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
+        let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
+        let parse = {
+            let config = config.clone();
+            move |text: &str| {
+                let mut config = config.clone();
+                value.read(&mut config, text).map(|()| value.write(&config)).map_err(error_sentence)
+            }
+        };
+        let on_input = {
+            let session = session.clone();
+            Callback::from(move |input| session.set(key, input))
+        };
+        (Field { key, label, hint, text: value.write(config), parse: Rc::new(parse), on_input }, value.control(config))
+    }
+
     fn render(self, control: Control, drag: &Drag) -> Html {
         match control {
             Control::Text { chars_max } => self.text(chars_max),
@@ -181,22 +214,21 @@ impl Field {
 
 /// Renders the undo, redo and reset buttons.
 pub fn session_tools<C: Config>(session: &Session<C>, reset: &'static str) -> Html {
-    let session_tool = |name, is_enabled, action: fn(&Session<C>)| {
-        let session = session.clone();
-        tool_button(name, is_enabled, Callback::from(move |_| action(&session)))
+    let session_tool = |name, is_enabled, pressed: Move| {
+        tool_button(name, is_enabled, session.on_move().reform(move |_| pressed.clone()))
     };
     html! {
         <>
-            { session_tool(UNDO, session.can_undo, Session::undo) }
-            { session_tool(REDO, session.can_redo, Session::redo) }
-            { session_tool(reset, true, Session::reset) }
+            { session_tool(UNDO, session.can_undo, Move::Undo) }
+            { session_tool(REDO, session.can_redo, Move::Redo) }
+            { session_tool(reset, true, Move::StartAgain) }
         </>
     }
 }
 
 /// Returns a key handler for undo and redo (Ctrl or ⌘ with Z and Y). It ignores form fields, which have their own undo.
-pub fn undo_keys<C: Config>(session: &Session<C>) -> Callback<KeyboardEvent> {
-    let session = session.clone();
+pub fn undo_keys(on_move: &Callback<Move>) -> Callback<KeyboardEvent> {
+    let on_move = on_move.clone();
     Callback::from(move |event: KeyboardEvent| {
         let is_in_field = event
             .target_dyn_into::<web_sys::Element>()
@@ -205,8 +237,8 @@ pub fn undo_keys<C: Config>(session: &Session<C>) -> Callback<KeyboardEvent> {
             return;
         }
         match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
-            ("z", false) => session.undo(),
-            ("z", true) | ("y", _) => session.redo(),
+            ("z", false) => on_move.emit(Move::Undo),
+            ("z", true) | ("y", _) => on_move.emit(Move::Redo),
             _ => return,
         }
         event.prevent_default();

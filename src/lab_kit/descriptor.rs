@@ -3,6 +3,7 @@
 use yew::Html;
 
 use super::clip::RunClip;
+use super::page_state::scene_in_link;
 use super::setting::Config;
 use crate::content::Lab;
 use crate::platform::query::QueryWarning;
@@ -38,11 +39,6 @@ pub trait LabSpec: Config {
     fn numbers(&self) -> Numbers {
         Numbers::new()
     }
-
-    /// Returns the unencoded queries of the runs that the live goals start from, and of their solutions.
-    fn goal_queries() -> Vec<String> {
-        Vec::new()
-    }
 }
 
 /// The part of a [`Report`] that depends only on the configuration.
@@ -74,8 +70,6 @@ pub struct LabDescriptor {
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
     pub static_view: fn(&StaticViewProps) -> Html,
-    /// See [`LabSpec::goal_queries`].
-    pub goal_queries: fn() -> Vec<String>,
     /// The text of the lab's `links.txt`: a `?` and a query string on each line.
     links: &'static str,
 }
@@ -89,14 +83,13 @@ impl LabDescriptor {
             hideable: L::HIDEABLE,
             view: L::page,
             report: |query| {
-                let (config, warnings) = L::from_query(query);
+                let (config, warnings) = scene_in_link::<L>(query);
                 let RunSummary { text, fingerprint } = config.summary();
                 Report { text, fingerprint, warnings }
             },
-            numbers: |query| L::from_query(query).0.numbers(),
-            canonical: |query| L::from_query(query).0.to_query(),
+            numbers: |query| scene_in_link::<L>(query).0.numbers(),
+            canonical: |query| scene_in_link::<L>(query).0.to_query(),
             static_view: static_view::<L>,
-            goal_queries: L::goal_queries,
             links,
         }
     }

@@ -8,7 +8,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::editor_controls::{action_button, sign};
-use super::layout::{LabLayout, Mode};
 use super::session::Session;
 use super::setting::Config;
 use crate::platform::{browser, embed};
@@ -132,12 +131,14 @@ fn panel<C>(
 }
 
 /// Renders the button that asks a random question. An embed with locks has none, because a question replaces the run.
-pub fn exam_button<C: ExamConfig>(session: &Session<C>, layout: &LabLayout) -> Html {
-    let (session, mode) = (session.clone(), layout.mode.setter());
+pub fn exam_button<C: ExamConfig>(session: &Session<C>) -> Html {
+    let session = session.clone();
     let start = Callback::from(move |()| {
         let number = browser::new_seed().unwrap_or_default() as u32 + 1;
-        session.change(false, move |config| *config.exam_mut() = number);
-        mode.set(Some(Mode::Play));
+        let mut scene = session.config.clone();
+        *scene.exam_mut() = number;
+        scene.clear_fingerprint();
+        session.play(scene);
     });
     action_button("exam-start", "Try exam questions", (!embed::has_locks()).then_some(start))
 }

@@ -9,55 +9,56 @@
 //! Theory · This run · Settings · Share
 //! ```
 //!
-//! A lab fills the slots in [`PageSlots`] and declares the sections of its [`tabs`](super::tabs) in a table. Switching
-//! the [`Mode`] changes only the text beside the picture.
+//! A lab fills the slots in [`PageSlots`] and declares the sections of its [`tabs`](super::tabs) in a table. The text
+//! beside the picture comes from the page's [`Mode`].
+
+use std::rc::Rc;
 
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::controls::undo_keys;
+use super::challenges::{RunStatus, prediction_panel};
+use super::controls::{BroughtControls, undo_keys};
+use super::page_state::{Cause, Mode, Move};
+use super::presenter::{self, PresenterMode};
 use super::session::Session;
 use super::setting::Config;
-use super::story::StoryPanel;
+use super::story::story_panel;
 use super::tabs::Tab;
-use crate::content;
+use crate::content::{self, Exercise};
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
-use crate::platform::loader::use_exercises;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
 use crate::ui::notice::query_warnings;
 use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::playback::Playhead;
 
 /// DOM id of a lab's picture.
 pub const STAGE_ID: &str = "picture";
 
-/// What the text beside the picture is about.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mode {
-    Story,
-    Play,
-    Challenges {
-        /// Whether the selected challenge replaces the run at once. It does not if the user has a run of their own.
-        starts: bool,
-    },
-}
-
-/// A lab page's UI state, apart from its settings.
+/// A lab page's state apart from its scene, for the views that all labs share.
 #[derive(Clone)]
 pub struct LabLayout {
     pub lab: &'static str,
     pub viewport: Viewport,
     /// The open tab, if any.
     pub open_tab: UseStateHandle<Option<Tab>>,
-    /// The mode that the user chose. Until then, the URL decides between the story and Play.
-    pub mode: UseStateHandle<Option<Mode>>,
-    /// Called to play the run that answers a prediction question.
-    pub on_run: Callback<()>,
-    /// Placeholder text shown while the exercises load.
-    pub(super) loading_text: AttrValue,
+    pub mode: Mode,
+    pub on_move: Callback<Move>,
+    pub is_presented: bool,
+    pub(super) offers_story: bool,
+    /// The challenges solved since the page was opened.
+    pub(super) solved: Vec<&'static Exercise>,
+    /// Whether the latest change came from one of the page's own buttons.
+    pub(super) has_moved: bool,
+    /// Differs from that of the render before whenever the state does.
+    pub(super) state_id: usize,
+    /// The part of a link that names the mode.
+    pub(super) mode_query: String,
+    pub(super) brought: BroughtControls,
     pub(super) site: Site,
     pub(super) copied: UseStateHandle<CopyStatus>,
     /// The elements into which the tabs' lazily loaded chunk renders the challenges and the number solved.
@@ -79,11 +80,10 @@ pub struct PageSlots<'a> {
     /// A notice shown above the stage.
     pub notice: Html,
     pub stage: Html,
-    pub story: StoryPanel,
+    /// The playhead, if the picture is animated.
+    pub playhead: Option<Playhead>,
     /// Shown in Play mode, below the lab's sentence.
     pub play: Html,
-    /// Called when the user switches to Play mode.
-    pub on_play: Callback<()>,
     pub controls: Html,
     /// Content directly under the stage.
     pub under: Html,
@@ -93,14 +93,23 @@ pub struct PageSlots<'a> {
 
 /// Creates a lab's layout state. All tabs start closed, so that they cost nothing until they are wanted.
 #[hook]
-pub fn use_layout(lab: &'static str) -> LabLayout {
+pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
+    let state = &session.state;
+    let has_moved = state.cause == Cause::Move;
+    use_guide_focus(state.mode(), has_moved, state.n_cues);
     LabLayout {
-        lab,
+        lab: C::LAB,
         viewport: use_viewport(),
         open_tab: use_state(|| None),
-        mode: use_state(|| embed::preset().map(|_| Mode::Challenges { starts: false })),
-        on_run: Callback::noop(),
-        loading_text: use_exercises(lab),
+        mode: state.mode().clone(),
+        on_move: session.on_move(),
+        is_presented: state.is_presented,
+        offers_story: state.offers_story,
+        solved: state.solved.clone(),
+        has_moved,
+        state_id: Rc::as_ptr(state) as usize,
+        mode_query: state.mode_query(),
+        brought: BroughtControls::new(session),
         site: use_site(),
         copied: use_state(CopyStatus::default),
         challenge_host: use_node_ref(),
@@ -108,68 +117,72 @@ pub fn use_layout(lab: &'static str) -> LabLayout {
     }
 }
 
-impl LabLayout {
-    /// Sets the `on_run` callback, for labs with playback.
-    pub fn with_on_run(self, on_run: Callback<()>) -> LabLayout {
-        LabLayout { on_run, ..self }
-    }
+/// Keeps the keyboard in the guide after a press that replaces its buttons.
+#[hook]
+fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
+    const MAIN_BUTTON: &str = ".beside > .guide .moves > :not([hidden])";
+    let (is_asking, is_summary) = (mode.is_asking(), *mode == Mode::Summary);
+    use_effect_with(n_cues, move |_| match () {
+        () if !has_moved => {}
+        // Not one of the choices, or a second press of Enter would answer.
+        () if is_asking => browser::focus(".beside > .guide .say"),
+        // On a phone, the summary is taller than a step.
+        () if is_summary => browser::focus_into_view(MAIN_BUTTON),
+        () => browser::focus_if_lost(MAIN_BUTTON),
+    });
+}
 
+impl LabLayout {
     /// Returns whether a tab is open.
     pub fn is_open(&self, tab: Tab) -> bool {
         *self.open_tab == Some(tab)
     }
 
-    /// Returns whether the page is in Challenges mode.
-    pub fn shows_challenges(&self) -> bool {
-        matches!(*self.mode, Some(Mode::Challenges { .. }))
+    /// Returns whether a question is open, whose answer the page must not give away.
+    pub fn is_asking(&self) -> bool {
+        self.mode.is_asking()
     }
 
-    /// Returns a click handler that switches to `mode`.
-    pub fn switch_to(&self, mode: Mode) -> Callback<MouseEvent> {
-        let setter = self.mode.setter();
-        Callback::from(move |_| setter.set(Some(mode)))
+    /// Returns the layout with a goal's controls bound to `session`, which in a live run is the one at the playhead.
+    pub fn with_controls_of<C: Config>(&self, session: &Session<C>) -> LabLayout {
+        LabLayout { brought: BroughtControls::new(session), ..self.clone() }
+    }
+
+    /// Renders a button that makes a move.
+    pub(super) fn move_button(&self, class: &'static str, name: &str, pressed: Move) -> Html {
+        let onclick = self.on_move.reform(move |_| pressed.clone());
+        html! { <button type="button" {class} {onclick}>{ dynamic_text(name.to_owned()) }</button> }
     }
 
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, page: PageSlots) -> Html {
-        self.view_inner(
-            page,
-            query_warnings(&session.warnings),
-            session.config.fingerprint().as_deref(),
-            undo_keys(session),
-        )
+        self.view_inner(page, query_warnings(&session.state.warnings), session.config.fingerprint().as_deref())
     }
 
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
-    fn view_inner(
-        &self,
-        page: PageSlots,
-        warnings: Html,
-        expected: Option<&str>,
-        onkeydown: Callback<KeyboardEvent>,
-    ) -> Html {
+    fn view_inner(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
         let [stage, sidebar] = page.aria_labels;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
-        let mode = match *self.mode {
-            _ if page.story.is_presented => Mode::Story,
-            Some(mode) => mode,
-            None if page.story.has_started => Mode::Story,
-            None => Mode::Play,
+        let playhead = page.playhead.as_ref();
+        let guide = match &self.mode {
+            _ if self.is_presented => presenter::slide(self, playhead),
+            Mode::Story { .. } | Mode::Summary => story_panel(self, playhead),
+            Mode::Play => self.play_panel(page.play),
+            Mode::Challenge { exercise, phase } if exercise.is_question() => {
+                prediction_panel(self, exercise, *phase, playhead)
+            }
+            Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
-        let modes = self.mode_switch(mode, &page.story, &page.on_play);
-        let (name, guide) = match mode {
-            Mode::Story => ("story", page.story.html),
-            Mode::Play => ("play", self.play_panel(page.play)),
-            Mode::Challenges { .. } => ("challenges", placeholder()),
-        };
+        let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
         html! {
-            <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={name} {onkeydown}>
+            <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={self.mode_name()}
+                data-asking={self.is_asking().then_some("")} onkeydown={undo_keys(&self.on_move)}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }
                 <div class="bench">
                     <section class="beside" aria-label={sidebar}>
-                        { modes }
+                        { self.mode_switch() }
                         { guide }
                         <div class="challenge-host" ref={&self.challenge_host}></div>
                         <div class="controls">{ page.controls }</div>
@@ -177,21 +190,31 @@ impl LabLayout {
                     <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
                     <div class="under">{ page.under }</div>
                 </div>
-                { page.below }
+                <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing }}>
+                    { page.below }
+                </ContextProvider<RunStatus>>
+                <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>
         }
     }
 
-    fn mode_switch(&self, mode: Mode, story: &StoryPanel, on_play: &Callback<()>) -> Html {
-        let button = |name: &'static str, to: Mode, is_offered: bool, on_enter: Callback<()>, more: Html| {
-            let (setter, is_current) =
-                (self.mode.setter(), std::mem::discriminant(&to) == std::mem::discriminant(&mode));
-            let onclick = Callback::from(move |_| {
-                if !is_current {
-                    setter.set(Some(to));
-                    on_enter.emit(());
-                }
-            });
+    /// Returns the value of `data-mode`, by which the style sheets arrange the page.
+    fn mode_name(&self) -> &'static str {
+        match &self.mode {
+            _ if self.is_presented => "story",
+            Mode::Story { .. } | Mode::Summary => "story",
+            Mode::Play => "play",
+            Mode::ChallengeList => "list",
+            Mode::Challenge { exercise, .. } if exercise.is_goal() => "goal",
+            Mode::Challenge { .. } => "prediction",
+        }
+    }
+
+    fn mode_switch(&self) -> Html {
+        let button = |name: &'static str, to: Move, is_current: bool, is_offered: bool, more: Html| {
+            // From an open challenge, its button leads back to the list.
+            let leads_away = !is_current || matches!(self.mode, Mode::Challenge { .. });
+            let onclick = leads_away.then(|| self.on_move.reform(move |_| to.clone()));
             html! {
                 <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }{ more }</button>
             }
@@ -200,15 +223,15 @@ impl LabLayout {
         let score = html! { <small ref={&self.score_host}></small> };
         html! {
             <div class="modes" role="group" aria-label="Mode">
-                { button("Story", Mode::Story, story.is_available, story.on_resume.clone(), Html::default()) }
-                { button("Play", Mode::Play, true, on_play.clone(), Html::default()) }
-                { button("Challenges", Mode::Challenges { starts: story.is_active }, has_challenges, Callback::noop(), score) }
+                { button("Story", Move::ResumeStory, self.mode.is_story(), self.offers_story, Html::default()) }
+                { button("Play", Move::Play, self.mode == Mode::Play, true, Html::default()) }
+                { button("Challenges", Move::ListChallenges, self.mode.is_challenges(), has_challenges, score) }
             </div>
         }
     }
 
     fn play_panel(&self, more: Html) -> Html {
-        let text = content::story(self.lab).map_or("", |story| story.play);
+        let text = &content::exercises(self.lab).play.prompt;
         html! { <section class="guide play" aria-label="Play"><p class="say">{ with_terms(text) }</p>{ more }</section> }
     }
 }

@@ -3,10 +3,12 @@
 //! Modules:
 //!
 //! - [`descriptor`], [`clip`]: a lab's interface to the rest of the app, and its runs as cards play them
-//! - [`setting`], [`controls`], [`service_inputs`], [`session`]: declarative settings, their controls, and undo
+//! - [`page_state`]: what the page shows, and its reducer. [`session`] is the views' handle to it, [`address_bar`] keeps
+//!   the URL in step with it, and [`autoplay`] the playhead
+//! - [`setting`], [`controls`], [`service_inputs`]: declarative settings and their controls
 //! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
 //! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
-//! - [`story`], [`presenter`]: the guided opening, and presenter mode
+//! - `story`, [`presenter`], `choices`: the guided opening, presenter mode, and the questions of both
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
 //! - [`drag_surface`], [`editor_controls`], [`exam_question`]: for labs whose picture is an editor
@@ -14,7 +16,10 @@
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
+pub mod address_bar;
+pub mod autoplay;
 pub mod challenges;
+mod choices;
 pub mod clip;
 pub(crate) mod cluster_page;
 pub mod controls;
@@ -28,6 +33,7 @@ pub mod key_import_field;
 pub mod last_result;
 pub mod layout;
 pub(crate) mod live;
+pub mod page_state;
 pub mod presenter;
 pub mod prometheus_rules;
 pub mod queue_page;
@@ -37,6 +43,6 @@ pub mod session;
 pub mod setting;
 pub mod share;
 pub(crate) mod sim;
-pub mod story;
+mod story;
 pub mod tabs;
 pub mod timeline_page;

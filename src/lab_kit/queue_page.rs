@@ -7,13 +7,11 @@ use faultline_model::tick::Tick;
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::challenges::{Condition, challenges};
 use super::controls::{fields, session_tools};
 use super::layout::{LabLayout, PageSlots, pending_stage, use_layout, use_prerendered_view};
 use super::service_inputs::sidebar_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
-use super::story::use_story;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, panel};
@@ -28,8 +26,6 @@ pub const GUARANTEES: &str = "Guarantees";
 pub struct QueuePage<C: Config, R: 'static> {
     pub session: Session<C>,
     pub layout: LabLayout,
-    /// Whether the story is asking for a prediction, so the outcome must stay hidden.
-    pub is_asking: bool,
     /// The slots that do not depend on a run.
     page: PageSlots<'static>,
     prerendered: Option<Node>,
@@ -79,14 +75,13 @@ pub fn use_queue_page<C: Config, R: 'static>(
     aria_labels: [&'static str; 2],
     tabs: &'static LazyView<QueueTabProps<C, R>>,
 ) -> QueuePage<C, R> {
-    let (session, layout) = (use_session::<C>(), use_layout(C::LAB));
-    let story = use_story(&session);
-    let (is_asking, story) = (story.is_asking(), story.view(&session, None, &layout));
+    let session = use_session::<C>();
+    let layout = use_layout(&session);
     let (tabs, prerendered) = (use_lazy_idle(tabs), use_prerendered_view());
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
-    let page = PageSlots { class: "queues", aria_labels, story, ..PageSlots::default() };
-    QueuePage { session, layout, is_asking, page, prerendered, playhead, tabs }
+    let page = PageSlots { class: "queues", aria_labels, ..PageSlots::default() };
+    QueuePage { session, layout, page, prerendered, playhead, tabs }
 }
 
 impl<C: Config, R> QueuePage<C, R> {
@@ -98,7 +93,7 @@ impl<C: Config, R> QueuePage<C, R> {
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
         let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, .. } = spec;
-        let look = format!("{look} {}", self.is_asking);
+        let look = format!("{look} {}", self.layout.is_asking());
         let props = QueueTabProps {
             session: self.session,
             layout: self.layout,
@@ -130,15 +125,6 @@ impl<C: Config, R> QueueTabProps<C, R> {
     /// Returns a memoisation key for the settings and the run.
     pub fn memo_key(&self) -> String {
         format!("{} {} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize, self.is_settled)
-    }
-
-    /// Renders the challenges. No condition is met while the run lags behind the settings, because new settings with
-    /// the old run could satisfy a goal that neither satisfies alone.
-    pub fn challenges(&self, condition: fn(&str, &str, &C, &R) -> Option<Condition>) -> Html {
-        challenges(C::LAB, |name, value| {
-            let condition = condition(name, value, &self.session.config, &self.run)?;
-            Some(Condition { is_met: condition.is_met && self.is_settled, ..condition })
-        })
     }
 
     /// Renders the verdicts on the run's guarantees.

@@ -22,7 +22,6 @@ use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
     Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
 };
-use crate::ui::presenter_link;
 
 /// One setting of a lab.
 pub struct Setting<C: 'static> {
@@ -137,8 +136,6 @@ pub trait Config: Clone + PartialEq + Default + 'static {
                 value.read_lenient(&mut config, &text, &mut |message| params.warn(key, message));
             }
         }
-        // Presenter mode is handled by the page and does not affect the run.
-        let _ = params.take_text(presenter_link::KEY);
         *config.fingerprint_mut() = params.take_text(FINGERPRINT_KEY).filter(|trace| !trace.is_empty());
         Self::warn_about_moved_keys(&mut params);
         let known: Vec<&str> = Self::SETTINGS.iter().map(|setting| setting.key).chain([FINGERPRINT_KEY]).collect();

@@ -9,11 +9,12 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::platform::navigation::Site;
+use super::layout::LabLayout;
+use super::page_state::scene_query;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed, permalink};
 use crate::ui::notice::notice;
-use crate::ui::presenter_link::{self, PRESENT, present_callback};
+use crate::ui::presenter_link::{PRESENT, present_callback};
 
 /// The panel's title.
 pub const SHARE: &str = "Share";
@@ -39,15 +40,15 @@ pub type CopyStatus = (String, String);
 
 /// Renders the share buttons.
 ///
-/// `query` returns the permalink's query string, including the run's fingerprint, and `report` the result as text. Both
+/// `scene` returns the query string of the run, including its fingerprint, and `report` the result as text. Both
 /// are called only on demand, because a fingerprint may hash whole traces.
 pub fn share_panel(
-    lab: &'static str,
-    query: impl Fn() -> String + 'static,
+    layout: &LabLayout,
+    scene: impl Fn() -> String + 'static,
     report: impl Fn() -> String + 'static,
-    site: &Site,
-    copied: &UseStateHandle<CopyStatus>,
 ) -> Html {
+    let (lab, site, copied, mode) = (layout.lab, &layout.site, &layout.copied, layout.mode_query.clone());
+    let query = move || if mode.is_empty() { scene() } else { format!("{mode}&{}", scene()) };
     let copy = |text: Rc<dyn Fn() -> String>, done: &'static str| {
         let copied = copied.setter();
         Callback::from(move |event: MouseEvent| {
@@ -63,12 +64,11 @@ pub fn share_panel(
             });
         })
     };
-    let builder =
-        site.href(&Route::EmbedBuilder, &format!("lab={lab}&{}", presenter_link::split(&site.location.query).0));
+    let builder = site.href(&Route::EmbedBuilder, &format!("lab={lab}&{}", scene_query(&site.location.query)));
     let query = Rc::new(query);
     let present = {
         let query = query.clone();
-        present_callback(site, lab, move || query(), presenter_link::ON)
+        present_callback(site, lab, move || query())
     };
     // The host of an embed controls the screen, and has embedded the lab already.
     let teaching = (!embed::is_embedded()).then(|| {

@@ -4,18 +4,18 @@
 //! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
 //! them there.
 //!
-//! The challenges are declared in the same table and loaded in the same chunk, but appear beside the picture.
+//! A lab's goals are judged by code in the same chunk, but appear beside the picture.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenges::{LiveGoals, challenge_panel};
+use super::challenges::{Condition, Judge, challenge_panel};
 use super::layout::LabLayout;
-use crate::content;
 use crate::lab_kit::share::share_panel;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
+use crate::ui::widgets::hint;
 
 /// A tab below the picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,6 +40,7 @@ const TABS: [(Tab, &str, &str); 5] = [
     (Tab::Settings, "tab-settings", "Settings"),
     (Tab::Share, "tab-share", "Share"),
 ];
+const CONCEALED: &str = "This could give the answer away. It appears once the question has been answered.";
 const SHARE_SUMMARY: &str = "Link, present, embed, print";
 
 /// A lab's sections, rendered from props `V`. The share buttons are added to them.
@@ -47,13 +48,15 @@ pub struct TabSet<V: 'static> {
     pub sections: &'static [Section<V>],
     /// Describes the run as text, for copying.
     pub report: fn(&V) -> String,
+    /// Evaluates a goal's condition from its name and value. Returns `None` if either is unknown.
+    pub condition: fn(&V, &str, &str) -> Option<Condition>,
 }
 
-/// A section of a tab, or the lab's challenges.
+/// A section of a tab, or of the open goal.
 pub struct Section<V> {
-    /// `None` for the challenges.
+    /// `None` for the open goal.
     tab: Option<Tab>,
-    /// Whether a simulator lab shows it in a live run too. Challenges and "This run" describe a finite scenario.
+    /// Whether a simulator lab shows it in a live run too. Goals and "This run" describe a finite scenario.
     pub is_also_live: bool,
     summary: &'static str,
     view: RenderFn<V>,
@@ -71,15 +74,26 @@ pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<
     Section { tab: Some(tab), is_also_live: !matches!(tab, Tab::Run), summary, view, is_dynamic: true }
 }
 
-/// Creates the section with the checklists of the lab's challenges.
-pub const fn challenges_section<V>(view: RenderFn<V>) -> Section<V> {
-    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: false }
+/// Creates a section that appears below the open goal.
+pub const fn goal_section<V>(view: RenderFn<V>) -> Section<V> {
+    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: true }
 }
 
 impl<V> Section<V> {
     /// Shows a section of "This run" in a live run too.
     pub const fn also_live(self) -> Self {
         Section { is_also_live: true, ..self }
+    }
+}
+
+impl<V> TabSet<V> {
+    /// Returns the judge of the finished run in `props`, which `memo_key` identifies.
+    pub fn judge(&self, props: &Rc<V>, memo_key: &str) -> Judge {
+        let (props, condition) = (props.clone(), self.condition);
+        Judge::Finished {
+            memo_key: memo_key.into(),
+            condition: Rc::new(move |name, value| condition(&props, name, value)),
+        }
     }
 }
 
@@ -100,7 +114,7 @@ pub struct Shared {
 
 impl LabLayout {
     /// Renders all tabs. `memo_key` identifies the settings and the run, and `permalink` computes their query string.
-    pub fn render_tabs<V: Clone>(
+    pub fn render_tabs<V: Clone + 'static>(
         &self,
         props: &V,
         tab_set: &TabSet<V>,
@@ -109,9 +123,10 @@ impl LabLayout {
     ) -> Html {
         let (props, report) = (Rc::new(props.clone()), tab_set.report);
         let (sections, link_props) = (self.render_sections(&props, tab_set.sections, memo_key), props.clone());
+        let judge = tab_set.judge(&props, memo_key);
         let shared =
             Shared { permalink: Box::new(move || permalink(&link_props)), report: Box::new(move || report(&props)) };
-        self.tab_bar(sections, shared, LiveGoals::default())
+        self.tab_bar(sections, shared, judge)
     }
 
     /// Renders the content of each section.
@@ -130,20 +145,21 @@ impl LabLayout {
     }
 
     fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
-        let is_open = tab.map_or(self.shows_challenges(), |tab| self.is_open(tab));
-        let has_exercises = content::exercises(self.lab).is_some();
-        let memo_key =
-            memo_key.map(|memo_key| format!("{memo_key} {is_open} {has_exercises} {}", self.viewport.is_narrow));
+        let is_open = tab.is_none_or(|tab| self.is_open(tab));
+        let memo_key = memo_key.map(|memo_key| format!("{memo_key} {is_open} {}", self.viewport.is_narrow));
         let deferred = (!is_open).then_some(Deferred { selector: ".drawer:not(.open)", is_playing: false });
         html! { <Memo {memo_key} {view} {deferred} /> }
     }
 
     /// Renders the tab bar, the tab panels and the challenges. A tab without sections is left out.
-    pub fn tab_bar(&self, mut sections: Vec<RenderedSection>, shared: Shared, goals: LiveGoals) -> Html {
-        let content = share_panel(self.lab, shared.permalink, shared.report, &self.site, &self.copied);
+    pub fn tab_bar(&self, mut sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
+        let content = share_panel(self, shared.permalink, shared.report);
         sections.insert(0, RenderedSection { tab: Some(Tab::Share), summary: SHARE_SUMMARY, content });
         let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
         let contents = |tab| {
+            if self.is_asking() && matches!(tab, Some(Tab::Theory | Tab::Run | Tab::RealSystem)) {
+                return html! { <div class="section withheld">{ hint(CONCEALED) }</div> };
+            }
             // Keyed by summary, because a live run and a finite scenario have different sections.
             let content = |(nth, section): (usize, &RenderedSection)| {
                 html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
@@ -170,7 +186,7 @@ impl LabLayout {
             <section class="drawers" aria-label="More about this lab">
                 <ul class="drawer-names">{ for tabs().map(button) }</ul>
                 <div>{ for tabs().map(panel) }</div>
-                { challenge_panel(self, goals, contents(None)) }
+                { challenge_panel(self, judge, contents(None)) }
             </section>
         }
     }

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::autoplay::use_autoplay;
 use super::controls::session_tools;
 use super::layout::{LabLayout, PageSlots, use_layout};
 use super::service_inputs::sidebar_controls;
 use super::session::Session;
 use super::setting::{Config, Lens};
-use super::story::{StoryPanel, use_autoplay, use_story};
 use super::tabs::TabSet;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Memo;
@@ -47,10 +47,7 @@ pub struct TimelinePageSpec<C: 'static> {
 pub struct TimelinePage {
     pub layout: LabLayout,
     pub playhead: Playhead,
-    /// Whether the story is asking for a prediction, which the page must not give away.
-    pub is_asking: bool,
     trace_index: Rc<TraceIndex>,
-    story: StoryPanel,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
     memo_key: Rc<str>,
@@ -84,24 +81,21 @@ pub fn use_timeline_page<C: Config>(
         Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
     let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_stop);
-    let (story, layout) = (use_story(session), use_layout(C::LAB).with_on_run(playhead.on_run()));
-    let playhead = use_autoplay(&story, session, playhead);
+    let (layout, playhead) = (use_layout(session), use_autoplay(session, playhead));
     let permalink = {
         let (mut config, trace_index) = (session.config.clone(), trace_index.clone());
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
-    let is_asking = story.is_asking();
-    let story = story.view(session, Some(&playhead), &layout);
     let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
-    TimelinePage { layout, playhead, is_asking, trace_index: trace_index.clone(), story, memo_key, permalink }
+    TimelinePage { layout, playhead, trace_index: trace_index.clone(), memo_key, permalink }
 }
 
 impl TimelinePage {
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, spec: &TimelinePageSpec<C>, slots: TimelineSlots) -> Html {
         let tools = (session.can_undo || session.can_redo).then(|| session_tools(session, RESET));
-        let working = slots.working.filter(|_| !self.is_asking);
+        let working = slots.working.filter(|_| !self.layout.is_asking());
         let working =
             html! { <p class="working" hidden={working.is_none()}>{ dynamic_text(working.unwrap_or_default()) }</p> };
         let page = PageSlots {
@@ -110,7 +104,7 @@ impl TimelinePage {
             fingerprint: Some(&|| self.trace_index.recording().fingerprint()),
             is_stale: !slots.is_settled,
             stage: self.stage(slots.visualisation, tools, &slots.caption, slots.progress_bar),
-            story: self.story.clone(),
+            playhead: Some(self.playhead.clone()),
             controls: html! { <>{ sidebar_controls(session, spec.sidebar_keys) }{ working }</> },
             below: slots.tabs,
             ..PageSlots::default()
@@ -121,7 +115,8 @@ impl TimelinePage {
     fn stage(&self, visualisation: Html, tools: Option<Html>, caption: &str, progress_bar: Html) -> Html {
         html! {
             <>
-                <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP} onkeydown={self.playhead.on_key()}>
+                <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP}
+                    onkeydown={(!self.layout.is_asking()).then(|| self.playhead.on_key())}>
                     { visualisation }
                 </div>
                 <div class="under-picture">

@@ -110,11 +110,17 @@ macro_rules! labs {
 content::with_labs!(labs);
 
 impl EmbedOptions {
-    /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label.
+    /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label. They include the lab's
+    /// presets, and its goals' conditions with an example value as the label.
     pub fn to_text(&self) -> String {
         let line = |kind: &str, (name, label): &EmbedOption| format!("{kind}\t{name}\t{label}\n");
         let keys = self.lockable.iter().map(|key| line("key", key));
-        keys.chain(self.hideable.iter().map(|part| line("part", part))).collect()
+        let parts = self.hideable.iter().map(|part| line("part", part));
+        let exercises = content::exercises(self.lab);
+        let presets = exercises.predictions().map(|preset| line("preset", &(&preset.id, &preset.title)));
+        let conditions = exercises.goals().flat_map(|goal| goal.requirements());
+        let conditions = conditions.map(|condition| line("condition", &(&condition.name, &condition.value)));
+        keys.chain(parts).chain(presets).chain(conditions).collect()
     }
 }
 

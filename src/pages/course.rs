@@ -103,8 +103,8 @@ impl Path<'_> {
         let progress = self.activity.lab(lab);
         let note = match progress.step {
             Some(step) => format!("Step {step} of {}", progress.n_steps),
-            None if progress.is_finished && progress.n_goals > 0 => {
-                format!("{} of {} goals", progress.n_reached, progress.n_goals)
+            None if progress.is_finished && progress.n_challenges > 0 => {
+                format!("{} of {} challenges", progress.n_solved, progress.n_challenges)
             }
             None => format!("Lab · {} min", lab.summary().minutes),
         };

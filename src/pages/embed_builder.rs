@@ -12,10 +12,10 @@ use crate::content::{self, TextBundle};
 use crate::labs::EmbedOption;
 use crate::pages::embed_snippet::markup::{oembed_url, title};
 use crate::pages::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
-use crate::pages::embed_snippet::{EmbedConfig, EmbedContent, THEMES, Theme, goal_param, parse_height};
+use crate::pages::embed_snippet::{EmbedConfig, EmbedContent, THEMES, Theme, goal_param, markable_goals, parse_height};
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
-use crate::platform::loader::{use_exercises, use_text_bundles};
+use crate::platform::loader::{LoadState, use_exercises, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::number::Quantity;
 use crate::platform::query;
@@ -132,7 +132,7 @@ pub fn EmbedBuilder() -> Html {
 }
 
 /// Renders the form with all embed options.
-fn options_form(config: &EmbedConfig, change: &Change, loading_status: &AttrValue) -> Html {
+fn options_form(config: &EmbedConfig, change: &Change, loading_status: &LoadState) -> Html {
     let content_fields = match &config.content {
         EmbedContent::Lab { .. } => {
             html! { <div class="fields pairs" key="lab">{ initial_state_fields(config, change, loading_status) }</div> }
@@ -205,14 +205,14 @@ fn content_picker(config: &EmbedConfig, change: &Change) -> Html {
 }
 
 /// Renders the selectors for the lab's initial state and goal.
-fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &AttrValue) -> Html {
+fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &LoadState) -> Html {
     let EmbedContent::Lab { lab, preset, scenario } = &config.content else { return placeholder() };
-    let (lab, presets) = (*lab, content::presets_of(lab.id));
+    let (lab, presets) = (*lab, content::exercises(lab.id).predictions());
     let mut options = vec![(String::new(), "The usual start".to_owned())];
     if !scenario.is_empty() {
         options.push((CUSTOM.to_owned(), "The state of the link".to_owned()));
     }
-    options.extend(presets.iter().map(|preset| (preset.id.to_owned(), format!("Predict: {}", preset.title))));
+    options.extend(presets.map(|preset| (preset.id.to_owned(), format!("Predict: {}", preset.title))));
     let selected = match (preset.as_str(), scenario.is_empty()) {
         ("", true) => "",
         ("", false) => CUSTOM,
@@ -235,19 +235,18 @@ fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &
         <>
             { select("Start with", options, selected, on_select) }
             { goal_select(config, lab.id, change) }
-            <p class="hint" role="status" hidden={content::exercises(lab.id).is_some()}>{ loading_status }</p>
+            { loading_status.error_view() }
         </>
     }
 }
 
 /// Renders the selector for the challenge whose goal the embed tracks.
 fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html {
-    let challenges = content::challenges_of(lab);
     let mut options = vec![(String::new(), "None".to_owned())];
-    options.extend(challenges.iter().map(|challenge| (challenge.id.to_owned(), challenge.title.to_owned())));
-    let known = challenges.iter().find(|challenge| goal_param(challenge) == config.goal);
+    options.extend(markable_goals(lab).map(|challenge| (challenge.id.to_owned(), challenge.title.to_owned())));
+    let known = markable_goals(lab).find(|challenge| goal_param(challenge) == config.goal);
     let selected = match known {
-        Some(challenge) => challenge.id,
+        Some(challenge) => challenge.id.as_str(),
         None if config.goal.is_empty() => "",
         None => CUSTOM,
     };
@@ -256,7 +255,7 @@ fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html
     }
     let change = change.clone();
     let on_select = Callback::from(move |id: String| {
-        change(&|config| match content::challenges_of(lab).iter().find(|challenge| challenge.id == id) {
+        change(&|config| match markable_goals(lab).find(|challenge| challenge.id == id) {
             Some(challenge) => config.set_challenge(challenge),
             None if id.is_empty() => config.goal.clear(),
             None => {}

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
-use crate::lab_kit::presenter::PresenterMode;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;
@@ -22,7 +21,6 @@ pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
             <super::card_origin::CardOrigin />
             { view() }
             <Definitions />
-            <PresenterMode />
         </div>
     }
 }

@@ -69,7 +69,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
             <div class="controls">
                 { from.map_or_else(placeholder, |from| player(&time, from, end)) }
                 { setting(&id, figure, &selected, &on_choose) }
-                <Link to={lab} query={query::encode_query(&query)}>{ "Open in the lab" }</Link>
+                <Link to={lab} query={query::encode_scene(&query)}>{ "Open in the lab" }</Link>
             </div>
             <figcaption id={format!("{id}-caption")}>
                 <strong>{ format!("Figure {nth}.") }</strong>{ " " }{ rich_text(&figure.caption) }

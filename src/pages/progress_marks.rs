@@ -33,19 +33,19 @@ pub fn lab_done_mark(lab: LabProgress) -> Html {
     done_mark(if lab.is_finished { lab.n_steps + 1 } else { lab.step.unwrap_or(0) }, lab.n_steps + 1)
 }
 
-/// Renders the state of a lab's story and goals in words.
-pub fn lab_marks(LabProgress { is_finished, step, n_steps, n_reached, n_goals }: LabProgress) -> Html {
+/// Renders the state of a lab's story and challenges in words.
+pub fn lab_marks(LabProgress { is_finished, step, n_steps, n_solved, n_challenges }: LabProgress) -> Html {
     let story = match step {
         Some(step) => Some(mark("started", format!("Story: step {step} of {n_steps}"))),
         None => is_finished.then(|| mark(COMPLETE, "Story".to_owned())),
     };
-    let goals = pluralise(n_goals, "goal");
-    let goals = match n_reached {
-        _ if n_goals == 0 => None,
-        0 if !is_finished => step.is_none().then(|| mark("", goals)),
-        _ => Some(mark(if n_reached == n_goals { COMPLETE } else { "" }, format!("{n_reached} of {goals}"))),
+    let challenges = pluralise(n_challenges, "challenge");
+    let challenges = match n_solved {
+        _ if n_challenges == 0 => None,
+        0 if !is_finished => step.is_none().then(|| mark("", challenges)),
+        _ => Some(mark(if n_solved == n_challenges { COMPLETE } else { "" }, format!("{n_solved} of {challenges}"))),
     };
-    html! { <>{ for story }{ for goals }</> }
+    html! { <>{ for story }{ for challenges }</> }
 }
 
 fn mark(class: &'static str, text: String) -> Html {

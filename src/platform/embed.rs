@@ -14,6 +14,7 @@ use std::cell::RefCell;
 
 use wasm_bindgen::JsValue;
 
+use crate::content::{Answer, Exercise, Requirement};
 use crate::platform::browser;
 use crate::platform::query::QueryParams;
 
@@ -25,8 +26,6 @@ pub const KEYS: [&str; 11] =
 const PRESET: &str = "preset";
 /// The name of the DOM event that carries messages to `frame.js`.
 const EVENT_NAME: &str = "faultline";
-/// The start of the challenge line for a host's goal. Its conditions follow.
-const GOAL_PREFIX: &str = "goal\tgoal\tGoal\tReach all of this:\t\t";
 
 thread_local! {
     /// The embed options in the initial URL. Empty for a standalone page.
@@ -105,23 +104,27 @@ pub fn has_locks() -> bool {
     option("lock").is_some()
 }
 
-/// Merges two queries, taking locked settings from `before` and all others from `next`. Returns `None` if nothing is
-/// locked.
-pub fn apply_locks(next: &str, before: &str) -> Option<String> {
-    let lock = option("lock")?;
-    let is_locked = |pair: &&str| lock.split(',').any(|key| key == key_of(pair));
-    let locked = before.split('&').filter(is_locked);
-    let unlocked = next.split('&').filter(|pair| !is_locked(pair));
-    Some(locked.chain(unlocked).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&"))
+/// Returns the keys of the settings that the host has locked, separated by commas.
+pub fn locked_keys() -> Option<String> {
+    option("lock")
 }
 
-/// Converts the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, to a challenge line of the exercises
-/// format.
-pub fn goal_line() -> Option<String> {
-    let goal = option("goal")?;
-    // Replace control characters, so that a URL cannot inject further lines.
-    let conditions = goal.replace(|c: char| c.is_control(), " ").replace(':', "=").replace(',', "\t");
-    Some(format!("{GOAL_PREFIX}{conditions}\n"))
+/// Merges two queries, taking the settings with the comma-separated `keys` from `before` and all others from `next`.
+pub fn apply_locks(keys: &str, next: &str, before: &str) -> String {
+    let is_locked = |pair: &&str| keys.split(',').any(|key| key == key_of(pair));
+    let locked = before.split('&').filter(is_locked);
+    let unlocked = next.split('&').filter(|pair| !is_locked(pair));
+    locked.chain(unlocked).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&")
+}
+
+/// Returns the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, as an exercise.
+pub fn goal() -> Option<Exercise> {
+    let requirement = |text: &str| {
+        let (name, value) = text.split_once(':')?;
+        Some(Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false })
+    };
+    let requirements = option("goal")?.split(',').filter_map(requirement).collect();
+    Some(Exercise { answer: Answer::Requirements(requirements), ..Exercise::default() })
 }
 
 /// Posts a message of type `kind` to the host. Values are strings, booleans or null. Has no effect on a standalone
@@ -182,29 +185,19 @@ mod tests {
 
     #[test]
     fn locked_settings_keep_their_values() {
-        let check = |lock: &str, next: &str, before: &str, expect: Option<&str>| {
-            init(&format!("embed=1{lock}"));
-            assert_eq!(apply_locks(next, before).as_deref(), expect, "{lock}: {before} → {next}");
-        };
-        check("", "n=5&w=2", "n=3", None);
-        check("&lock=n", "n=5&w=2", "n=3", Some("n=3&w=2"));
-        check("&lock=n", "n=5&w=2", "", Some("w=2"));
-        check("&lock=n%2Cw", "n=5&w=2&r=1", "w=3&n=4", Some("w=3&n=4&r=1"));
-        check("&lock=no-such", "n=5", "n=3", Some("n=5"));
-        init("");
-        assert_eq!(apply_locks("n=5", "n=3"), None);
+        assert_eq!(apply_locks("n", "n=5&w=2", "n=3"), "n=3&w=2");
+        assert_eq!(apply_locks("n", "n=5&w=2", ""), "w=2");
+        assert_eq!(apply_locks("n,w", "n=5&w=2&r=1", "w=3&n=4"), "w=3&n=4&r=1");
+        assert_eq!(apply_locks("no-such", "n=5", "n=3"), "n=5");
     }
 
     #[test]
-    fn a_goal_cannot_inject_extra_lines() {
-        let check = |goal: &str, expect: &str| {
-            init(&format!("embed=1&goal={goal}"));
-            assert_eq!(goal_line().expect("a goal"), format!("{GOAL_PREFIX}{expect}\n"), "{goal}");
-        };
-        check("nothing_lost:kept,writes_min:2", "nothing_lost=kept\twrites_min=2");
-        check("a:b%0Apreset%09x", "a=b preset x");
+    fn a_goal_is_a_list_of_conditions() {
+        init("embed=1&goal=nothing_lost:kept,nonsense,settings:r%3D2");
+        let options: Vec<String> = goal().expect("a goal").requirements().iter().map(Requirement::to_option).collect();
+        assert_eq!(options, ["nothing_lost:kept", "settings:r=2"]);
         init("embed=1");
-        assert_eq!(goal_line(), None);
+        assert_eq!(goal(), None);
     }
 
     proptest! {
@@ -222,8 +215,8 @@ mod tests {
         #[test]
         fn no_query_panics(query in ".*", next in ".*", before in ".*") {
             init(&format!("embed=1&{query}"));
-            apply_locks(&next, &before);
-            prop_assert!(goal_line().is_none_or(|line| line.lines().count() == 1));
+            apply_locks(&locked_keys().unwrap_or_default(), &next, &before);
+            prop_assert!(goal().is_none_or(|goal| goal.is_goal()));
         }
     }
 }

@@ -13,9 +13,8 @@ use web_sys::{ReadableWritablePair, RequestCache, RequestInit, Response};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::content::{self, TextBundle};
+use crate::content::{self, LabExercises, TextBundle, exercises_file};
 use crate::platform::browser;
-use crate::platform::embed;
 
 /// The error state of a fetch, with a retry callback. Callers check for themselves whether the data has arrived.
 #[derive(Clone)]
@@ -93,14 +92,14 @@ pub fn use_fetch<K: Clone + PartialEq + 'static>(
 
 // --- Text bundles
 
-/// In-flight requests for text bundles and a story.
+/// In-flight requests for text bundles and a lab's exercises.
 pub struct PendingFetch {
     bundles: Vec<(TextBundle, JsFuture)>,
-    story: Option<(&'static str, JsFuture)>,
+    exercises: Option<(&'static str, JsFuture)>,
 }
 
 impl PendingFetch {
-    /// Starts parallel requests for the bundles and the lab's story, skipping what is already loaded.
+    /// Starts parallel requests for the bundles and the lab's exercises, skipping what is already loaded.
     ///
     /// # Errors
     /// Returns the reason as a clause to end an error message with.
@@ -108,9 +107,9 @@ impl PendingFetch {
         let missing = bundles.into_iter().filter(|bundle| !bundle.is_loaded());
         let bundles =
             missing.map(|bundle| request_file(&format!("{}.bin", bundle.name())).map(|request| (bundle, request)));
-        let lab = lab.filter(|lab| content::story(lab).is_none());
-        let story = lab.map(|lab| request_file(&story_file(lab)).map(|request| (lab, request)));
-        Ok(PendingFetch { bundles: bundles.collect::<Result<_, _>>()?, story: story.transpose()? })
+        let lab = lab.filter(|lab| content::loaded_exercises(lab).is_none());
+        let exercises = lab.map(|lab| request_file(&exercises_file(lab)).map(|request| (lab, request)));
+        Ok(PendingFetch { bundles: bundles.collect::<Result<_, _>>()?, exercises: exercises.transpose()? })
     }
 
     /// Awaits the responses and registers their contents.
@@ -118,8 +117,9 @@ impl PendingFetch {
     /// # Errors
     /// Returns the first failure as a clause to end an error message with.
     pub async fn finish(self) -> Result<(), String> {
-        if let Some((lab, request)) = self.story {
-            content::register_story(lab, decode_utf8(read_body(request).await?)?.leak());
+        if let Some((lab, request)) = self.exercises {
+            let exercises = LabExercises::decode(&read_body(request).await?).ok_or("it is damaged")?;
+            content::register_exercises(lab, exercises);
         }
         let mut result = Ok(());
         for (bundle, request) in self.bundles {
@@ -174,35 +174,11 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
     Some(settled.into())
 }
 
-/// Fetches a lab's exercises without blocking the page, and re-renders when they arrive. Returns the loading or error
-/// text.
+/// Fetches the exercises of a lab that the page is about, and re-renders when they arrive.
 #[hook]
-pub fn use_exercises(lab: &'static str) -> AttrValue {
-    let status = use_state(|| AttrValue::from("Fetching the questions …"));
-    let setter = status.setter();
-    use_effect_with(lab, move |&lab| {
-        spawn_local(async move {
-            let fetched = fetch_exercises(lab).await;
-            setter.set(match fetched {
-                Ok(()) => AttrValue::default(),
-                Err(error) => {
-                    format!("The questions could not be fetched: {error}. Reload the page to try again.").into()
-                }
-            });
-        });
-    });
-    (*status).clone()
-}
-
-async fn fetch_exercises(lab: &'static str) -> Result<(), String> {
-    if content::exercises(lab).is_some() {
-        return Ok(());
-    }
-    let request = request_file(&format!("lessons-{lab}.txt"))?;
-    let mut lines = decode_utf8(read_body(request).await?)?;
-    lines.push_str(&embed::goal_line().unwrap_or_default());
-    content::register_exercises(lab, lines.leak());
-    Ok(())
+pub fn use_exercises(lab: &'static str) -> LoadState {
+    let is_loaded = content::loaded_exercises(lab).is_some();
+    use_fetch(lab, is_loaded, move || Box::pin(async move { PendingFetch::new(Vec::new(), Some(lab))?.finish().await }))
 }
 
 /// Fetches a text file from this site.
@@ -230,11 +206,6 @@ pub async fn fetch_thumbnail(lab: &str) -> Result<String, String> {
         let _ = stylesheet.await;
     }
     Ok(markup)
-}
-
-/// Returns the file name of a lab's story.
-pub fn story_file(lab: &str) -> String {
-    format!("story-{lab}.txt")
 }
 
 fn decode_utf8(bytes: Vec<u8>) -> Result<String, String> {

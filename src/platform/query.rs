@@ -23,6 +23,14 @@ const ENCODED: &AsciiSet =
 const TRACKING_PREFIXES: [&str; 12] =
     ["utm_", "mtm_", "pk_", "mc_", "_hs", "fbclid", "gclid", "gbraid", "wbraid", "msclkid", "twclid", "igsh"];
 
+/// The parameter that stands for a lab's default run. That run's own query is empty, which opens the story instead.
+pub const DEFAULT_SCENE: &str = "scene=default";
+
+/// Returns whether a key, or a `key=value` pair, is a tracking parameter.
+pub fn is_tracking(key: &str) -> bool {
+    TRACKING_PREFIXES.iter().any(|start| key.starts_with(start))
+}
+
 /// A warning about an invalid query parameter.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QueryWarning {
@@ -58,6 +66,11 @@ pub fn encode_query(query: &str) -> String {
     write(&pairs)
 }
 
+/// Like [`encode_query`], for a link that must open a lab's run even if all its settings are the defaults.
+pub fn encode_scene(query: &str) -> String {
+    Some(encode_query(query)).filter(|encoded| !encoded.is_empty()).unwrap_or_else(|| DEFAULT_SCENE.to_owned())
+}
+
 /// Parsed query parameters. Callers take them out one by one, and any left at the end are reported as unknown.
 #[derive(Debug, Default)]
 pub struct QueryParams {
@@ -77,7 +90,7 @@ impl QueryParams {
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
             let (key, value) = (decode(key), decode(value));
-            if TRACKING_PREFIXES.iter().any(|start| key.starts_with(start)) {
+            if is_tracking(&key) {
                 continue;
             }
             if params.pairs.iter().any(|(known, _)| *known == key) {

@@ -68,7 +68,7 @@ fn topic_course(topic: &'static Topic) -> String {
     let is_included = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
     let labs = content::LABS.iter().filter(|lab| is_included(&Route::Lab(lab)));
     // Each lab's exercises and embed options.
-    let lab_files = labs.flat_map(|lab| [format!("lessons-{}.txt", lab.id), format!("lab-{}.txt", lab.id)]);
+    let lab_files = labs.flat_map(|lab| [content::exercises_file(lab.id), format!("lab-{}.txt", lab.id)]);
     let bundles = topic_bundles(topic).map(|bundle| format!("{}.bin", bundle.name()));
     for file in bundles.into_iter().chain(lab_files) {
         lines += &line(&["words", &file]);

@@ -23,10 +23,10 @@ pub use self::render::render;
 use crate::app::chunks::Chunk;
 use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
-use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, STORIES, TextBundle};
+use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, TextBundle, exercises_file};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::embed_snippet::markup::oembed_url;
-use crate::platform::loader::{EDITOR_STYLES, story_file, stylesheet_file};
+use crate::platform::loader::{EDITOR_STYLES, stylesheet_file};
 use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;
 
@@ -48,7 +48,7 @@ const SHELL: &str = "shell.html";
 const ROOT_FINDER: &str = "lost.js";
 const DEPTH_MAX: usize = 5;
 
-/// The files of the content folder: text bundles, exercises, stories, thumbnails, embed options and style sheets.
+/// The files of the content folder: text bundles, exercises, thumbnails, embed options and style sheets.
 struct ContentFiles {
     /// File names and contents.
     files: Vec<(String, Vec<u8>)>,
@@ -60,9 +60,8 @@ impl ContentFiles {
     /// Collects the content that is compiled into this binary.
     fn embedded(stylesheets: Stylesheets) -> ContentFiles {
         let bundles = BUNDLES.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
-        let exercises = EXERCISES.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
-        let stories = STORIES.iter().map(|(lab, lines)| (story_file(lab), lines.as_bytes().to_vec()));
-        ContentFiles::new(bundles.chain(exercises).chain(stories).chain(thumbnails::files()).collect(), stylesheets)
+        let exercises = EXERCISES.iter().map(|(lab, bytes)| (exercises_file(lab), bytes.to_vec()));
+        ContentFiles::new(bundles.chain(exercises).chain(thumbnails::files()).collect(), stylesheets)
     }
 
     fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
@@ -251,7 +250,7 @@ impl Template {
         Template { text, content_folder, chunks: chunks.lines().filter_map(line).collect(), has_stylesheets: false }
     }
 
-    /// Returns the `<link>` tags for a page's lab style sheets, and for preloading its chunk, text bundles and story.
+    /// Returns the `<link>` tags for a page's lab style sheets, and for preloading its chunk, text bundles and exercises.
     fn preloads(&self, route: &Route) -> String {
         let stylesheet_link = |lab: &&str| {
             format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.content_folder, stylesheet_file(lab))
@@ -263,11 +262,12 @@ impl Template {
         let code = self.chunks.iter().filter(|(name, _)| name == chunk).flat_map(|(_, files)| files);
         let texts =
             text_bundles(route).into_iter().map(|bundle| format!("{}{}.bin", self.content_folder, bundle.name()));
-        let story = match route {
-            Route::Lab(lab) => Some(format!("{}{}", self.content_folder, story_file(lab.id))),
+        let exercises = match route {
+            Route::Lab(lab) => Some(format!("{}{}", self.content_folder, exercises_file(lab.id))),
             _ => None,
         };
-        stylesheets + &code.map(|file| link(file)).chain(texts.chain(story).map(|file| link(&file))).collect::<String>()
+        stylesheets
+            + &code.map(|file| link(file)).chain(texts.chain(exercises).map(|file| link(&file))).collect::<String>()
     }
 
     /// Renders a page. `base_path` is given if the page cannot know its own depth.

@@ -18,7 +18,7 @@ pub fn run_link(evidence: Option<&Evidence>, text: &'static str) -> Html {
     match run {
         Some((evidence, lab)) => html! {
             <p class="evidence">
-                <Link to={Route::Lab(lab)} query={query::encode_query(&evidence.scenario)} class="to-lab">
+                <Link to={Route::Lab(lab)} query={query::encode_scene(&evidence.scenario)} class="to-lab">
                     { text }
                 </Link>
             </p>

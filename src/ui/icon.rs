@@ -10,6 +10,7 @@ pub const LINK: &str = "M-9 0H-3M3 0H9M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0";
 pub const CLOCK: &str = "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0M0-4.5V0L3 2";
 pub const MENU: &str = "M-8-6H8M-8 0H8M-8 6H8";
 pub const TICK: &str = "M-7 .5-2.5 5 7-5.5";
+pub const CROSS: &str = "M-5.5-5.5 5.5 5.5M5.5-5.5-5.5 5.5";
 pub const ARROW: &str = "M-8 0H7M1-6 7 0 1 6";
 pub const PLAY: &str = "M-4-6.5V6.5L6.5 0Z";
 pub const PAUSE: &str = "M-3.5-6V6M3.5-6V6";

@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::platform::browser::IS_BROWSER;
+use crate::content;
 
 /// Renders a titled panel with the given CSS class.
 pub fn panel(class: &'static str, title: &'static str, parts: Vec<Html>) -> Html {
@@ -73,10 +73,9 @@ pub fn placeholder() -> Html {
     html! { <div hidden=true></div> }
 }
 
-/// Renders `view` only in the browser. Leaving controls and secondary views out of the prerendered page makes it much
-/// smaller.
+/// Renders `view` except in a prerendered page, which is much smaller without its controls and secondary views.
 pub fn client_only(view: impl FnOnce() -> Html) -> Html {
-    if IS_BROWSER { view() } else { placeholder() }
+    if content::is_prerendering() { placeholder() } else { view() }
 }
 
 /// Renders a button.

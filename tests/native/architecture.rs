@@ -51,6 +51,7 @@ const LAYERS: &[&str] = &[
     "ssg::link_previews",
     "ssg",
     "cli",
+    "page_tests",
     "lib",
     "main",
 ];

@@ -57,12 +57,9 @@ fn known_links() -> BTreeSet<(String, String)> {
     let mut links = BTreeSet::new();
     for descriptor in DESCRIPTORS {
         let id = descriptor.lab.id;
-        let presets = content::presets_of(id).iter().map(|preset| preset.scenario);
-        let challenges = content::challenges_of(id).iter().map(|challenge| challenge.start);
-        let steps = content::story_steps(id).iter().map(|step| step.scenario);
-        let goals = (descriptor.goal_queries)();
-        let queries =
-            goals.iter().map(String::as_str).chain(presets.chain(challenges).chain(steps).map(|it| it as &str));
+        let exercises = content::exercises(id);
+        let all = exercises.story.iter().chain([&exercises.play]).chain(&exercises.challenges);
+        let queries = all.flat_map(|exercise| std::iter::once(&exercise.scene.query).chain(&exercise.solution));
         links.extend(queries.map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
         links.extend(descriptor.pinned_links().map(|query| (id.to_owned(), query.to_owned())));
     }

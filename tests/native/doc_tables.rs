@@ -23,7 +23,8 @@ fn check_table(file: &str, header: &str, rows: impl Iterator<Item = String>) {
 fn the_list_of_labs_is_complete() {
     let Ok(content) = faultline_content::load(&project::root().join("content")) else { panic!("invalid content") };
     let rows = content.labs.iter().map(|lab| {
-        let (id, is_live) = (lab.id.get_ref(), if lab.live_goals.is_empty() { "no" } else { "yes" });
+        let id = lab.id.get_ref();
+        let is_live = if content::exercises(id).play.scene.query.contains("live=") { "yes" } else { "no" };
         assert!(!lab.teaches.is_empty(), "{id} needs `teaches` in content/labs.toml");
         format!("| `{id}` | {} | {} | {is_live} |", lab.title, lab.teaches)
     });
@@ -32,8 +33,8 @@ fn the_list_of_labs_is_complete() {
 
 /// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.
 fn goals_of(lab: &str) -> Vec<String> {
-    let conditions = content::challenges_of(lab).iter().flat_map(|challenge| &challenge.conditions);
-    let all: BTreeMap<&str, &str> = conditions.rev().map(|(name, value)| (*name, *value)).collect();
+    let conditions = content::exercises(lab).goals().flat_map(|goal| goal.requirements());
+    let all: BTreeMap<&str, &str> = conditions.rev().map(|it| (it.name.as_str(), it.value.as_str())).collect();
     all.into_iter().map(|(name, value)| format!("`{name}:{}`", value.split(',').next().unwrap_or_default())).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use faultline::content::EXERCISES;
+use faultline::content;
 use faultline::labs::{self, DESCRIPTORS, EMBED_OPTIONS};
 use faultline::platform::embed;
 use faultline::platform::query::{QUERY_MAX, encode_query};
@@ -60,13 +60,6 @@ fn setting_keys_do_not_clash_with_embed_options_or_attributes() {
 }
 
 #[test]
-fn exercise_files_end_in_a_newline_so_a_goal_can_be_appended() {
-    for (lab, lines) in EXERCISES {
-        assert!(lines.ends_with('\n'), "{lab}");
-    }
-}
-
-#[test]
 fn the_readme_example_shows_a_stale_read() {
     let readme = read("README.md");
     let (_, example) = readme.split_once("<faultline-lab lab=\"quorum\" ").expect("the README has an element");
@@ -83,7 +76,10 @@ fn the_readme_example_shows_a_stale_read() {
 fn embed_option_files_have_three_fields_per_line() {
     for options in EMBED_OPTIONS {
         let text = options.to_text();
-        assert_eq!(text.lines().count(), options.lockable.len() + options.hideable.len(), "{}", options.lab);
+        let count = |kind: &str| text.lines().filter(|line| line.split('\t').next() == Some(kind)).count();
+        let expected =
+            [options.lockable.len(), options.hideable.len(), content::exercises(options.lab).predictions().count()];
+        assert_eq!(["key", "part", "preset"].map(count), expected, "{}", options.lab);
         assert!(text.lines().all(|line| line.split('\t').count() == 3), "{}: {text}", options.lab);
     }
 }
@@ -101,8 +97,7 @@ fn a_locked_setting_survives_any_other_configuration() {
         for (at, before) in states.iter().enumerate() {
             let next = &states[(at + 1) % states.len()];
             for (key, _) in descriptor.lockable {
-                embed::init(&format!("embed=1&lock={key}"));
-                let locked = embed::apply_locks(next, before).expect("something is locked");
+                let locked = embed::apply_locks(key, next, before);
                 // If the locked value conflicts with another setting, the query has a warning and the edit is rejected.
                 if pair(&(descriptor.canonical)(&locked), key) == pair(before, key) {
                     n_preserved += 1;

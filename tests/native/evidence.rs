@@ -3,20 +3,15 @@
 
 use std::sync::LazyLock;
 
-use faultline::app::{App, AppProps};
-use faultline::content::{self, Block, Card, CardKind, Challenge, Evidence, Figure, Inline, Target, plain};
+use faultline::content::{self, Block, Card, CardKind, Evidence, Figure, Inline, Target, plain};
 use faultline::labs::{self, LabDescriptor, Report};
-use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::query;
-use faultline::platform::route::Route;
-use faultline::ssg::render;
 use faultline::study::practice::NumericQuestion;
 use faultline_content::schema::{Story, StoryStep};
 use faultline_content::term_links::strip_terms;
 use faultline_content::types::Catalog;
 
-use crate::reports;
-use crate::{markup, project};
+use crate::{project, reports};
 
 /// A claim and its source, such as ``content/reliability/cards.toml, `nines-of-995` ``.
 type Claim = (String, Evidence);
@@ -218,7 +213,8 @@ fn the_setting_a_story_step_changes_causes_its_outcome() {
         for pair in with_scenario.windows(2) {
             let [(_, before), (step, after)] = pair else { unreachable!("a window of two") };
             let holds_for_all = step.then.is_empty() && step.enough.is_empty();
-            if step.control.is_empty() || holds_for_all {
+            // The student makes a goal's change.
+            if step.control.is_empty() || holds_for_all || !step.goal.is_empty() {
                 continue;
             }
             let value = value_in(before, &step.control);
@@ -327,69 +323,16 @@ fn lab_links_are_valid_and_show_the_percentage_in_their_label() {
     assert!(n_figures > 0, "no figure in a text is linked to the run that shows it");
 }
 
-/// Renders a lab at `scenario`, and returns the number of the challenge's conditions listed and whether it is solved.
-fn challenge_status(challenge: &Challenge, scenario: &str) -> (usize, bool) {
-    let query = query::encode_query(scenario);
-    let route = Route::Lab(&descriptor(challenge.lab).lab);
-    let page = render::<App>(AppProps { root: BaseUrl::Relative("../../"), location: Location { route, query } });
-    let elements = markup::parse(&page).expect("the page is well-formed");
-    let is_title = |text: &str| text.trim() == challenge.title;
-    let heading = elements.iter().find(|element| element.name == "h3" && is_title(&element.text));
-    let article = heading.and_then(|heading| heading.parent);
-    let article = article.unwrap_or_else(|| panic!("the page of {} does not offer `{}`", challenge.lab, challenge.id));
-    let is_condition = |at: &usize| elements[*at].name == "li" && markup::is_within(&elements, *at, article);
-    let n_conditions = (0..elements.len()).filter(is_condition).count();
-    (n_conditions, elements[article].has_class("won"))
-}
-
-#[test]
-fn challenges_start_unsolved_and_use_known_conditions() {
-    let challenges: Vec<_> = content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id)).collect();
-    let n_authored: usize = authored().topics.iter().map(|entry| entry.challenges.len()).sum();
-    assert_eq!(challenges.len(), n_authored, "every challenge belongs to a lab");
-    for challenge in challenges {
-        let source = format!("presets.toml of the {} lab, challenge `{}`", challenge.lab, challenge.id);
-        assert_eq!(report(challenge.lab, challenge.start).warnings, Vec::new(), "{source}");
-        let (n_conditions, is_solved) = challenge_status(challenge, challenge.start);
-        assert_eq!(n_conditions, challenge.conditions.len(), "{source}: has a condition that the lab does not know");
-        assert!(n_conditions > 0 && !is_solved, "{source}: is solved at its start");
-    }
-}
-
-#[test]
-fn the_challenges_on_failures_can_be_solved() {
-    // A solution for each challenge in the self-healing, retry storm and failure detection labs.
-    let table = [
-        ("healing-nobody-feels-the-five-minutes", "pods=9&busy=80&nodes=9&run=8"),
-        ("healing-two-minutes", "pods=9&tolerate=30&run=8"),
-        ("healing-update-unnoticed", "trouble=update&busy=85&missing=0&run=5"),
-        ("healing-ready-for-the-rush", "trouble=load&pods=3&busy=67&scale=80&limit=4&run=10"),
-        ("storm-refuse-nobody", "order=newest&run=120s"),
-        ("storm-shortest-outage", "for=1.1s"),
-        ("storm-four-tries", "tries=4&queue=100"),
-        ("membership-bury-the-living", "do=1300 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;10300 release"),
-        (
-            "membership-quick-and-right",
-            "every=600ms&patience=6&do=1300 crash r3;12000 hold r5 | r0 r1 r2 r4 r6 r7 r8 r9;16000 release",
-        ),
-    ];
-    for challenge in ["healing", "storm", "membership"].into_iter().flat_map(content::challenges_of) {
-        let solution = table.iter().find(|(id, _)| *id == challenge.id);
-        let (id, scenario) = solution.unwrap_or_else(|| panic!("no solution is listed for `{}`", challenge.id));
-        assert!(challenge_status(challenge, scenario).1, "{id}: `{scenario}` does not solve it");
-    }
-}
-
 #[test]
 fn presets_ask_a_question_and_have_distinct_runs() {
     for descriptor in labs::DESCRIPTORS {
         let mut seen: Vec<(&str, String)> = Vec::new();
-        for preset in content::presets_of(descriptor.lab.id) {
-            let canonical = (descriptor.canonical)(&query::encode_query(preset.scenario));
+        for preset in content::exercises(descriptor.lab.id).predictions() {
+            let canonical = (descriptor.canonical)(&query::encode_query(&preset.scene.query));
             let duplicate = seen.iter().find(|(_, other)| *other == canonical);
             assert!(duplicate.is_none(), "`{}` runs the same as {duplicate:?}", preset.id);
-            seen.push((preset.id, canonical));
-            assert!(preset.question.ends_with('?'), "`{}` has no question mark: {}", preset.id, preset.question);
+            seen.push((&preset.id, canonical));
+            assert!(preset.prompt.ends_with('?'), "`{}` has no question mark: {}", preset.id, preset.prompt);
         }
     }
 }

@@ -42,8 +42,8 @@ fn render_svg(descriptor: &'static LabDescriptor, query: &str) -> String {
 
 /// Renders a lab's images by name: `default`, then its presets. Each start tag begins a new line.
 fn lab_images(descriptor: &'static LabDescriptor) -> Vec<(&'static str, String)> {
-    let presets = content::presets_of(descriptor.lab.id).iter();
-    let presets = presets.map(|preset| (preset.id, query::encode_query(preset.scenario)));
+    let presets = content::exercises(descriptor.lab.id).predictions();
+    let presets = presets.map(|preset| (preset.id.as_str(), query::encode_query(&preset.scene.query)));
     let queries = std::iter::once((DEFAULT, String::new())).chain(presets);
     let one_tag_per_line = |svg: String| svg.replace("><", ">\n<").replace(">\n</", "></") + "\n";
     queries.map(|(name, query)| (name, one_tag_per_line(render_svg(descriptor, &query)))).collect()

@@ -17,13 +17,12 @@ use crate::reports;
 #[path = "../links/mod.rs"]
 mod corpus;
 
-/// Returns a lab's known good queries: the default, presets, challenges and pinned links.
+/// Returns a lab's known good queries: the default, challenges and pinned links.
 pub fn good_links(descriptor: &LabDescriptor) -> Vec<String> {
-    let presets = content::presets_of(descriptor.lab.id).iter().map(|preset| query::encode_query(preset.scenario));
-    let challenges =
-        content::challenges_of(descriptor.lab.id).iter().map(|challenge| query::encode_query(challenge.start));
+    let challenges = content::exercises(descriptor.lab.id).challenges.iter();
+    let challenges = challenges.map(|challenge| query::encode_query(&challenge.scene.query));
     let pinned = descriptor.pinned_links().map(str::to_owned);
-    std::iter::once(String::new()).chain(presets).chain(challenges).chain(pinned).collect()
+    std::iter::once(String::new()).chain(challenges).chain(pinned).collect()
 }
 
 #[test]

@@ -17,7 +17,8 @@ use faultline::platform::query;
 pub fn reports() -> String {
     let mut text = String::new();
     for descriptor in DESCRIPTORS {
-        let presets = content::presets_of(descriptor.lab.id).iter().map(|preset| query::encode_query(preset.scenario));
+        let presets =
+            content::exercises(descriptor.lab.id).predictions().map(|preset| query::encode_query(&preset.scene.query));
         let pinned = descriptor.pinned_links().map(str::to_owned);
         let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(pinned).collect();
         queries.dedup();
@@ -33,14 +34,17 @@ pub fn reports() -> String {
 
 /// Returns a lab's live story steps and live goals. Each gets a playhead, so that a browser opens it paused.
 fn live_queries(descriptor: &LabDescriptor) -> BTreeSet<String> {
-    let steps = content::story_steps(descriptor.lab.id).iter().map(|step| step.scenario.to_owned());
+    let exercises = content::exercises(descriptor.lab.id);
+    let all = exercises.story.iter().chain([&exercises.play]).chain(exercises.goals());
+    let queries =
+        all.flat_map(|exercise| std::iter::once(exercise.scene.query.clone()).chain(exercise.solution.clone()));
     let paused = |unencoded: String| {
         let query = (descriptor.canonical)(&query::encode_query(&unencoded));
         let value = |key| query.split('&').find_map(|pair| pair.strip_prefix(key));
         let until = value("live=")?;
         Some(if value("at=").is_some() { query.clone() } else { format!("{query}&at={until}") })
     };
-    steps.chain((descriptor.goal_queries)()).filter_map(paused).collect()
+    queries.filter_map(paused).collect()
 }
 
 /// Removes each run's event log from a report. A log ends at the heading for the replicas' final state.

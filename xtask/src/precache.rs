@@ -31,8 +31,8 @@ const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".t
 
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
-/// Name prefixes of the files that belong to one lab: its style sheet, story, exercises and embed options.
-const LAB_FILE_PREFIXES: [&str; 4] = ["looks-", "story-", "lessons-", "lab-"];
+/// Name prefixes of the files that belong to one lab: its style sheet, exercises and embed options.
+const LAB_FILE_PREFIXES: [&str; 3] = ["looks-", "exercises-", "lab-"];
 /// The name prefix of the labs' thumbnails, which pages can do without.
 const THUMBNAIL_PREFIX: &str = "thumbnail-";
 /// The name prefix of a file that only deferred chunks share.
@@ -142,7 +142,7 @@ mod tests {
     fn labs_toml_decides_which_labs_are_precached() {
         let chunks = ["quorum", "quorum_tabs", "quorum_search", "flips"];
         assert_eq!(chunks.map(is_deferred_chunk), [false, false, true, true]);
-        let files = ["looks-quorum.css", "looks-pages.css", "cards-cap.bin", "looks-flips.css", "lessons-flips.txt"];
+        let files = ["looks-quorum.css", "looks-pages.css", "cards-cap.bin", "looks-flips.css", "exercises-flips.bin"];
         assert_eq!(files.map(|name| is_precached(&format!("assets/words-1/{name}"))), [true, true, true, false, false]);
     }
 

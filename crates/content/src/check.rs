@@ -142,13 +142,14 @@ impl<'a> Checker<'a, '_> {
             self.card(&SourceSpan::new(folder.join("cards.toml"), &card.id), card);
         }
         let presets = folder.join("presets.toml");
-        self.unique(&presets, content.presets.iter().map(|preset| &preset.id));
-        self.unique(&presets, content.challenges.iter().map(|challenge| &challenge.id));
+        // `challenge=` in a URL names either kind.
+        let challenge_ids = content.challenges.iter().map(|challenge| &challenge.id);
+        self.unique(&presets, content.presets.iter().map(|preset| &preset.id).chain(challenge_ids));
         for preset in &content.presets {
             self.preset(&SourceSpan::new(&presets, &preset.id), preset);
         }
         for challenge in &content.challenges {
-            self.lab_or_first(&SourceSpan::new(&presets, &challenge.id), challenge.lab.as_deref());
+            self.challenge(&SourceSpan::new(&presets, &challenge.id), challenge);
         }
         self.stories(&folder.join("stories.toml"), content);
     }
@@ -181,6 +182,9 @@ impl<'a> Checker<'a, '_> {
                 }
                 if step.shows.is_empty() && step.never_shows.is_empty() {
                     self.error(&at, format!("has no assertions in step {nth}: add `shows` or `never_shows`"));
+                }
+                if !step.goal.is_empty() && (step.control.is_empty() || step.solution.is_none()) {
+                    self.error(&at, format!("sets a goal in step {nth}: add `control` and `solution`"));
                 }
                 if step.control.is_empty() && !step.enough.is_empty() {
                     self.error(&at, format!("sets `enough` without a setting in step {nth}: add `control`"));
@@ -345,6 +349,19 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
+    fn challenge(&mut self, at: &SourceSpan, challenge: &Challenge) {
+        self.lab_or_first(at, challenge.lab.as_deref());
+        for text in [&challenge.goal, &challenge.hint, &challenge.takeaway] {
+            self.term_links(at, text);
+        }
+        if challenge.count.is_some() != challenge.conditions.is_empty() {
+            self.error(at, "needs either conditions or, in a live run, a `count`");
+        }
+        if let Some(name) = challenge.keep.iter().find(|name| !challenge.conditions.contains_key(*name)) {
+            self.error(at, format!("keeps `{name}`, which is not one of its conditions"));
+        }
+    }
+
     fn preset(&mut self, at: &SourceSpan, preset: &Preset) {
         self.lab_or_first(at, preset.lab.as_deref());
         if !(2..=4).contains(&preset.choices.len()) || preset.correct >= preset.choices.len() {
@@ -352,6 +369,9 @@ impl<'a> Checker<'a, '_> {
         }
         if preset.shows.is_empty() && preset.never_shows.is_empty() {
             self.error(at, "has a claim with no assertions: add `shows` or `never_shows`");
+        }
+        if preset.stop_ms.is_some_and(|stop_ms| stop_ms <= preset.ask_ms) {
+            self.error(at, "stops before it asks: `stop_ms` must be greater than `ask_ms`");
         }
         if let Some(id) = &preset.belief
             && !self.known.myths.contains(id.as_str())

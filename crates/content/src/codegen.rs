@@ -7,7 +7,8 @@
 use std::fmt::Write;
 
 use crate::bundles::bundles;
-use crate::exercises::{exercises, n_goals, n_steps, stories};
+use crate::compile_exercises::lab_exercises;
+use crate::exercise::exercises_file;
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
 use crate::types::Texts;
@@ -24,15 +25,14 @@ pub fn generate_index(content: &Content) -> String {
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("BUNDLES", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
-    table("EXERCISES", "(&str, &str)", list(&exercises(content), |(lab, _)| include_text("lessons", lab)));
-    table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| include_text("story", lab)));
+    table("EXERCISES", "(&str, &[u8])", list(&content.labs, include_exercises));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("LAB_SUMMARIES", "LabSummary", list(&content.labs, lab_summary));
     table("THUMBNAIL_QUERIES", "&str", list(&content.labs, |lab| format!("{:?}", lab.thumbnail)));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
-    table("LIVE_GOAL_IDS", "&[&str]", list(&content.labs, |lab| strings(&lab.live_goals)));
-    table("GOAL_COUNTS", "u8", list(&content.labs, |lab| n_goals(lab, content).to_string()));
-    table("STORY_LENGTHS", "u8", list(&content.labs, |lab| n_steps(lab, content).to_string()));
+    let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
+    table("CHALLENGE_COUNTS", "u8", list(&exercises, |lab| lab.challenges.len().to_string()));
+    table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
     out + &lab_rows(&content.labs)
 }
 
@@ -60,9 +60,10 @@ fn include_bundle((name, _): &(String, Texts)) -> String {
     format!("({name:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{name}.bin\")))")
 }
 
-/// Generates an `include_str!` of a text file that the build script writes.
-fn include_text(prefix: &str, lab: &str) -> String {
-    format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{prefix}-{lab}.txt\")))")
+/// Generates an `include_bytes!` of a lab's exercises, which the build script writes.
+fn include_exercises(lab: &Lab) -> String {
+    let (id, file) = (lab.id.get_ref(), exercises_file(lab.id.get_ref()));
+    format!("({id:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{file}\")))")
 }
 
 fn card_ids(entry: &TopicContent) -> String {

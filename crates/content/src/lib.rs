@@ -5,6 +5,7 @@
 //!     ──load──▶ Content ──check──▶ Vec<Diagnostic>   (file, line, problem, fix)
 //!                  │
 //!                  ├──codegen──▶ Rust source: topics, labs and card ids            (compiled into the app)
+//!                  ├──compile_exercises──▶ LabExercises, encoded with postcard     (fetched with the lab)
 //!                  └──catalog──▶ Catalog ──bundles──▶ Texts, encoded with postcard  (fetched on demand)
 //! ```
 //!
@@ -17,6 +18,7 @@
 
 #![warn(missing_docs)]
 
+pub mod exercise;
 pub mod term_links;
 pub mod types;
 
@@ -29,9 +31,9 @@ mod check;
 #[cfg(feature = "compile")]
 mod codegen;
 #[cfg(feature = "compile")]
-mod diagnostic;
+mod compile_exercises;
 #[cfg(feature = "compile")]
-mod exercises;
+mod diagnostic;
 #[cfg(feature = "compile")]
 mod figures;
 #[cfg(feature = "compile")]
@@ -51,8 +53,6 @@ pub use bundles::bundles;
 pub use codegen::generate_index;
 #[cfg(feature = "compile")]
 pub use diagnostic::{Diagnostic, Diagnostics};
-#[cfg(feature = "compile")]
-pub use exercises::{exercises, stories};
 #[cfg(feature = "compile")]
 pub use load::{Content, TopicContent, load};
 #[cfg(feature = "compile")]

@@ -5,7 +5,8 @@ use std::{fs, io};
 
 use crate::bundles::bundles;
 use crate::codegen::generate_index;
-use crate::exercises::{exercises, stories};
+use crate::compile_exercises::lab_exercises;
+use crate::exercise::exercises_file;
 use crate::load::Content;
 
 /// The file that is compiled into the app. If it is unchanged, only text has changed.
@@ -13,7 +14,7 @@ const INDEX: &str = "index.rs";
 /// The folder of the fetched files.
 const TEXT_FOLDER: &str = "words";
 
-/// Writes the index, text bundles, exercises and stories into `folder`.
+/// Writes the index, text bundles and exercises into `folder`.
 ///
 /// # Errors
 /// Fails if a file cannot be written.
@@ -24,11 +25,8 @@ pub fn write(content: &Content, folder: &Path) -> io::Result<()> {
     for (name, texts) in bundles(&content.catalog()) {
         fs::write(text_folder.join(format!("{name}.bin")), texts.encode())?;
     }
-    for (lab, lines) in exercises(content) {
-        fs::write(text_folder.join(format!("lessons-{lab}.txt")), lines)?;
-    }
-    for (lab, lines) in stories(content) {
-        fs::write(text_folder.join(format!("story-{lab}.txt")), lines)?;
+    for lab in content.labs.iter().map(|lab| lab.id.get_ref()) {
+        fs::write(text_folder.join(exercises_file(lab)), lab_exercises(lab, content).encode())?;
     }
     Ok(())
 }

@@ -71,9 +71,6 @@ pub struct Lab {
     /// Whether the service worker precaches the lab on a first visit.
     #[serde(default)]
     pub is_kept_at_once: bool,
-    /// The ids under which the goals of its live run are saved, in menu order.
-    #[serde(default)]
-    pub live_goals: Vec<String>,
     /// Teaching notes.
     pub guide: Guide,
 }
@@ -122,6 +119,9 @@ pub struct Story {
     /// What to try in Play mode, in a sentence or two.
     #[serde(default)]
     pub play: String,
+    /// The query string that Play mode starts with, unencoded. Something must be able to go wrong in it.
+    #[serde(default)]
+    pub play_scenario: String,
     /// The summary after the last step: two or three sentences fit for an exam.
     #[serde(default)]
     pub learned: Vec<String>,
@@ -163,6 +163,11 @@ pub struct StoryStep {
     /// Predictions for the next step's run. The first is the correct one.
     #[serde(default)]
     pub choices: Vec<Guess>,
+    /// Conditions that the student is asked to meet by changing `control`. `then` appears once they are met.
+    #[serde(default)]
+    pub goal: std::collections::BTreeMap<String, toml::Value>,
+    /// A query string that meets `goal`.
+    pub solution: Option<String>,
 }
 
 /// A choice in a story's question.
@@ -443,6 +448,11 @@ pub struct Preset {
     pub claim: String,
     /// The lab's query string.
     pub scenario: String,
+    /// The time at which the run waits for the answer, in milliseconds.
+    #[serde(default)]
+    pub ask_ms: u64,
+    /// The time of the decisive event, at which the run then stops. Defaults to the end of the run.
+    pub stop_ms: Option<u64>,
     /// The prediction question.
     pub question: String,
     /// The answers to choose from.
@@ -476,8 +486,28 @@ pub struct Challenge {
     #[serde(default)]
     pub hint: String,
     /// A configuration that meets every condition, as a query string. "Show me" loads it.
-    pub solution: Option<String>,
+    pub solution: String,
+    /// What reaching the goal has shown.
+    pub takeaway: String,
+    /// The keys of the settings that it needs beside the picture, in addition to the lab's usual controls.
+    #[serde(default)]
+    pub controls: Vec<String>,
+    /// The names of the conditions that hold at the start. The page shows them only once they are broken.
+    #[serde(default)]
+    pub keep: Vec<String>,
+    /// For a goal in a live run, what must happen. It takes the place of the conditions.
+    pub count: Option<Count>,
     /// Lab-specific success conditions, such as `availability_min = "99.99"`.
     #[serde(flatten)]
     pub conditions: std::collections::BTreeMap<String, toml::Value>,
+}
+
+/// The goal of a live run.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Count {
+    /// The name of one of the lab's counters.
+    pub of: String,
+    /// The count that reaches the goal.
+    pub needed: u32,
 }

@@ -1,111 +1,100 @@
-//! Live-mode goals: small tasks that the user completes by injecting faults and changing settings.
+//! An open goal: its sentence, what is left to do, its controls and, once it is reached, the takeaway.
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use yew::prelude::*;
 
-use crate::viz::cluster::actions::{UserAction, UserActionKind, is_link_down};
-use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, Participant};
+use super::judge::{Condition, Judgement};
+use super::list::{heading, onward};
+use crate::content::{Exercise, Requirement};
+use crate::lab_kit::choices::goal_reached;
+use crate::lab_kit::controls::brought_controls;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::{Help, Move};
+use crate::platform::embed;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
 
-/// A task for the user, checked against the live run.
-pub struct Goal {
-    /// Its name in the menu.
-    pub title: &'static str,
-    /// The task. Like `hint` and `why`, it may link glossary terms.
-    pub text: &'static str,
-    pub hint: &'static str,
-    /// What reaching it has shown.
-    pub why: &'static str,
-    /// Query string of the faults and settings that it starts with, or empty.
-    pub start: &'static str,
-    /// How many times the condition must be met.
-    pub n_needed: u32,
-    /// Counts how many times the condition has been met.
-    pub n_reached: fn(&GoalContext) -> u32,
-    /// Query string of actions that reach the goal. "Show me" plays it, and the tests verify it.
-    pub solution: &'static str,
+const HINT: &str = "Give me a hint";
+const SHOW: &str = "Show me";
+const SHOWN: &str = "One way to do it";
+const RESTART: &str = "Restart";
+const TRY: &str = "Try it myself";
+
+/// A goal, and how far the student is with it.
+pub struct GoalView<'a> {
+    pub layout: &'a LabLayout,
+    pub goal: &'a Exercise,
+    pub help: Help,
+    pub judgement: &'a Judgement,
+    pub is_reached: bool,
 }
 
-/// A lab's goals, and the run that they are checked against.
-#[derive(Clone, Default)]
-pub struct LiveGoals {
-    pub goals: &'static [Goal],
-    /// The unencoded query string of the lab's initial live run.
-    pub base_query: &'static str,
-    /// The live run on screen, with the time at which the user took over and the time that it has reached.
-    pub run: Option<(ClusterRun, [Tick; 2])>,
-}
-
-impl LiveGoals {
-    /// Returns the progress towards a goal, up to its `n_needed`.
-    pub fn n_reached(&self, goal: &Goal) -> u32 {
-        let Some((ClusterRun { model, actions, stale_from }, [since, now])) = &self.run else { return 0 };
-        // The run is about to be recomputed from `stale_from` on.
-        (goal.n_reached)(&GoalContext { model, actions, since: *since, now: *now.min(stale_from) }).min(goal.n_needed)
-    }
-}
-
-/// Returns the unencoded query of an initial live run with the keys of `more` added or replaced.
-pub fn live_query(base_query: &str, more: &str) -> String {
-    let key = |pair: &str| pair.split('=').next().map(str::to_owned);
-    let added = || more.split('&').filter(|pair| !pair.is_empty());
-    let kept = base_query.split('&').filter(|pair| added().all(|other| key(other) != key(pair)));
-    kept.chain(added()).collect::<Vec<_>>().join("&")
-}
-
-/// The state that a goal is checked against.
-pub struct GoalContext<'a> {
-    pub model: &'a LiveViewModel,
-    pub actions: &'a [UserAction],
-    /// When the user took over.
-    pub since: Tick,
-    pub now: Tick,
-}
-
-impl GoalContext<'_> {
-    /// Returns the client results since the user took over.
-    pub fn results(&self) -> impl Iterator<Item = &ClientResult> {
-        self.model.results.iter().filter(|result| result.returned <= self.now && result.invoked >= self.since)
+impl GoalView<'_> {
+    /// Renders the goal, followed by its controls and the lab's own `sections`.
+    pub fn view(&self, sections: Html) -> Html {
+        let GoalView { layout, goal, help, is_reached, .. } = *self;
+        let hint = if help == Help::None || is_reached { "" } else { goal.hint.as_str() };
+        html! {
+            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
+                { heading(layout, goal) }
+                <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
+                { self.checks() }
+                { self.pips() }
+                <div class="words" aria-live="polite">
+                    <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(hint) }</p>
+                    <div>{ for is_reached.then(|| self.takeaway()) }</div>
+                </div>
+                <div class="moves">{ for self.buttons() }</div>
+                <div class="goal-controls">{ brought_controls(&layout.brought) }{ sections }</div>
+            </section>
+        }
     }
 
-    /// Returns whether an acknowledged write was found to be lost after `since`.
-    pub fn has_lost_write(&self, since: Tick) -> bool {
-        self.model
-            .results
-            .iter()
-            .any(|result| result.lost_at.is_some_and(|lost_at| lost_at > since && lost_at <= self.now))
-    }
-
-    /// Returns the time and server of each crash since the user took over.
-    pub fn crashes(&self) -> impl Iterator<Item = (Tick, u8)> {
-        self.actions.iter().filter(|action| action.at >= self.since && action.at <= self.now).filter_map(|action| {
-            match action.kind {
-                UserActionKind::Step(Action::Crash(server)) => Some((action.at, server)),
-                _ => None,
+    /// Renders the conditions that the student must bring about, and those that they have broken.
+    fn checks(&self) -> Html {
+        let check = |(requirement, condition): &(Requirement, Condition)| {
+            let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
+                (true, _) => ("met", "✓", "Done: "),
+                (false, true) => ("broken", "✗", "No longer true: "),
+                (false, false) => ("open", "○", "To do: "),
+            };
+            html! {
+                <li key={requirement.name.clone()} {class} hidden={condition.is_met && requirement.is_kept} data-condition={requirement.to_option()}>
+                    <span aria-hidden="true">{ sign }</span>
+                    <span><span class="hidden-name">{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
+                </li>
             }
-        })
+        };
+        html! { <ul class="checks">{ for self.judgement.conditions.iter().map(check) }</ul> }
     }
 
-    /// Returns whether the link between `a` and `b` was partitioned at `at`.
-    pub fn is_link_down(&self, at: Tick, a: Participant, b: Participant) -> bool {
-        is_link_down(self.actions, at, a, b)
+    /// Renders the progress of a goal that must be met several times in a row.
+    fn pips(&self) -> Html {
+        let (n, needed) = self.judgement.count.unwrap_or_default();
+        let n = if self.is_reached { needed } else { n };
+        let pip = |nth: u32| html! { <i class={if nth < n { "on" } else { "" }}></i> };
+        html! {
+            <p class="pips" role="img" hidden={needed < 2} aria-label={format!("{n} of {needed}")}>{ for (0..needed).map(pip) }</p>
+        }
     }
 
-    /// Returns the last value that the user gave a setting up to `at`.
-    pub fn value_at(&self, at: Tick, key: &str) -> Option<&str> {
-        self.actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match &action.kind {
-            UserActionKind::Set(changed, value) if *changed == key => Some(value.as_str()),
-            _ => None,
-        })
+    fn takeaway(&self) -> Html {
+        let verdict = match self.help {
+            Help::Solution => html! { <p class="verdict right">{ dynamic_text(SHOWN) }</p> },
+            _ => goal_reached(),
+        };
+        html! { <div class="takeaway">{ verdict }<p>{ with_terms(&self.goal.takeaway) }</p></div> }
     }
 
-    /// Returns how many servers are down at `at`.
-    pub fn n_down(&self, at: Tick) -> usize {
-        let servers = self.model.panels.first().map_or(&[][..], |panel| &panel.servers);
-        servers.iter().filter(|server| server.at(at).is_some_and(|server| server.is_down)).count()
+    fn buttons(&self) -> Vec<Html> {
+        let GoalView { layout, goal, help, is_reached, .. } = *self;
+        // An embed's locks would bend the goal's own start and solution.
+        let loading = |name, to| (!embed::has_locks()).then(|| layout.move_button("", name, to));
+        let first = match help {
+            _ if is_reached => Some(onward(layout, goal)),
+            Help::None if !goal.hint.is_empty() => Some(layout.move_button("", HINT, Move::Hint)),
+            Help::None | Help::Hint => loading(SHOW, Move::ShowSolution),
+            Help::Solution => None,
+        };
+        first.into_iter().chain(loading(if help == Help::Solution { TRY } else { RESTART }, Move::StartAgain)).collect()
     }
-}
-
-/// Returns the length of the trailing run of `true` values.
-pub fn streak(all: impl Iterator<Item = bool>) -> u32 {
-    all.fold(0, |n, holds| if holds { n + 1 } else { 0 })
 }

@@ -1,16 +1,17 @@
-//! Challenges mode: one menu with a lab's goals and predictions, beside the picture.
+//! Challenges mode: the list of a lab's goals and predictions, and the one that is open.
 //!
-//! There are three kinds of task. A [`Goal`] is reached in a live run. A challenge from `presets.toml` has conditions
-//! on the settings and the run, which the lab evaluates (`checklist`). A preset asks for a `prediction`.
+//! A `prediction` needs nothing from the lab. A `goal` is judged on the lab's run by a [`Judge`], whose code loads with
+//! the tabs, as does the `list` with its saved ticks. `panel` renders those two into the sidebar.
 
-mod checklist;
 mod goal;
+mod judge;
+mod list;
 mod panel;
 mod prediction;
 
-pub use checklist::{Condition, challenges, challenges_with};
-pub use goal::{Goal, GoalContext, LiveGoals, live_query, streak};
-pub use panel::challenge_panel;
+pub use judge::{Condition, Judge};
+pub use panel::{RunStatus, challenge_panel};
+pub use prediction::prediction_panel;
 
 /// The name of the mode, and of its goals in the embed builder.
 pub const CHALLENGES: &str = "Challenges";

@@ -1,28 +1,64 @@
-//! A preset as a prediction question. The answer is final; the lab then loads the preset, whose run confirms or refutes
-//! it.
+//! An open prediction. Its scene waits before the outcome; after the answer it plays on, and the question stays.
 
 use yew::prelude::*;
 
-use crate::content::Preset;
-use crate::lab_kit::story::{choice_buttons, verdict};
-use crate::study::shuffle::shuffled;
+use super::list::{heading, onward};
+use crate::content::{Answer, Exercise};
+use crate::lab_kit::autoplay::{end_time, has_played};
+use crate::lab_kit::choices::{choice_buttons, choice_keys, verdict};
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::{Move, Phase};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::Playhead;
 
-/// Renders the question, or the explanation once the choice with index `answer` has been made.
-pub fn text(preset: &'static Preset, answer: Option<usize>) -> Html {
-    let Some(answer) = answer else { return html! { <p class="say">{ with_terms(preset.question) }</p> } };
-    let correction = (answer != preset.correct).then(|| preset.choices[preset.correct]);
+const SKIP: &str = "Skip to the result";
+const REPLAY: &str = "Replay";
+const EXPLORE: &str = "Explore this run";
+
+/// Renders the question with its choices, or with the answer and what the run has shown.
+pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
+    let (feedback, buttons) = match (phase, playhead) {
+        (Phase::Answered(choice), Some(playhead)) if !has_played(question, Some(playhead)) => {
+            let (playhead, until) = (playhead.clone(), end_time(question, playhead));
+            let onclick = Callback::from(move |_| playhead.seek(until));
+            let skip = html! { <button type="button" class="" {onclick}>{ dynamic_text(SKIP) }</button> };
+            (choice.map(|choice| verdict(question, choice, false)), vec![skip])
+        }
+        (Phase::Answered(choice), _) => {
+            let replay = playhead.map(|_| layout.move_button("", REPLAY, Move::Replay));
+            let buttons =
+                [Some(onward(layout, question)), replay, Some(layout.move_button("", EXPLORE, Move::Explore))];
+            (Some(feedback(question, choice)), buttons.into_iter().flatten().collect())
+        }
+        _ => (None, choice_buttons(question, &layout.on_move)),
+    };
+    let is_asking = layout.is_asking();
+    let onkeydown = is_asking.then(|| choice_keys(question, &layout.on_move));
     html! {
-        <>
-            { verdict(preset.choices[answer], correction) }
-            <p class="say">{ with_terms(preset.claim) }</p>
-            <p class="hint belief" hidden={correction.is_none()}>{ dynamic_text(preset.misconception) }</p>
-        </>
+        <section class={classes!("guide", "challenges", "predictions", is_asking.then_some("asks"))}
+            aria-label={super::CHALLENGES} {onkeydown}>
+            { heading(layout, question) }
+            <div class="words" aria-live="polite">
+                <p class="say" tabindex="-1">{ with_terms(&question.prompt) }</p>
+                <div>{ for feedback }</div>
+            </div>
+            <div class="moves">{ for buttons }</div>
+        </section>
     }
 }
 
-/// Renders the choices in a fixed, shuffled order. `on_choose` receives an index into the preset's choices.
-pub fn choices(preset: &'static Preset, on_choose: &Callback<usize>) -> Vec<Html> {
-    choice_buttons(&preset.choices, &shuffled(preset.choices.len(), preset.id), on_choose)
+fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
+    let is_wrong = choice.is_some() && choice != question.correct();
+    let misconception = match &question.answer {
+        Answer::Choice { misconception, .. } if is_wrong => misconception.as_str(),
+        _ => "",
+    };
+    html! {
+        <div class={classes!("takeaway", is_wrong.then_some("wrong"))}>
+            <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
+            <p>{ with_terms(&question.takeaway) }</p>
+            <p class="belief" hidden={misconception.is_empty()}>{ dynamic_text(misconception.to_owned()) }</p>
+        </div>
+    }
 }

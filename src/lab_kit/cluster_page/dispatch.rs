@@ -3,10 +3,11 @@
 use faultline_model::scenario::{Action, STEPS_MAX, Step};
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::session::Session;
+use crate::lab_kit::live::user_actions;
+use crate::lab_kit::page_state::{self, Move, PageState, scene};
 use crate::lab_kit::sim::live_params::{CHANGES_MAX, SettingChange, config_at};
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::ui::text_field::InputValue;
+use crate::viz::cluster::actions::UserActionKind;
 
 /// The time at which the user acts.
 #[derive(Clone, Copy)]
@@ -17,45 +18,27 @@ pub struct Moment {
     pub now: Tick,
 }
 
-/// Injects a fault, or repairs one.
-pub fn apply_action<C: SimConfig>(session: &Session<C>, moment: Moment, action: Action) {
-    apply(session, moment, false, move |config, at| {
-        let steps = &mut config.scenario_mut().steps;
-        if steps.len() < STEPS_MAX {
-            steps.insert(steps.partition_point(|step| step.at <= at), Step::once(at, action));
-        }
-    });
+/// Returns the action that the story's main button would take.
+pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> {
+    let next = user_actions(&scene::parse::<C>(&state.next_step()?.1.scene.query));
+    next.into_iter().nth(user_actions(state.scene()).len()).map(|action| action.kind)
 }
 
-/// Changes a setting. A drag is coalesced into one change.
-pub fn apply_setting<C: SimConfig>(session: &Session<C>, moment: Moment, key: &'static str, input: InputValue) {
-    let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) else { return };
-    apply(session, moment, input.is_gesture, move |config, at| {
-        let changes = &mut config.scenario_mut().live.changes;
-        changes.pop_if(|last| input.is_gesture && last.key == key);
-        let (index, has_room) = (changes.partition_point(|change| change.at <= at), changes.len() < CHANGES_MAX);
-        let mut next = config_at(config, at);
-        if has_room && setting.value.read(&mut next, &input.text).is_ok() {
-            config
-                .scenario_mut()
-                .live
-                .changes
-                .insert(index, SettingChange { at, key, value: setting.value.write(&next) });
-        }
-    });
-}
-
-/// Applies `change` at the playhead. If the run is rewound, later actions are discarded and the run forks there.
-fn apply<C: SimConfig>(
-    session: &Session<C>,
+/// Returns what a fault, a repair or a changed setting does to the page. Doing what the story suggests counts as
+/// pressing its main button. If the run is rewound, later actions are discarded and the run forks there.
+pub fn live_actions<C: SimConfig>(
+    state: &PageState<C>,
     moment: Moment,
+    kind: UserActionKind,
     is_gesture: bool,
-    change: impl FnOnce(&mut C, Tick) + 'static,
-) {
+) -> Vec<page_state::Action<C>> {
+    if let Some((next, _)) = state.next_step().filter(|_| suggestion(state).as_ref() == Some(&kind)) {
+        return vec![page_state::Action::Move(Move::OpenStep(next))];
+    }
     let at = next_tenth(moment.at);
     // Record the current time first, so that undo returns to it.
-    session.update_view_state(move |config| config.scenario_mut().live.until = Some(moment.now));
-    session.change(is_gesture, move |config| {
+    let record_time = move |config: &mut C| config.scenario_mut().live.until = Some(moment.now);
+    let change = move |config: &mut C| {
         let scenario = config.scenario_mut();
         // Otherwise they stay: a goal's solution may have actions that still lie in the future.
         if moment.at < moment.now {
@@ -63,8 +46,34 @@ fn apply<C: SimConfig>(
             scenario.live.changes.retain(|change| change.at < at);
         }
         (scenario.live.until, scenario.at) = (Some(at), None);
-        change(config, at);
-    });
+        match kind {
+            UserActionKind::Step(action) => add_step(config, at, action),
+            UserActionKind::Set(key, value) => add_change(config, at, key, &value, is_gesture),
+        }
+    };
+    vec![
+        page_state::Action::UpdateView(Box::new(record_time)),
+        page_state::Action::Edit { is_gesture, change: Box::new(change) },
+    ]
+}
+
+fn add_step<C: SimConfig>(config: &mut C, at: Tick, action: Action) {
+    let steps = &mut config.scenario_mut().steps;
+    if steps.len() < STEPS_MAX {
+        steps.insert(steps.partition_point(|step| step.at <= at), Step::once(at, action));
+    }
+}
+
+/// Changes a setting from `at` on. A drag is coalesced into one change.
+fn add_change<C: SimConfig>(config: &mut C, at: Tick, key: &'static str, value: &str, is_gesture: bool) {
+    let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) else { return };
+    let changes = &mut config.scenario_mut().live.changes;
+    changes.pop_if(|last| is_gesture && last.key == key);
+    let (index, has_room) = (changes.partition_point(|change| change.at <= at), changes.len() < CHANGES_MAX);
+    let mut next = config_at(config, at);
+    if has_room && setting.value.read(&mut next, value).is_ok() {
+        config.scenario_mut().live.changes.insert(index, SettingChange { at, key, value: setting.value.write(&next) });
+    }
 }
 
 /// Rounds up to the next tenth of a millisecond, the resolution of user actions.

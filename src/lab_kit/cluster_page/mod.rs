@@ -3,7 +3,7 @@
 //! It shows either a live run ([`super::live`]) or a finite scenario, whose clients stop. Both use the same renderer,
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
-mod dispatch;
+pub(crate) mod dispatch;
 mod live_sections;
 mod spec;
 mod stage;
@@ -17,19 +17,20 @@ use faultline_model::scenario::{AT_MAX, STEPS_MAX};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::dispatch::{Moment, apply_action, apply_setting, next_tenth};
+use self::dispatch::{Moment, live_actions, next_tenth, suggestion};
 pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
 use self::stage::{Rewind, Stage, StageSlots, legend, server_menu};
 use self::timeline::LiveTimeline;
+use super::autoplay::use_autoplay;
 use super::controls::field;
-use super::layout::{LabLayout, Mode, PageSlots, use_layout};
+use super::layout::{LabLayout, PageSlots, use_layout};
 use super::live::{LiveLab, use_live_run, user_actions};
+use super::page_state::{Mode, Move};
 use super::session::{Session, use_session};
 use super::sim::finite::FiniteRun;
-use super::sim::live_params::{CHANGES_MAX, config_at, initial_config};
+use super::sim::live_params::{CHANGES_MAX, config_at};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
-use super::story::{Story, use_autoplay, use_story};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::{Memo, use_stable_callback};
@@ -61,24 +62,24 @@ impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
 /// The page of a simulator lab.
 #[component]
 pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
-    let session = use_session::<C>();
-    let (layout, story) = (use_layout(C::LAB), use_story(&session));
+    let mut session = use_session::<C>();
+    let layout = use_layout(&session);
+    let suggested = suggestion(&session.state);
+    if let Some(UserActionKind::Set(key, _)) = suggested {
+        session.highlighted.push(key);
+    }
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
-    let (live, finite, playhead) = use_playback(spec, &session, &story, &layout, &rewind);
-    let layout = layout.with_on_run(playhead.on_run());
+    let (live, finite, playhead) = use_playback(spec, &session, &layout, &rewind);
+    use_pause_at_goal(&session, &playhead);
     let (selection, shows_routine) = (use_state_eq(ControlsState::default), use_state(|| false));
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
-    let page = Page { session, story, layout, playhead, rewind, selection };
+    let page = Page { session, layout, playhead, rewind, selection };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
     let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());
     let hash = use_lazy_fn(spec.fingerprint, linked.is_some()).ok();
     let live_fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
-    let Page { session, story, layout, playhead, rewind, selection } = &page;
-    let suggested = page.suggestion();
-    if let Some(UserActionKind::Set(key, _)) = suggested {
-        session.highlighted.set([session.highlighted.get()[0], key]);
-    }
+    let Page { session, layout, playhead, rewind, selection } = &page;
     let current = match live {
         Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::SETTING_KEYS, on_set),
         None => session.clone(),
@@ -91,12 +92,14 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         session: current.clone(),
         systems: finite.systems.clone(),
         playhead: playhead.clone(),
-        layout: layout.clone(),
+        layout: layout.with_controls_of(&current),
         live: live.clone().map(|run| LivePart { config: session.config.clone(), run, rewound_from: rewind.get().from }),
         selection: selection.clone(),
         shows_routine,
     });
     let can_act = !embed::locks("do") && (live.is_some() || !(embed::hides("deeds-of-lab") || embed::hides("act")));
+    // A fault would answer another question than the one that is asked.
+    let can_act = can_act && !(layout.is_asking() && layout.mode.is_challenges());
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
     let stage = match (&live, &finite) {
@@ -128,9 +131,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         fingerprint: (live.is_none() || live_fingerprint.is_some()).then_some(&fingerprint),
         is_stale: live.is_none() && finite.is_err(),
         stage,
-        story: story.view(session, Some(playhead), layout),
+        playhead: Some(playhead.clone()),
         play: legend(),
-        on_play: page.handler(|page, ()| page.enter_play_mode()),
         controls: html! { <Memo {memo_key} view={Callback::from(move |()| controls(&current))} /> },
         below: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
         ..PageSlots::default()
@@ -143,14 +145,13 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
 fn use_playback<C: LiveLab>(
     spec: &'static ClusterSpec<C>,
     session: &Session<C>,
-    story: &Story<C>,
     layout: &LabLayout,
     rewind: &Rc<Cell<Rewind>>,
 ) -> (Option<ClusterRun>, Result<FiniteRun, Html>, Playhead) {
     let (config, scenario) = (&session.config, session.config.scenario());
     let (until, past) = (scenario.live.until, scenario.live.until.and(scenario.at));
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let position = Some((until, past, layout.site.navigation_id, session.n_restarts, user_actions(config).len()));
+    let position = Some((until, past, session.state.n_cues, user_actions(config).len()));
     let has_moved = use_mut_ref(|| None).replace(position) != position;
     if has_moved {
         rewind.set(Rewind { from: past.and(until).unwrap_or_default(), selected: None });
@@ -182,12 +183,26 @@ fn use_playback<C: LiveLab>(
     };
     let playhead = use_timeline(timeline, at, &on_rest);
     let playhead = match has_moved && live.is_some() {
-        true => playhead.jumped(at, past.is_none() && !story.is_active()),
+        true => playhead.jumped(at, past.is_none() && layout.mode.runs_on()),
         false => playhead,
     };
-    let playhead = use_autoplay(story, session, playhead);
+    let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));
     (live, finite, playhead)
+}
+
+/// Pauses a live run at the moment that reaches the goal, so that the picture stays with the takeaway.
+#[hook]
+fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
+    let (session, at) = (session.clone(), playhead.at);
+    use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
+        if *is_reached {
+            session.update_view_state(move |config| {
+                let scenario = config.scenario_mut();
+                (scenario.live.until, scenario.at) = (scenario.live.until.max(Some(at)), Some(at));
+            });
+        }
+    });
 }
 
 /// Returns the finite scenario to run: the configuration's own, or for a live run the lab's default one with the
@@ -205,7 +220,6 @@ fn finite_config<C: LiveLab>(config: &C, at: Tick) -> C {
 #[derive(Clone)]
 struct Page<C: LiveLab> {
     session: Session<C>,
-    story: Story<C>,
     layout: LabLayout,
     playhead: Playhead,
     rewind: Rc<Cell<Rewind>>,
@@ -227,14 +241,14 @@ impl<C: LiveLab> Page<C> {
         Moment { at, now: self.rewind.get().from.max(at) }
     }
 
-    /// Returns the action that the story's main button would take.
-    fn suggestion(&self) -> Option<UserActionKind> {
-        let is_in_story = self.layout.mode.is_none_or(|mode| mode == Mode::Story);
-        let next = user_actions(self.story.next_config().filter(|_| is_in_story)?);
-        next.into_iter().nth(user_actions(self.config()).len()).map(|action| action.kind)
+    /// Applies a fault, a repair or a changed setting to the live run at the playhead.
+    fn act(&self, kind: UserActionKind, is_gesture: bool) {
+        for action in live_actions(&self.session.state, self.moment(), kind, is_gesture) {
+            self.session.dispatch(action);
+        }
     }
 
-    /// Handles a press in the picture. Doing what the story suggests counts as pressing its main button.
+    /// Handles a press in the picture.
     fn press(&self, press: Press) {
         let is_live = self.config().scenario().live.until.is_some();
         let selected = match press {
@@ -242,10 +256,7 @@ impl<C: LiveLab> Page<C> {
             Press::Menu(Participant::Client(client)) => Some(Selection::Client(client)),
             Press::Act(action) => {
                 match is_live {
-                    true if self.suggestion() == Some(UserActionKind::Step(action.clone())) => {
-                        self.story.advance(&self.session);
-                    }
-                    true => apply_action(&self.session, self.moment(), action),
+                    true => self.act(UserActionKind::Step(action), false),
                     false => fork_at_playhead(&self.session, &self.playhead, action),
                 }
                 None
@@ -265,51 +276,34 @@ impl<C: LiveLab> Page<C> {
 
     /// Changes a setting of the live run at the playhead.
     fn set(&self, (key, input): (&'static str, InputValue)) {
-        match self.suggestion() == Some(UserActionKind::Set(key, input.text.clone())) {
-            true => self.story.advance(&self.session),
-            false => apply_setting(&self.session, self.moment(), key, input),
-        }
+        self.act(UserActionKind::Set(key, input.text), input.is_gesture);
     }
 
-    /// Leaves the story if the user has played a live run beyond the end of the step.
+    /// Takes over if the user has played a live run beyond the end of the step or the summary.
     fn leave_finished_step(&self) {
-        let (at, until) = (self.playhead.now(), self.config().scenario().live.until);
-        if self.story.is_active() && until.is_some_and(|until| at >= until) {
+        let (at, until, mode) = (self.playhead.now(), self.config().scenario().live.until, &self.layout.mode);
+        if (mode.is_story() || *mode == Mode::ChallengeList)
+            && !mode.runs_on()
+            && until.is_some_and(|until| at >= until)
+        {
             let is_playing = self.playhead.latest().is_playing;
             // A configuration with a playhead opens paused.
-            self.session.update_view_state(move |config| {
+            self.session.change(false, move |config| {
                 let scenario = config.scenario_mut();
                 (scenario.live.until, scenario.at) = (Some(next_tenth(at)), (!is_playing).then_some(next_tenth(at)));
             });
         }
     }
 
-    /// Lets the live run carry on, or starts one if a finite scenario has played out.
-    fn enter_play_mode(&self) {
-        let now = next_tenth(self.moment().now);
-        match self.config().scenario().live.until {
-            Some(_) => self.session.update_view_state(move |config| {
-                (config.scenario_mut().live.until, config.scenario_mut().at) = (Some(now), None);
-            }),
-            None if embed::has_locks() => {}
-            None => self.session.edit(initial_config()),
-        }
-    }
-
-    fn start_again(&self) {
-        match self.layout.mode.unwrap_or(if self.story.has_started() { Mode::Story } else { Mode::Play }) {
-            Mode::Story => self.story.restart(&self.session),
-            _ if embed::is_embedded() && self.config().scenario().live.until.is_none() => self.session.reset(),
-            _ => self.session.restart(initial_config()),
-        }
-    }
-
     fn tools(&self) -> Html {
+        let tool = |name, is_enabled, pressed: Move| {
+            tool_button(name, is_enabled, self.layout.on_move.reform(move |_| pressed.clone()))
+        };
         html! {
             <>
-                { tool_button("Undo", self.session.can_undo, self.handler(|page, _| page.session.undo())) }
-                <span>{ for self.session.can_redo.then(|| tool_button("Redo", true, self.handler(|page, _| page.session.redo()))) }</span>
-                { tool_button("Start again", true, self.handler(|page, _| page.start_again())) }
+                { tool("Undo", self.session.can_undo, Move::Undo) }
+                <span>{ for self.session.can_redo.then(|| tool("Redo", true, Move::Redo)) }</span>
+                { tool("Start again", true, Move::StartAgain) }
             </>
         }
     }
@@ -322,7 +316,9 @@ impl<C: LiveLab> Page<C> {
         let options = CaptionOptions {
             hint: strings.hint,
             describe_change: C::describe_change,
-            explains_every_result: strings.explains_every_result || self.story.is_active() || !self.playhead.is_playing,
+            explains_every_result: strings.explains_every_result
+                || !self.layout.mode.runs_on()
+                || !self.playhead.is_playing,
             time_scale: strings.time_scale,
         };
         let (captioned, is_full) =
@@ -376,7 +372,9 @@ pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Html {
         let (value, class) = (setting.value.write(&session.config), super::controls::wrapper_classes(session, key));
         let session = session.clone();
         let on_select = Callback::from(move |text| session.set(key, InputValue { text, is_gesture: false }));
-        Some(html! { <div {key} {class}>{ select(setting.label, options, &value, on_select) }</div> })
+        Some(
+            html! { <div {key} {class} data-setting={key}>{ select(setting.label, options, &value, on_select) }</div> },
+        )
     };
     html! {
         <>

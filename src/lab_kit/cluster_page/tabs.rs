@@ -6,19 +6,20 @@ use faultline_model::scenario::Step;
 use yew::prelude::*;
 
 use super::live_sections;
-use crate::lab_kit::challenges::LiveGoals;
+use crate::content::Exercise;
+use crate::lab_kit::challenges::Judge;
 use crate::lab_kit::history_link;
-use crate::lab_kit::live::{self, LiveLab, live_report};
-use crate::lab_kit::sim::live_params::initial_config;
+use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report};
+use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::{LivePart, SimPage};
 use crate::lab_kit::sim::panels::stored_details;
 use crate::lab_kit::sim::scenario::missing_replica_warnings;
 use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
-use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section};
+use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section, goal_section};
 use crate::ui::widgets::{client_only, panel, placeholder};
-use crate::viz::cluster::view_model::NEVER;
+use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::message_style::legend;
@@ -26,6 +27,8 @@ use crate::viz::replica_table::replica_table;
 use crate::viz::space_time::space_time;
 use crate::viz::strings::summary_at;
 
+/// The key of the setting that holds the steps.
+const STEPS_KEY: &str = "do";
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
 /// The width of a space-time diagram: alone, beside another one, and on a narrow page.
@@ -56,14 +59,25 @@ impl<C: LiveLab> SimPage<C> {
             ],
         };
         let links = dynamic_section(Tab::Run, "", Self::history_links);
-        all.extend(self.layout.render_sections(&page, std::iter::once(&links).chain(&common), memo_key));
-        let since = initial_config::<C>().scenario().live.until.unwrap_or_default();
-        let run = self.live.as_ref().map(|live| (live.run.clone(), [since, live.rewound_from.max(self.playhead.at)]));
+        let steps = goal_section(Self::brought_steps);
+        all.extend(self.layout.render_sections(&page, [&links, &steps].into_iter().chain(&common), memo_key));
+        let judge = self.live.as_ref().map_or_else(|| tab_set.judge(&props, memo_key), |live| self.live_judge(live));
         let reported = page.clone();
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
         let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
         let shared = Shared { permalink: Box::new(move || page.permalink_query()), report: Box::new(report) };
-        self.layout.tab_bar(all, shared, LiveGoals { goals: C::GOALS, base_query: C::LIVE_QUERY, run })
+        self.layout.tab_bar(all, shared, judge)
+    }
+
+    /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.
+    fn live_judge(&self, LivePart { run, rewound_from, .. }: &LivePart<C>) -> Judge {
+        let ClusterRun { model, actions, stale_from } = run.clone();
+        // The run is about to be recomputed from `stale_from` on.
+        let now = self.playhead.at.max(*rewound_from).min(stale_from);
+        Judge::Live(Rc::new(move |goal: &Exercise, name: &str| {
+            let (_, count) = C::COUNTERS.iter().find(|(other, _)| *other == name)?;
+            Some(count(&GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene)?, now }))
+        }))
     }
 
     /// Returns the permalink query for the playhead at the moment of the call.
@@ -182,16 +196,33 @@ impl<C: LiveLab> SimPage<C> {
         self.per_system(table)
     }
 
-    /// Renders the step editor.
+    /// Renders the step editor in its tab, unless the open goal has brought it.
     fn steps(&self) -> Html {
+        let editor = (!self.session.is_brought(STEPS_KEY)).then(|| self.steps_editor());
+        editor.map_or_else(placeholder, |editor| panel("steps-panel", strings::STEPS, vec![editor]))
+    }
+
+    /// Renders the step editor below a goal that needs it.
+    fn brought_steps(&self) -> Html {
+        let editor = (self.session.is_brought(STEPS_KEY) && self.live.is_none()).then(|| self.steps_editor());
+        editor.map_or_else(placeholder, |editor| {
+            html! {
+                <details class="steps-panel" data-setting={STEPS_KEY} aria-label={strings::STEPS}>
+                    <summary>{ "Edit the requests and faults" }</summary>
+                    { editor }
+                </details>
+            }
+        })
+    }
+
+    fn steps_editor(&self) -> Html {
         let session = self.session.clone();
         let on_steps = Callback::from(move |(steps, is_gesture): (Vec<Step>, bool)| {
             session.change(is_gesture, move |config| config.scenario_mut().steps = steps);
         });
         let n_replicas = self.config().n_replicas();
         let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));
-        let editor = steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps);
-        panel("steps-panel", strings::STEPS, vec![editor])
+        steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps)
     }
 
     /// Renders `part` for each system, under the system's name if there are several.

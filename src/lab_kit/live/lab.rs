@@ -4,7 +4,7 @@
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::challenges::{Goal, live_query};
+use super::counters::Counter;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::summarise_ops;
@@ -46,7 +46,8 @@ pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
     /// Keys of the settings whose change applies from the playhead on. Changing any other one restarts the simulation.
     const SETTING_KEYS: &'static [&'static str];
-    const GOALS: &'static [Goal];
+    /// What the lab's goals can count.
+    const COUNTERS: &'static [Counter];
 
     /// Returns the strings for this configuration, for a lab with several kinds of live run.
     fn strings(&self) -> &'static LiveStrings {
@@ -104,17 +105,4 @@ pub trait LiveLab: SimConfig {
     fn summarise_results(results: &[ClientResult], now: Tick) -> Vec<(String, bool)> {
         summarise_ops(results, now)
     }
-}
-
-/// Returns the unencoded queries of the initial live run, and of each goal's start and solution.
-pub fn goal_queries<C: LiveLab>() -> Vec<String> {
-    let actions = C::GOALS.iter().flat_map(|goal| [goal.start, goal.solution]);
-    std::iter::once("").chain(actions).map(|actions| live_query(C::LIVE_QUERY, actions)).collect()
-}
-
-/// Returns the initial live configuration with the actions of a goal's solution applied.
-#[cfg(test)]
-pub fn config_from_solution<C: SimConfig>(solution: &str) -> (C, Vec<crate::platform::query::QueryWarning>) {
-    let query = live_query(C::LIVE_QUERY, solution);
-    C::from_query(&crate::platform::query::encode_query(&query))
 }

@@ -15,27 +15,26 @@
 //! setting is a timed change (`set=`). Both are in the URL, so a live run is as deterministic as any other and replays
 //! from its URL. Each user action recomputes the run from the start; `run_cache` hides that latency.
 //!
-//! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Goal`]s.
+//! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Counter`]s.
 
+mod counters;
 mod counts;
 mod fingerprint;
-#[cfg(test)]
-mod goal_checks;
 mod lab;
 mod replica_logs;
 mod report;
 mod run_cache;
 mod side_by_side;
 
+pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, goal_queries};
+pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 
-pub use super::challenges::{Goal, GoalContext, streak};
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};
 pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
 pub use crate::viz::cluster::draw::participant_name;
@@ -49,6 +48,5 @@ pub use crate::viz::cluster::view_model::{
 /// Checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
-    pub use super::goal_checks::check_goals;
     pub use super::run_cache::testing::check_run_cache;
 }

@@ -134,7 +134,8 @@ fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) ->
 #[cfg(test)]
 pub mod testing {
     use super::*;
-    use crate::lab_kit::live::lab::config_from_solution;
+    use crate::content::{self, Answer};
+    use crate::lab_kit::page_state::scene;
     use crate::viz::cluster::view_model::ClientResult;
 
     /// Serialises what is visible before a time: client results, delivered messages and stored values.
@@ -164,8 +165,9 @@ pub mod testing {
     /// Asserts that the optimistic run matches the real one up to the action, and that the recomputed run matches a
     /// replay of its URL.
     pub fn check_run_cache<C: LiveLab>() {
-        for goal in C::GOALS {
-            let (config, _) = config_from_solution::<C>(goal.solution);
+        let goals = content::exercises(C::LAB).goals().filter(|goal| matches!(goal.answer, Answer::Count { .. }));
+        for goal in goals {
+            let config: C = scene::parse(goal.solution.as_deref().expect("a goal has a solution"));
             let actions = user_actions(&config);
             let now = actions[0].at;
             let mut untouched = config.clone();
@@ -173,18 +175,13 @@ pub mod testing {
             untouched.scenario_mut().live.changes.clear();
             let mut run = RunCache::new(&untouched, now);
             let optimistic = run.update(&config, now, true);
-            assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.solution);
+            assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.id);
             let recomputed = run.update(&config, now, false);
             assert_eq!(recomputed.stale_from, NEVER);
-            assert_eq!(
-                visible_state(&optimistic.model, now),
-                visible_state(&recomputed.model, now),
-                "{}",
-                goal.solution
-            );
+            assert_eq!(visible_state(&optimistic.model, now), visible_state(&recomputed.model, now), "{}", goal.id);
             let replayed = C::from_query(&config.to_query()).0;
             let replayed = C::simulate(&phases(&replayed), run.until);
-            assert_eq!(C::hash_traces(&recomputed.model.traces), C::hash_traces(&replayed.traces), "{}", goal.solution);
+            assert_eq!(C::hash_traces(&recomputed.model.traces), C::hash_traces(&replayed.traces), "{}", goal.id);
         }
     }
 }

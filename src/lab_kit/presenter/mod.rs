@@ -1,11 +1,10 @@
 //! Presenter mode: a lab as a single lecture slide, with a question to vote on, the visualisation and a "next" button.
 //!
-//! It is the same page as usual. `present=` in the URL selects what is shown: a story step, a preset or challenge by
-//! id, or the lecturer's own question. It does not affect the run, so it is removed before the lab parses its query.
-//! The page is then scaled to fit the window (`static/css/fit.css`), as in an embed with `fit`.
+//! It is the same page in the same state as usual, with a slide in place of the guide, scaled to fit the window
+//! (`static/css/fit.css`) as in an embed with `fit`.
 //!
 //! [`PresenterMode`] is mounted on every lab page. The rest is a separate chunk, which students never load: `tools` has
-//! the toolbar, `remote` maps the keys of a presentation remote to buttons, and `slides` is the story's slide view.
+//! the toolbar, `remote` maps the keys of a presentation remote to buttons, and `slides` is the slide view.
 
 mod remote;
 mod slides;
@@ -13,16 +12,14 @@ mod tools;
 mod votes;
 mod wake_lock;
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
-pub use self::slides::Presentation;
+use super::layout::LabLayout;
+use super::page_state::Move;
 use crate::platform::browser;
-use crate::platform::navigation::use_site;
 use crate::ui::lazy::{lazy_view, use_lazy, use_lazy_if};
-use crate::ui::presenter_link;
 use crate::ui::widgets::placeholder;
+use crate::viz::playback::Playhead;
 
 /// Attribute set on the root element in presenter mode. Used by the style sheet.
 const PRESENTING_ATTR: &str = "data-presented";
@@ -30,31 +27,50 @@ const PRESENTING_ATTR: &str = "data-presented";
 const FIT_ATTR: &str = "data-fit";
 
 lazy_view! { static LAZY_SLIDE: Presentation = presenter::presenter_slides(slides::render); }
-lazy_view! { static LAZY_TOOLS: () = presenter::presenter_tools(tools::render); }
+lazy_view! { static LAZY_TOOLS: Callback<Move> = presenter::presenter_tools(tools::render); }
 
-#[derive(Properties)]
-pub struct SlideProps {
-    pub presentation: Presentation,
+/// What a slide is rendered from.
+#[derive(Clone, Properties)]
+struct Presentation {
+    layout: LabLayout,
+    /// The playhead, if the visualisation is animated.
+    playhead: Option<Playhead>,
 }
 
-/// Never equal: the props hold callbacks that are recreated on every render.
-impl PartialEq for SlideProps {
+/// Never equal, because a slide follows the playhead.
+impl PartialEq for Presentation {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// The lazily loaded slide for a story step or the lecturer's own run.
-#[component]
-pub fn Slide(props: &SlideProps) -> Html {
-    let slide = use_lazy(&LAZY_SLIDE);
-    slide.render(&props.presentation)
+/// Renders the lazily loaded slide for the page's mode.
+pub fn slide(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
+    html! { <Slide layout={layout.clone()} playhead={playhead.cloned()} /> }
 }
 
-/// Switches the page to presenter mode while the URL asks for it.
 #[component]
-pub fn PresenterMode() -> Html {
-    let is_on = presenter_link::current_slide(&use_site()).is_some();
+fn Slide(presentation: &Presentation) -> Html {
+    let slide = use_lazy(&LAZY_SLIDE);
+    slide.render(presentation)
+}
+
+#[derive(Properties)]
+pub struct PresenterModeProps {
+    pub is_on: bool,
+    pub on_move: Callback<Move>,
+}
+
+/// Ignores `on_move`, which always does the same.
+impl PartialEq for PresenterModeProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.is_on == other.is_on
+    }
+}
+
+/// Fits the page to the window and shows the toolbar, while presenter mode is on.
+#[component]
+pub fn PresenterMode(&PresenterModeProps { is_on, ref on_move }: &PresenterModeProps) -> Html {
     use_effect_with(is_on, |&is_on| {
         // An embed with `fit` has the attribute already, and keeps it.
         let was_fitted = browser::has_root_attribute(FIT_ATTR);
@@ -68,16 +84,11 @@ pub fn PresenterMode() -> Html {
         }
     });
     let tools = use_lazy_if(&LAZY_TOOLS, is_on);
-    if is_on { tools.render(&()) } else { placeholder() }
+    if is_on { tools.render(on_move) } else { placeholder() }
 }
 
 fn set_attributes(is_presented: bool, is_fitted: bool) {
     browser::set_root_attribute(PRESENTING_ATTR, is_presented.then_some(""));
     browser::set_root_attribute(FIT_ATTR, is_fitted.then_some(""));
     browser::dispatch_resize();
-}
-
-/// Returns the zero-based story step that a `present=` value selects.
-pub fn step_index(slide: Option<&Rc<str>>) -> Option<usize> {
-    slide?.parse::<usize>().ok()?.checked_sub(1)
 }

@@ -1,7 +1,7 @@
 //! A lab's story as lecture slides: ask, vote, watch the run, reveal the answer.
 //!
 //! ```text
-//! question ──Show it──▶ run ──(Skip)──▶ answer ──▶ … ──▶ What you learned ──▶ the presets' questions
+//! question ──Show it──▶ run ──(Skip)──▶ answer ──▶ … ──▶ What you learned ──▶ the predictions
 //! ```
 //!
 //! One button always advances and another always opens the previous slide, so a two-key remote is enough. Outside the
@@ -11,16 +11,15 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::SlideProps;
+use super::Presentation;
 use super::votes::{self, Ballot};
 use super::wake_lock::use_wake_lock;
-use crate::content::{self, Preset, Step};
+use crate::content::{self, Exercise, LabExercises};
+use crate::lab_kit::autoplay;
+use crate::lab_kit::choices::choice_order;
+use crate::lab_kit::page_state::{Mode, Move, Phase};
+use crate::lab_kit::story::{step_numbers, summary};
 use crate::platform::browser;
-use crate::platform::navigation::{Location, Site};
-use crate::platform::query;
-use crate::platform::route::Route;
-use crate::ui::icon::{self, icon};
-use crate::ui::presenter_link;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::playback::{PlaySegment, Playhead};
@@ -32,7 +31,6 @@ const AGAIN: &str = "Play";
 const BACK: &str = "Back";
 const PAUSE: &str = "Pause";
 const REWIND: &str = "Rewind";
-const LEARNED: &str = "What you learned";
 const NEXT_QUESTION: &str = "Next question";
 const YOUR_QUESTION: &str = "Your question for the audience";
 
@@ -44,30 +42,6 @@ const MEDIUM_CHARS_MAX: usize = 130;
 const N_REWIND_STEPS: u64 = 5;
 /// How far one press rewinds a run that has no end, in seconds of playback at normal speed.
 const LIVE_REWIND_S: u64 = 2;
-
-/// The lab-independent data needed to render a slide.
-#[derive(Clone)]
-pub struct Presentation {
-    pub lab: &'static str,
-    pub steps: Vec<&'static Step>,
-    /// The current step, or `None` for the lecturer's own run.
-    pub current: Option<usize>,
-    /// The step at which the lecturer left the story, if any.
-    pub last_opened: Option<usize>,
-    /// Whether the summary is open, beside the last step's run.
-    pub is_at_summary: bool,
-    /// Whether the step changed a setting, whose control is then shown in the sidebar.
-    pub has_highlights: bool,
-    pub site: Site,
-    /// The playhead, if the visualisation is animated.
-    pub playhead: Option<Playhead>,
-    /// Returns the display order of a question's choices.
-    pub choice_order: fn(&Step) -> Vec<usize>,
-    /// The segment that the current step plays.
-    pub segment: Option<PlaySegment>,
-    /// Opens a step, or the summary for the index after the last step.
-    pub on_go: Callback<usize>,
-}
 
 /// The playback state of the slide's run.
 #[derive(Clone, Copy, PartialEq)]
@@ -90,121 +64,114 @@ struct SlideContent {
 
 /// Renders the current slide.
 pub fn render(presentation: &Presentation) -> Html {
-    html! { <SlideView presentation={presentation.clone()} /> }
+    html! { <SlideView ..presentation.clone() /> }
 }
 
 #[component]
-fn SlideView(SlideProps { presentation }: &SlideProps) -> Html {
+fn SlideView(presentation: &Presentation) -> Html {
     use_wake_lock();
     // Focus "next", for keyboard users and for remotes that send Space.
     use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
     let rerender = use_force_update();
     let on_vote = Callback::from(move |()| rerender.force_update());
-    let content = match presentation.current {
-        Some(at) if presentation.is_at_summary => presentation.summary(at),
-        Some(at) if presentation.steps[at].is_question() => presentation.question(at, &on_vote),
-        Some(at) => presentation.step(at, &on_vote),
+    let mode = &presentation.layout.mode;
+    let content = match mode.exercise().filter(|_| mode.is_story() || mode.is_prediction()) {
+        Some((question, _)) if mode.is_asking() => presentation.question(question, &on_vote),
+        Some((exercise, _)) => presentation.run(exercise, &on_vote),
+        None if *mode == Mode::Summary => presentation.summary(),
         None => presentation.custom(),
     };
     presentation.view(content)
 }
 
 impl Presentation {
-    fn open_step(&self, step: usize) -> Callback<MouseEvent> {
-        self.on_go.reform(move |_| step)
+    fn exercises(&self) -> &'static LabExercises {
+        content::exercises(self.layout.lab)
     }
 
-    fn question(&self, at: usize, on_vote: &Callback<()>) -> SlideContent {
-        // A preset's question is about its own run, which is already loaded. Only a paused playhead hides the result.
-        let is_hidden = self.preset_index().is_some() && self.playhead.is_none();
+    fn go(&self, to: Move) -> Callback<MouseEvent> {
+        self.layout.on_move.reform(move |_| to.clone())
+    }
+
+    fn question(&self, question: &Exercise, on_vote: &Callback<()>) -> SlideContent {
         SlideContent {
-            headline: headline(self.steps[at].say),
-            sidebar: self.choices(at, true, false, on_vote),
-            class: if is_hidden { "hall asks unseen" } else { "hall asks" },
-            next: Some((SHOW_IT, self.open_step(at + 1))),
-            back: self.before_step(at),
+            headline: headline(&question.prompt),
+            sidebar: self.ballot(false, on_vote).unwrap_or_else(placeholder),
+            class: "hall asks",
+            next: Some((SHOW_IT, self.go(Move::Answer(None)))),
+            back: self.previous_slide(),
             pause: None,
             rewind: None,
         }
     }
 
-    fn step(&self, at: usize, on_vote: &Callback<()>) -> SlideContent {
-        let step = self.steps[at];
-        let run = self.run_state();
-        let question = at.checked_sub(1).filter(|before| self.steps[*before].is_question());
+    /// Builds the slide for a story step, or for the run that answers a prediction.
+    fn run(&self, exercise: &Exercise, on_vote: &Callback<()>) -> SlideContent {
+        let (run, mode) = (self.run_state(), &self.layout.mode);
         let is_finished = run == RunState::Finished;
-        let next = match run {
-            RunState::Playing => Some((SKIP, self.skip_to_end())),
-            RunState::Paused => Some((RESUME, self.resume())),
-            RunState::Finished if self.preset_index().is_some() => self.next_question(),
-            RunState::Finished => Some((step.next, self.open_step(at + 1))),
+        let next = match (run, mode) {
+            (RunState::Playing, _) => Some((SKIP, self.skip_to_end())),
+            (RunState::Paused, _) => Some((RESUME, self.resume())),
+            (_, &Mode::Story { index, step, .. }) => Some((step.next.as_str(), self.go(Move::OpenStep(index + 1)))),
+            _ => self.next_question(),
         };
+        let ballot = self.ballot(is_finished, on_vote);
         SlideContent {
-            headline: cause_and_result(step, is_finished),
-            sidebar: question.map_or_else(placeholder, |question| self.choices(question, false, is_finished, on_vote)),
-            class: if question.is_some() { "hall polls" } else { "hall" },
+            headline: cause_and_result(exercise, if exercise.is_goal() { mode.is_goal_reached() } else { is_finished }),
+            class: if ballot.is_some() { "hall polls" } else { "hall" },
+            sidebar: ballot.unwrap_or_else(placeholder),
             next,
-            back: self.before_step(at),
+            back: self.previous_slide(),
             pause: self.pause(run),
             rewind: self.rewind(),
         }
     }
 
-    fn summary(&self, last: usize) -> SlideContent {
-        let sentences = content::story(self.lab).into_iter().flat_map(|story| &story.learned);
+    fn summary(&self) -> SlideContent {
         SlideContent {
-            headline: html! {
-                <div class="learned">
-                    <h2>{ LEARNED }</h2>
-                    <ol>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
-                </div>
-            },
+            headline: summary(self.layout.lab),
             sidebar: placeholder(),
             class: "hall sums-up",
             next: self.next_question(),
-            back: Some(self.open_step(last)),
+            back: self.previous_slide(),
             pause: None,
             rewind: None,
         }
     }
 
-    /// Builds the slide for the lecturer's own run and question, or for a challenge.
+    /// Builds the slide for the lecturer's own run and question, or for a goal.
     fn custom(&self) -> SlideContent {
-        let run = self.run_state();
-        let next = self.playhead.clone().map(|playhead| match run {
+        let (run, mode) = (self.run_state(), &self.layout.mode);
+        let next = match self.playhead.clone() {
+            _ if mode.is_asking() => Some((SHOW_IT, self.go(Move::Answer(None)))),
             // A live run has no end to skip to.
-            _ if playhead.is_open_ended() => {
-                (if playhead.is_playing { PAUSE } else { RESUME }, Callback::from(move |_| playhead.toggle()))
+            Some(playhead) if playhead.is_open_ended() => {
+                Some((if playhead.is_playing { PAUSE } else { RESUME }, Callback::from(move |_| playhead.toggle())))
             }
-            RunState::Playing => (SKIP, self.skip_to_end()),
-            RunState::Paused => (RESUME, self.resume()),
-            RunState::Finished => (AGAIN, self.resume()),
-        });
-        let slide = presenter_link::current_slide(&self.site).unwrap_or_default();
-        let challenge = content::challenges_of(self.lab).iter().find(|challenge| challenge.id == slide);
-        // Until the exercises have loaded, we cannot tell a challenge id from a custom question.
-        let slide = if content::exercises(self.lab).is_some() { slide } else { presenter_link::ON.to_owned() };
+            Some(_) => Some(match run {
+                RunState::Playing => (SKIP, self.skip_to_end()),
+                RunState::Paused => (RESUME, self.resume()),
+                RunState::Finished => (AGAIN, self.resume()),
+            }),
+            None => None,
+        };
+        let left_step = if let Mode::Story { index, .. } = *mode { Some(self.go(Move::OpenStep(index))) } else { None };
         SlideContent {
-            headline: challenge.map_or_else(|| self.custom_question(&slide), |challenge| headline(challenge.goal)),
+            headline: mode.goal().map_or_else(|| self.own_question(), |goal| headline(&goal.prompt)),
             sidebar: placeholder(),
             class: "hall own",
             next,
-            back: self.last_opened.map(|step| self.open_step(step)).or_else(|| self.rewind()),
-            pause: self.pause(run).filter(|_| !self.is_endless()),
-            rewind: self.last_opened.and_then(|_| self.rewind()),
+            rewind: left_step.as_ref().and_then(|_| self.rewind()),
+            back: left_step.or_else(|| self.rewind()),
+            pause: self.pause(run).filter(|_| !self.is_endless() && !mode.is_asking()),
         }
     }
 
-    fn custom_question(&self, slide: &str) -> Html {
-        let site = self.site.clone();
-        let oninput = Callback::from(move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            let text = text.replace(char::is_control, " ");
-            presenter_link::set_slide(&site, Some(if text.trim().is_empty() { presenter_link::ON } else { &text }));
+    fn own_question(&self) -> Html {
+        let oninput = self.layout.on_move.reform(|event: InputEvent| {
+            Move::Ask(event.target_unchecked_into::<HtmlTextAreaElement>().value().replace(char::is_control, " "))
         });
-        // The number of the step that the lecturer has left is not a question.
-        let is_blank = slide == presenter_link::ON || self.last_opened.is_some() && slide.parse::<usize>().is_ok();
-        let value = if is_blank { String::new() } else { slide.to_owned() };
+        let value = self.layout.mode.own_prompt().unwrap_or_default().to_owned();
         let class = size_class(&value);
         html! {
             <textarea {class} rows="2" maxlength="200" aria-label={YOUR_QUESTION} placeholder={YOUR_QUESTION}
@@ -212,69 +179,65 @@ impl Presentation {
         }
     }
 
-    fn choices(&self, question: usize, is_open: bool, is_revealed: bool, on_vote: &Callback<()>) -> Html {
-        let preset = self.preset_index().map(|at| content::presets_of(self.lab)[at].id);
-        let step = self.steps[question];
-        let order = (self.choice_order)(step);
-        let ballot = Ballot {
-            key: votes::storage_key(self.lab, preset, question),
-            on_change: on_vote,
-            texts: order.iter().map(|nth| step.choices[*nth]).collect(),
-            correct: order.iter().position(|nth| *nth == 0).filter(|_| is_revealed),
-            is_open,
+    /// Renders the votes on the question that is open, or that the run on screen answers.
+    fn ballot(&self, is_revealed: bool, on_vote: &Callback<()>) -> Option<Html> {
+        let (question, id, index) = match self.layout.mode {
+            Mode::Story { index, step, .. } if step.is_question() => (step, None, index),
+            Mode::Story { index, .. } => (self.exercises().story.get(index.checked_sub(1)?)?, None, index - 1),
+            _ => self.prediction().map(|(_, prediction)| (prediction, Some(prediction.id.as_str()), 0))?,
         };
-        ballot.view()
+        let (order, correct) = (choice_order(question), question.correct()?);
+        let ballot = Ballot {
+            key: votes::storage_key(self.layout.lab, id, index),
+            on_change: on_vote,
+            texts: order.iter().map(|nth| question.choices()[*nth].as_str()).collect(),
+            correct: order.iter().position(|nth| *nth == correct).filter(|_| is_revealed),
+            is_open: self.layout.is_asking(),
+        };
+        Some(ballot.view())
     }
 
-    /// Returns the index of the preset whose question is being presented, if any.
-    fn preset_index(&self) -> Option<usize> {
-        let slide = presenter_link::current_slide(&self.site)?;
-        content::presets_of(self.lab).iter().position(|preset| preset.id == slide)
+    /// Returns the prediction that is being presented, with its index among the lab's predictions.
+    fn prediction(&self) -> Option<(usize, &'static Exercise)> {
+        let Mode::Challenge { exercise, .. } = &self.layout.mode else { return None };
+        self.exercises().predictions().enumerate().find(|(_, prediction)| prediction.id == exercise.id)
     }
 
-    /// Returns a callback that navigates to a slide. `query` is unencoded.
-    fn open_slide(&self, query: &'static str, slide: String) -> Callback<MouseEvent> {
-        let lab = self.lab;
-        self.site.push_in_page.reform(move |_| Location {
-            route: Route::lab(lab),
-            query: presenter_link::with_slide(&query::encode_query(query), Some(&slide)),
-        })
-    }
-
-    fn open_preset(&self, preset: &Preset) -> Callback<MouseEvent> {
-        self.open_slide(preset.scenario, preset.id.to_owned())
-    }
-
-    /// Returns the "next" button after the summary or a preset's answer, which opens the next preset.
+    /// Returns the "next" button after the summary or a prediction's answer, which opens the next prediction.
     fn next_question(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
-        let preset = content::presets_of(self.lab).get(self.preset_index().map_or(0, |at| at + 1))?;
-        Some((NEXT_QUESTION, self.open_preset(preset)))
+        let next = self.exercises().predictions().nth(self.prediction().map_or(0, |(at, _)| at + 1))?;
+        Some((NEXT_QUESTION, self.go(Move::OpenChallenge(next))))
     }
 
-    /// Returns a callback that opens the slide before the step `at`: a step, a preset or the story's last step.
-    fn before_step(&self, at: usize) -> Option<Callback<MouseEvent>> {
-        if let Some(before) = at.checked_sub(1) {
-            return Some(self.open_step(before));
-        }
-        Some(match self.preset_index()?.checked_sub(1) {
-            Some(before) => self.open_preset(&content::presets_of(self.lab)[before]),
-            None => self.open_slide("", content::story_steps(self.lab).len().to_string()),
-        })
+    /// Returns a callback that opens the slide before this one: a step, a question or the story's last step.
+    fn previous_slide(&self) -> Option<Callback<MouseEvent>> {
+        let last_step = || Some(Move::OpenStep(self.exercises().story.len().checked_sub(1)?));
+        let to = match (&self.layout.mode, self.prediction()) {
+            (Mode::Story { index, .. }, _) => Move::OpenStep(index.checked_sub(1)?),
+            (Mode::Challenge { phase: Phase::Answered(_), .. }, Some((_, open))) => Move::OpenChallenge(open),
+            (_, Some((at, _))) if at > 0 => Move::OpenChallenge(self.exercises().predictions().nth(at - 1)?),
+            _ => last_step()?,
+        };
+        Some(self.go(to))
     }
 
     // --- Playback
 
+    fn segment(&self) -> Option<PlaySegment> {
+        autoplay::segment(self.layout.lab, &self.layout.mode)
+    }
+
     /// Returns whether the slide shows a live run that no step bounds.
     fn is_endless(&self) -> bool {
-        self.segment.is_none() && self.playhead.as_ref().is_some_and(Playhead::is_open_ended)
+        self.segment().is_none() && self.playhead.as_ref().is_some_and(Playhead::is_open_ended)
     }
 
     fn end_time(&self, playhead: &Playhead) -> Tick {
-        self.segment.and_then(|segment| segment.until).unwrap_or(playhead.end).min(playhead.end)
+        self.segment().and_then(|segment| segment.until).unwrap_or(playhead.end).min(playhead.end)
     }
 
     fn start_time(&self) -> Tick {
-        self.segment.and_then(|segment| segment.from).unwrap_or_default()
+        self.segment().and_then(|segment| segment.from).unwrap_or_default()
     }
 
     fn run_state(&self) -> RunState {
@@ -299,7 +262,7 @@ impl Presentation {
     fn resume(&self) -> Callback<MouseEvent> {
         let Some(playhead) = self.playhead.clone() else { return Callback::noop() };
         let (from, until, duration_ms) =
-            (self.start_time(), self.end_time(&playhead), self.segment.and_then(|segment| segment.lasts_ms));
+            (self.start_time(), self.end_time(&playhead), self.segment().and_then(|segment| segment.lasts_ms));
         Callback::from(move |_| {
             let at = playhead.now();
             let start = if at < until { at } else { from };
@@ -335,28 +298,14 @@ impl Presentation {
     // --- Rendering
 
     fn view(&self, content: SlideContent) -> Html {
-        let open = if self.is_at_summary { Some(self.steps.len()) } else { self.current };
-        let number = |nth: usize| {
-            let (label, face) = match nth < self.steps.len() {
-                true => (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string())),
-                false => (LEARNED.to_owned(), icon(icon::TICK)),
-            };
-            html! {
-                <li key={nth}>
-                    <button type="button" aria-current={(open == Some(nth)).then_some("step")} aria-label={label}
-                        onclick={self.open_step(nth)}>
-                        <i>{ face }</i>
-                    </button>
-                </li>
-            }
-        };
-        let n_slides = self.steps.len() + usize::from(self.preset_index().is_none());
+        let mode = &self.layout.mode;
+        let has_control = mode.is_story() && mode.exercise().is_some_and(|(step, _)| !step.controls.is_empty());
         // While the run is paused, "next" resumes it, and only the P key presses this button.
         let shows_pause = content.pause.is_some() && self.run_state() == RunState::Playing;
         let (label, on_next) = content.next.unwrap_or_default();
         let is_last = label.is_empty();
         html! {
-            <section class={classes!("story", content.class, self.has_highlights.then_some("has-control"))} aria-label="Story">
+            <section class={classes!("story", content.class, has_control.then_some("has-control"))} aria-label="Story">
                 <div class="say" aria-live="polite">{ content.headline }</div>
                 <div class="votes">{ content.sidebar }</div>
                 <div class="hall-bar">
@@ -375,23 +324,23 @@ impl Presentation {
                             { BACK }
                         </button>
                     </p>
-                    <ol class="story-steps" aria-label="Steps">{ for (0..n_slides).map(number) }</ol>
+                    { step_numbers(&self.layout) }
                 </div>
             </section>
         }
     }
 }
 
-fn headline(text: &'static str) -> Html {
+fn headline(text: &str) -> Html {
     html! { <p class={size_class(text)}>{ with_terms(text) }</p> }
 }
 
 /// Renders a step's two sentences. The result's space is reserved while the run plays, so that nothing moves.
-fn cause_and_result(step: &Step, is_finished: bool) -> Html {
+fn cause_and_result(step: &Exercise, is_finished: bool) -> Html {
     html! {
-        <p class={size_class(&[step.say, step.then].concat())}>
-            { with_terms(step.say) }{ " " }
-            <span class={classes!("result", (!is_finished).then_some("pending"))}>{ with_terms(step.then) }</span>
+        <p class={size_class(&[step.prompt.as_str(), &step.takeaway].concat())}>
+            { with_terms(&step.prompt) }{ " " }
+            <span class={classes!("result", (!is_finished).then_some("pending"))}>{ with_terms(&step.takeaway) }</span>
         </p>
     }
 }

@@ -4,27 +4,32 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::remote;
+use crate::lab_kit::page_state::Move;
 use crate::platform::browser;
-use crate::platform::navigation::{Site, use_site};
-use crate::ui::presenter_link;
+use crate::platform::navigation::use_site;
 use crate::ui::widgets::dynamic_text;
 
 /// Renders the toolbar, and listens to the remote while it is shown.
-pub fn render(_: &()) -> Html {
-    html! { <Tools /> }
+pub fn render(on_move: &Callback<Move>) -> Html {
+    html! { <Tools on_move={on_move.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ToolsProps {
+    on_move: Callback<Move>,
 }
 
 #[component]
-fn Tools() -> Html {
+fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
     let site = use_site();
     let copy_status = use_state(|| "");
-    let latest_site = use_mut_ref(|| site.clone());
-    latest_site.replace(site.clone());
+    let on_exit = on_move.reform(|()| {
+        browser::set_fullscreen(false);
+        Move::EndPresentation
+    });
+    let on_end = on_exit.reform(|_: MouseEvent| ());
     use_effect_with((), move |()| {
-        let keys = remote::listen(Callback::from(move |()| {
-            let site = latest_site.borrow().clone();
-            exit(&site);
-        }));
+        let keys = remote::listen(on_exit);
         move || {
             drop(keys);
             remote::unblank_screen();
@@ -45,10 +50,6 @@ fn Tools() -> Html {
             });
         })
     };
-    let on_end = {
-        let site = site.clone();
-        Callback::from(move |_: MouseEvent| exit(&site))
-    };
     html! {
         <p class="hall-tools">
             { tool("end", "End (Escape)", "M6 6 18 18M18 6 6 18", on_end) }
@@ -64,11 +65,6 @@ fn Tools() -> Html {
 
 const LINK_ICON: &str =
     "M10 14 14 10M11 7.5 13.5 5A3.9 3.9 0 0 1 19 10.5L16.5 13M13 16.5 10.5 19A3.9 3.9 0 0 1 5 13.5L7.5 11";
-
-fn exit(site: &Site) {
-    browser::set_fullscreen(false);
-    presenter_link::set_slide(site, None);
-}
 
 fn tool(action: &'static str, name: &'static str, icon_path: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! {

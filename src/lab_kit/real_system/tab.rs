@@ -41,7 +41,7 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
             responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
         }),
     };
-    if !has_lost_write || layout.is_open(Tab::RealSystem) || embed::is_embedded() {
+    if !has_lost_write || layout.is_asking() || layout.is_open(Tab::RealSystem) || embed::is_embedded() {
         return placeholder();
     }
     let open_tab = layout.open_tab.setter();

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::panels::forked;
 use super::scenario::SimConfig;
 use super::system::System;
-use crate::content;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::ui::memo::Memo;
@@ -98,8 +97,7 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Memoises a view that depends on the runs but not on the playhead.
     pub fn memo(&self, name: &str, view: impl Fn(&SimPage<C>) -> Html + 'static) -> Html {
-        let (has_lessons, is_narrow) = (content::exercises(C::LAB).is_some(), self.layout.viewport.is_narrow);
-        let memo_key = format!("{name}?{} {has_lessons} {is_narrow}", self.session.memo_key());
+        let memo_key = format!("{name}?{} {}", self.session.memo_key(), self.layout.viewport.is_narrow);
         let page = self.clone();
         html! { <Memo {memo_key} view={Callback::from(move |()| view(&page))} /> }
     }

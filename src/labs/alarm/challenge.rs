@@ -46,7 +46,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::challenges_of;
+    use crate::content::exercises;
     use crate::lab_kit::setting::{Config, Control};
     use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
@@ -72,17 +72,17 @@ mod tests {
             // Choosing a curve also resets the run length, which would be too short here.
             ("alarm-under-the-radar", &[("errors", "10m 0.5%"), ("run", "5d")]),
         ];
-        assert_eq!(table.len(), challenges_of(AlarmConfig::LAB).len());
-        for challenge in challenges_of(AlarmConfig::LAB) {
+        assert_eq!(table.len(), exercises(AlarmConfig::LAB).goals().count());
+        for challenge in exercises(AlarmConfig::LAB).goals() {
             let (_, changes) = table.iter().find(|(id, _)| *id == challenge.id).expect("a solution");
-            let mut config = AlarmConfig::from_query(&query::encode_query(challenge.start)).0;
+            let mut config = AlarmConfig::from_query(&query::encode_query(&challenge.scene.query)).0;
             for (key, text) in *changes {
                 let row = AlarmConfig::SETTINGS.iter().find(|row| row.key == *key).expect("a setting");
                 assert!(is_offered(row.value.control(&config), text), "{key}: {text}");
                 row.value.read(&mut config, text).expect("the control offers it");
             }
             let metrics = metrics(&config.run, &outcome(&config.run));
-            for (name, value) in &challenge.conditions {
+            for crate::content::Requirement { name, value, .. } in challenge.requirements() {
                 let condition = condition(name, value, &config.run, &metrics).expect("a condition of this lab");
                 assert!(condition.is_met, "{}: {}", challenge.id, condition.text);
             }

@@ -29,7 +29,7 @@ use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
 
-pub(super) type Spec = AlarmConfig;
+pub(crate) type Spec = AlarmConfig;
 
 impl LabSpec for AlarmConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

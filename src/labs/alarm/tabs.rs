@@ -11,10 +11,9 @@ use super::false_alerts::FalseAlerts;
 use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
 use super::{report, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
@@ -36,7 +35,6 @@ pub type AlarmTabProps = TimelineTabProps<AlarmRun>;
 static TABS: TabSet<AlarmTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, strings::FALSE_ALERTS, false_alerts_tab),
-        challenges_section(render_challenges),
         section(Tab::Run, strings::GUARANTEES, |props| {
             let list = verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead);
             panel("guarantees", strings::GUARANTEES, vec![list])
@@ -50,6 +48,7 @@ static TABS: TabSet<AlarmTabProps> = TabSet {
         section(Tab::Settings, strings::ALARMS, |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
     ],
+    condition: |AlarmTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.metrics),
     report: |AlarmTabProps { run, .. }| {
         let settings = &run.session.config.run;
         report::report(settings, &run.outcome, &run.metrics, &false_alerts_per_month(settings))
@@ -63,10 +62,6 @@ pub fn render_tabs(props: &AlarmTabProps) -> Html {
 fn false_alerts_tab(AlarmTabProps { run, page }: &AlarmTabProps) -> Html {
     let is_open = page.layout.is_open(Tab::Theory);
     client_only(|| html! { <FalseAlerts settings={run.session.config.run.clone()} {is_open} /> })
-}
-
-fn render_challenges(AlarmTabProps { run, .. }: &AlarmTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.metrics))
 }
 
 fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }: &AlarmTabProps) -> Html {

@@ -46,7 +46,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
 
-pub(super) type Spec = AvailabilityConfig;
+pub(crate) type Spec = AvailabilityConfig;
 
 impl LabSpec for AvailabilityConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

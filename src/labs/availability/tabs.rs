@@ -12,10 +12,9 @@ use super::results::results;
 use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 
 /// Inputs of the tabs.
 #[derive(Clone)]
@@ -27,9 +26,6 @@ pub struct AvailabilityTabProps {
 
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.context.session.config, &props.run))
-        }),
         section(Tab::Theory, "What to improve", |props| improve(&props.run)),
         section(Tab::Theory, "Replicas", |props| replicas(&props.context)),
         section(Tab::Theory, "Nines", |props| html! { <>{ nines(&props.run) }{ reliability_panel(&props.run) }</> }),
@@ -39,6 +35,7 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
         section(Tab::Settings, "Target", |props| target_panel(&props.context)),
         section(Tab::Settings, "Failures", |props| failure_settings(&props.context, &props.run)),
     ],
+    condition: |props, name, value| condition(name, value, &props.context.session.config, &props.run),
     report: |props| strings::report(&props.context.session.config, &props.run),
 };
 

@@ -14,8 +14,6 @@ use super::year_strip::year_strip;
 use super::{editor, strings, toolbar};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::story::use_story;
 use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -36,11 +34,10 @@ pub fn AvailabilityLab() -> Html {
     let shows_fields = use_state(|| false);
     // The reason why an edit was refused, with the diagram that it was tried on.
     let refusal = use_state(|| None::<(Diagram, String)>);
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let (toolbar, fields, play) =
         (use_lazy_idle(&LAZY_TOOLBAR), use_lazy_idle(&LAZY_FIELDS), use_lazy_idle(&LAZY_PLAY));
     let apply = use_lazy_fn(&LAZY_APPLY, selection.is_some()).ok();
-    let story = use_story(&session);
     let config = &session.config;
     let run = use_memo(config.clone(), AvailabilityRun::new);
     let had_focus = use_mut_ref(|| false);
@@ -57,8 +54,7 @@ pub fn AvailabilityLab() -> Html {
         })
     };
     let on_edit = {
-        let (session, story, on_select, refusal) =
-            (session.clone(), story.clone(), on_select.clone(), refusal.setter());
+        let (session, on_select, refusal) = (session.clone(), on_select.clone(), refusal.setter());
         Callback::from(move |edit: Edit| {
             let (Some(apply), diagram) = (apply, &session.config.diagram) else {
                 return;
@@ -69,11 +65,7 @@ pub fn AvailabilityLab() -> Html {
                     next.set_diagram(edited.diagram);
                     had_focus.replace(true);
                     on_select.emit(Some(edited.selection));
-                    // Doing by hand what the story's button says counts as pressing it.
-                    match story.next_config() {
-                        Some(step) if step.is_same_run(&next, "") => story.advance(&session),
-                        _ => session.edit(next),
-                    }
+                    session.edit(next);
                 }
                 Err(error) => refusal.set(Some((diagram.clone(), error))),
             }
@@ -89,7 +81,7 @@ pub fn AvailabilityLab() -> Html {
         on_edit,
     };
     // A question shows the change, and hides only its outcome.
-    let exact = run.exact.as_ref().ok().filter(|_| !story.is_asking());
+    let exact = run.exact.as_ref().ok().filter(|_| !layout.is_asking());
     let system = exact.map(|exact| exact.system);
     let caption = match (&*refusal, &run.exact) {
         (Some((diagram, reason)), _) if *diagram == config.diagram => strings::refusal(reason),
@@ -115,20 +107,19 @@ pub fn AvailabilityLab() -> Html {
     };
     let scene = Scene::new(&config.diagram, context.is_narrow);
     let stage = html! {
-        <div class="diagram-sheet" {onkeydown}>
+        <div class="diagram-sheet" data-setting="d down" {onkeydown}>
             { scene.view(&context, system, toolbar.render(&context)) }
             { fields.render(&context) }
             <div class="caption">
                 <p role="status">{ with_terms(&caption) }</p>
                 <button type="button" hidden={config.crashed.is_empty()} onclick={on_restart}>{ strings::RESTART_ALL }</button>
             </div>
-            { year_strip(&context, &run, story.is_asking()) }
+            { year_strip(&context, &run, layout.is_asking()) }
         </div>
     };
     let page = PageSlots {
         class: "availability",
         aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run.fingerprint()),
         stage,
         play: play.render(&context),

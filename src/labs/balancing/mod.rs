@@ -23,7 +23,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::BALANCING;
 
-pub(super) type Spec = BalancingConfig;
+pub(crate) type Spec = BalancingConfig;
 
 impl LabSpec for BalancingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -12,7 +12,7 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, status};
 
@@ -21,7 +21,6 @@ pub type BalancingTabProps = QueueTabProps<BalancingConfig, BalancingRun>;
 
 static TABS: TabSet<BalancingTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| props.challenges(condition)),
         section(Tab::Theory, strings::LIMITS, rate_limits_tab),
         section(Tab::Run, "All algorithms", |props| comparison(props.session.config.rule, &props.run)),
         section(Tab::Run, GUARANTEES, |props| {
@@ -36,6 +35,7 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
     report: |props| strings::report(&props.session.config, &props.run),
 };
 

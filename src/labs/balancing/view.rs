@@ -39,7 +39,7 @@ pub fn BalancingLab() -> Html {
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
-    let is_asking = page.is_asking;
+    let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();
         Callback::from(move |now| {

@@ -30,7 +30,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CACHE;
 
-pub(super) type Spec = CacheConfig;
+pub(crate) type Spec = CacheConfig;
 
 impl LabSpec for CacheConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -12,8 +12,9 @@ const TOP: i32 = 34;
 /// Gap between a request and the cache contents, and between rows of requests.
 const GAP: i32 = 12;
 
-/// Renders how a policy handles a sequence of requests. `names` labels the keys.
-pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narrow: bool) -> Html {
+/// Renders how a policy handles a sequence of requests. `names` labels the keys. If `is_asking`, only the requests
+/// are drawn.
+pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narrow: bool, is_asking: bool) -> Html {
     let per_row = if is_narrow { 9 } else { steps.len().clamp(16, 24) };
     let n_slots = steps.first().map_or(1, |steps| steps.places.len()) as i32;
     let band = CELL * (n_slots + 1) + GAP + 26;
@@ -23,6 +24,7 @@ pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narr
     let column = |(at, access): (usize, &CacheStep)| {
         let (x, y) = (LEFT + CELL * (at % per_row) as i32, TOP + band * (at / per_row) as i32);
         let slot = |(at, key): (usize, &Option<u32>)| {
+            let key = &key.filter(|_| !is_asking);
             let class = match key {
                 None => "free",
                 Some(key) if *key != access.key => "kept",
@@ -31,16 +33,17 @@ pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narr
             };
             cell(at, [x, y + CELL * (at as i32 + 1) + GAP], class, key.map(name).unwrap_or_default())
         };
-        let hit_tag = if access.is_hit { strings::HIT } else { "" };
+        let is_hit = access.is_hit && !is_asking;
+        let hit_tag = if is_hit { strings::HIT } else { "" };
         html! {
             <g key={at}>
-                { cell(0, [x, y], if access.is_hit { "hit" } else { "asked" }, name(access.key)) }
+                { cell(0, [x, y], if is_hit { "hit" } else { "asked" }, name(access.key)) }
                 <g>{ for access.places.iter().enumerate().map(slot) }</g>
                 <text class="said" x={(x + CELL / 2 - 2).to_string()} y={(y + band - 11).to_string()}>{ hit_tag }</text>
             </g>
         }
     };
-    let heading = strings::steps(rule, steps);
+    let heading = if is_asking { strings::REQUESTS_ONLY.to_owned() } else { strings::steps(rule, steps) };
     html! {
         <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={heading.clone()}>
             <text class="head" x={LEFT.to_string()} y="20">{ heading }</text>

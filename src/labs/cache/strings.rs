@@ -43,6 +43,7 @@ pub const RESET: &str = "Start again";
 pub const VISUALISATION: &str = "Users, cache and database";
 pub const BY_SIZE: &str = "Hit ratio by cache size";
 pub const GUARANTEES: &str = "Guarantees";
+pub const REQUESTS_ONLY: &str = "The requests, from left to right";
 pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 pub const METRICS: &str = "Measurements";
 pub const EXPIRY: &str = "Expiry and TTL";

@@ -9,12 +9,11 @@ use super::panels::{by_size, expiry, guarantees, metrics, more};
 use super::run::{CacheRun, FinishedRun};
 use super::settings::{CacheConfig, View};
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
 use crate::platform::jobs::Progress;
 use crate::ui::widgets::{client_only, placeholder};
 use crate::viz::playback::Playhead;
@@ -37,7 +36,6 @@ pub struct CacheTabProps {
 
 static TABS: TabSet<CacheTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
         dynamic_section(Tab::Theory, "Cache size", |props| client_only(|| by_size(props))),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, strings::METRICS, metrics),
@@ -48,6 +46,7 @@ static TABS: TabSet<CacheTabProps> = TabSet {
             View::Policies | View::Steps => placeholder(),
         }),
     ],
+    condition: |props, name, value| condition(name, value, &props.run_config, &props.finished.run),
     report: |props| strings::report(&props.session.config, &complete_run(props)),
 };
 
@@ -56,10 +55,6 @@ pub fn render_tabs(props: &CacheTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &stamp, |props| {
         props.session.config.to_permalink_query(&complete_run(props).fingerprint())
     })
-}
-
-fn render_challenges(CacheTabProps { run_config, finished, .. }: &CacheTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, run_config, &finished.run))
 }
 
 /// Returns the complete run for sharing. The page may still be showing a preliminary one.

@@ -11,11 +11,11 @@ use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
 use super::tabs::{self, CacheTabProps};
 use super::timeline::trace_index;
 use super::{cold_start, policies, steps, strings};
+use crate::lab_kit::autoplay::use_autoplay;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::{use_autoplay, use_story};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::format;
@@ -47,7 +47,7 @@ lazy_view! { static LAZY_TABS: CacheTabProps = cache_tabs::cache_tabs(tabs::rend
 pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
     let config = &session.config;
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
@@ -60,16 +60,15 @@ pub fn CacheLab() -> Html {
         Callback::from(move |at| session.update_view_state(move |config| config.at = at))
     };
     let playhead = use_playhead(&*indexes, config.at, &on_pause);
-    let story = use_story(&session);
-    let playhead = use_autoplay(&story, &session, playhead);
+    let playhead = use_autoplay(&session, playhead);
     let use_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if use_preview { preview.output } else { job.output.clone() };
     let prerendered = use_prerendered_view();
-    let (is_asking, story) = (story.is_asking(), story.view(&session, Some(&playhead), &layout));
+    let is_asking = layout.is_asking();
     let page = PageSlots {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],
-        story,
+        playhead: Some(playhead.clone()),
         ..PageSlots::default()
     };
     let Some(finished) = output else {
@@ -83,7 +82,7 @@ pub fn CacheLab() -> Html {
     let is_narrow = layout.viewport.is_narrow;
     let svg = render(&run_config, &finished.run, playhead.at, is_narrow, playhead.is_playing, is_asking);
     let caption = match () {
-        () if is_comparison && is_asking => strings::ASKING.to_owned(),
+        () if config.view != View::ColdStart && is_asking => strings::ASKING.to_owned(),
         () if is_comparison && !job.is_settled => strings::PRELIMINARY.to_owned(),
         () => caption(&run_config, &finished.run, playhead.at),
     };
@@ -117,7 +116,7 @@ pub fn CacheLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders the visualisation of a run. The comparison of policies hides its results if `is_asking`.
+/// Renders the visualisation of a run. The views without a playhead hide their results if `is_asking`.
 pub fn render(
     config: &CacheConfig,
     run: &CacheRun,
@@ -131,7 +130,7 @@ pub fn render(
         CacheRun::Policies(counts) => policies::render(counts, config.rule, is_narrow, is_asking),
         CacheRun::Steps(all) => {
             let accesses = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
-            steps::render(&config.requests().0, config.rule, accesses, is_narrow)
+            steps::render(&config.requests().0, config.rule, accesses, is_narrow, is_asking)
         }
     }
 }

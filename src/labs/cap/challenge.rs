@@ -180,22 +180,6 @@ mod tests {
     }
 
     #[test]
-    fn every_challenge_starts_unsolved_and_has_a_solution() {
-        for challenge in crate::content::challenges_of(super::super::LAB.id) {
-            let solution = challenge.solution;
-            assert!(!is_solved(challenge, challenge.start), "{} is already solved at its start", challenge.id);
-            assert!(is_solved(challenge, solution), "{}", challenge.id);
-        }
-    }
-
-    fn is_solved(challenge: &crate::content::Challenge, query: &str) -> bool {
-        let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;
-        let runs = AllRuns::new(&config);
-        let is_met = |(name, value): &(&str, &str)| condition(name, value, &config, &runs).is_some_and(|it| it.is_met);
-        challenge.conditions.iter().all(is_met)
-    }
-
-    #[test]
     fn an_unhealed_partition_lasts_to_the_end() {
         check(
             "do=0 partition r0 > r1;5 write c0 x=1",

@@ -55,7 +55,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     let amount = (is_live && config.workload == Workload::Bank).then(|| basic_fields(session, "", &["each"]));
     html! {
         <>
-            <div class={wrapper_classes(session, "side")} data-key="side">{ switch("System", systems) }</div>
+            <div class={wrapper_classes(session, "side")} data-setting="side" data-key="side">{ switch("System", systems) }</div>
             <div class="setting" data-key="do">{ switch("Network", networks) }</div>
             <div>{ for amount }</div>
             <p class={classes!("working", is_split.then_some("lit"))}><b>{ choice }</b><span>{ with_terms(reason) }</span></p>

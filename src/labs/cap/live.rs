@@ -11,7 +11,7 @@ use super::settings::{CapConfig, Side, Workload};
 use super::triangle::{self, is_partitioned};
 use super::{bank, register, strings};
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Goal, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
+    ClientResult, ClusterLayout, Counter, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     combined_fingerprint, streak, trace_fingerprint,
 };
 use crate::viz::cluster::canvas::OverlayContext;
@@ -44,71 +44,16 @@ const BANK: LiveStrings = LiveStrings {
 impl LiveLab for CapConfig {
     const STRINGS: &'static LiveStrings = &REGISTER;
     const SETTING_KEYS: &'static [&'static str] = &["each"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "Lose consistency",
-            text: "Make the AP system serve a stale value.",
-            hint: "Cut Ben’s server off from the other two.",
-            why: "Ben’s server answered from its own copy, which had missed Ana’s write: a [stale read](term:stale-read).",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
-            solution: "do=49 partition r0 r1 | r2",
-        },
-        Goal {
-            title: "Refuse a write",
-            text: "Make the CP system refuse Ana instead of Ben.",
-            hint: "Cut both links between Ana’s server and the other two.",
-            why: "A [CP system](term:cp) refuses the clients on the minority side. The majority side carries on.",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read)),
-            solution: "do=49 partition r0 | r1 r2",
-        },
-        Goal {
-            title: "Stay with the majority",
-            text: "Partition the network so that the CP system still answers Ben three times in a row.",
-            hint: "One of the three servers has no client.",
-            why: "Both clients are on the [majority](term:majority) side. A partition costs availability only for \
-                  the clients that are cut off.",
-            start: "",
-            n_needed: 3,
-            n_reached: |context| streak_in_partition(context, strings::heading(Side::Cp), 1),
-            solution: "do=49 partition r1 | r0 r2",
-        },
-        Goal {
-            title: "Overdraw the AP bank",
-            text: "The account holds 100, and Ana and Ben each want 80. Make a bank pay them both.",
-            hint: "Partition the network, and wait for Ben.",
-            why: "Ben’s server had missed Ana’s withdrawal, so the [AP](term:ap) bank paid him from a stale balance.",
-            start: "workload=bank",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
-            solution: "workload=bank&do=50 partition r0 c0 | r1 r2 c1",
-        },
-        Goal {
-            title: "Limit the damage",
-            text: "Keep the network partitioned, and let the AP bank serve both clients for 2 months without a loss.",
-            hint: "Cash machines use a limit: let Ana and Ben withdraw less.",
-            why: "With a limit of 50, the two sides together cannot pay out more than the account holds.",
-            start: "workload=bank",
-            n_needed: 2,
-            n_reached: |context| streak_in_partition(context, strings::bank_heading(Side::Ap), 0),
-            solution: "workload=bank&set=49ms each=50&do=50 partition r0 c0 | r1 r2 c1",
-        },
-        Goal {
-            title: "AP is not immortal",
-            text: "Make the AP bank leave a client without an answer.",
-            hint: "Crash the server that Ana uses.",
-            why: "[Availability](term:availability) in the CAP theorem is only about servers that are running.",
-            start: "workload=bank",
-            n_needed: 1,
-            n_reached: |context| {
-                let row = panel_index(context, strings::bank_heading(Side::Ap));
-                u32::from(context.results().any(|result| Some(usize::from(result.row)) == row && result.has_refusal))
-            },
-            solution: "workload=bank&do=50 crash r0",
-        },
+    const COUNTERS: &'static [Counter] = &[
+        ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
+        ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),
+        ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), 1)),
+        ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
+        ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), 0)),
+        ("ap_refusals", |context| {
+            let row = panel_index(context, strings::bank_heading(Side::Ap));
+            u32::from(context.results().any(|result| Some(usize::from(result.row)) == row && result.has_refusal))
+        }),
     ];
 
     fn strings(&self) -> &'static LiveStrings {
@@ -123,9 +68,12 @@ impl LiveLab for CapConfig {
     }
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+        // A live run has three servers, whatever `nodes` says for finite ones.
+        let phase = |(from, config): &(Tick, Self)| (*from, CapConfig { nodes: config.nodes.min(3), ..config.clone() });
+        let phases: Vec<(Tick, Self)> = phases.iter().map(phase).collect();
         match phases[0].1.workload {
             Workload::Value => register::simulate(&phases[0].1, until),
-            Workload::Bank => bank::simulate(phases, until),
+            Workload::Bank => bank::simulate(&phases, until),
         }
     }
 
@@ -186,13 +134,8 @@ fn streak_in_partition(context: &GoalContext, title: &str, first_row: usize) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<CapConfig>();
-    }
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {

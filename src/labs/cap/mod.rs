@@ -23,7 +23,7 @@ mod view;
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::CapRun;
@@ -32,7 +32,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CAP;
 
-pub(super) type Spec = CapConfig;
+pub(crate) type Spec = CapConfig;
 
 impl LabSpec for CapConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -77,9 +77,5 @@ impl LabSpec for CapConfig {
         }
         let run = CapRun::new(self);
         RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

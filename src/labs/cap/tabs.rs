@@ -15,10 +15,10 @@ use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
-use crate::lab_kit::sim::counterexample::goal::challenges;
+use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{hint, paragraph};
@@ -81,7 +81,7 @@ fn scores(props: &CapTabProps) -> Html {
 
 static TABS: TabSet<CapTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
+        goal_section(|props| shorter_run(&props.page, &SEARCH)),
         section(Tab::Run, "Results", results_tab),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Theory, "Definitions", definitions_tab),
@@ -90,6 +90,7 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::RealSystem, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Bank or cart · Network", settings),
     ],
+    condition: |props, name, value| condition(name, value, props.page.config(), &props.all_runs()),
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
@@ -126,11 +127,6 @@ fn delay_tab(props: &CapTabProps) -> Html {
 
 fn definitions_tab(props: &CapTabProps) -> Html {
     html! { <div class="panels">{ definitions(props) }{ ca(props) }{ known_systems() }</div> }
-}
-
-fn render_challenges(props: &CapTabProps) -> Html {
-    let runs = props.all_runs();
-    challenges(&props.page, &SEARCH, move |page, name, value| condition(name, value, page.config(), &runs))
 }
 
 /// Renders the action menu. An action applies to all systems at the playhead.

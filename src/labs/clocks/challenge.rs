@@ -54,13 +54,14 @@ pub fn condition(name: &str, value: &str, config: &ClocksConfig) -> Option<Condi
             let names: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
             (format!("{} are in transit", join_words(&names, "and")), words.iter().all(is_moving))
         }
+        ("order", ["fifo"]) => ("Messages are delivered in FIFO order".to_owned(), config.order == DeliveryOrder::Fifo),
         ("causal_but_not_total", ["yes"]) => (
             "Under causal order, two processes deliver in different orders".to_owned(),
             config.order == DeliveryOrder::Causal && scene.run.as_ref().is_some_and(|run| run.against_total.is_some()),
         ),
         ("only_times" | "only_cut", [id]) => {
-            let challenge = content::challenges_of(super::LAB.id).iter().find(|challenge| challenge.id == *id)?;
-            let start = ClocksConfig::from_query(&encode_query(challenge.start)).0;
+            let challenge = content::exercises(super::LAB.id).challenge(id)?;
+            let start = ClocksConfig::from_query(&encode_query(&challenge.scene.query)).0;
             match name {
                 "only_cut" => ("Only the cut has changed".to_owned(), diagram == &**start.diagram()),
                 _ => ("Events have only moved along their lines".to_owned(), is_reordering(start.diagram(), diagram)),

@@ -9,6 +9,7 @@ use super::settings::{ClocksConfig, ORDERS, STAMPS, Stamp, VIEWS, View};
 use super::strings;
 use super::view_model::Scene;
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign, switch};
+use crate::lab_kit::page_state::Move;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
 use crate::ui::widgets::{dynamic_text, select};
@@ -165,7 +166,7 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     let add_message = action(edit::appended(diagram, from, |slot| edit::with_message(diagram, slot, (to, slot.1 + 1))));
     let undo = {
         let session = session.clone();
-        (session.can_undo && on_edit.is_some()).then(|| Callback::from(move |()| session.undo()))
+        (session.can_undo && on_edit.is_some()).then(|| Callback::from(move |()| session.go(Move::Undo)))
     };
     html! {
         <div class="sheet-row sheet-tools">

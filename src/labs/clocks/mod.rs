@@ -29,7 +29,7 @@ use view_model::{Geometry, Scene};
 
 const LAB: Lab = content::rows::CLOCKS;
 
-pub(super) type Spec = ClocksConfig;
+pub(crate) type Spec = ClocksConfig;
 
 impl LabSpec for ClocksConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

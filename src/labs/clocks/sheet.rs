@@ -94,7 +94,7 @@ pub fn Sheet(SheetProps { session, config, is_asking, marked, is_narrow }: &Shee
     let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, false)));
     html! {
         <div class="sheet-frame">
-            <div class="editor-sheet clocks-sheet">
+            <div class="editor-sheet clocks-sheet" data-setting="d b cut view stamp order">
                 { switches(session, config, *is_asking) }
                 { picture }
                 <p class="stage-caption" role="status">

@@ -8,14 +8,13 @@ use super::challenge::condition;
 use super::settings::{ClocksConfig, Stamp, View};
 use super::view_model::Scene;
 use super::{fingerprint, report, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::{browser, embed};
 use crate::ui::table::{head, row, table};
 use crate::ui::text_field::InputValue;
@@ -33,9 +32,6 @@ pub struct ClocksTabProps {
 
 static TABS: TabSet<ClocksTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
-        }),
         section(Tab::Theory, strings::DEFINITIONS, |_| {
             let rows = strings::ALL_DEFINITIONS
                 .map(|[term, meaning, source]| row(term, vec![meaning.to_owned(), source.to_owned()]));
@@ -54,6 +50,7 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             )
         }),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),
 };
 
@@ -76,7 +73,7 @@ fn events(config: &ClocksConfig) -> Html {
 }
 
 /// Renders the buttons that replace the diagram.
-pub fn render_play(ClocksTabProps { session, layout }: &ClocksTabProps) -> Html {
+pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let replace = |make: fn(&ClocksConfig) -> Option<Diagram>| {
         let (session, is_locked) = (session.clone(), embed::locks(session.config.diagram_key()));
         let change =
@@ -90,7 +87,7 @@ pub fn render_play(ClocksTabProps { session, layout }: &ClocksTabProps) -> Html 
     let clear = replace(|config| Diagram::new(config.diagram().processes().to_vec(), Vec::new()).ok());
     html! {
         <>
-            <div class="moves">{ action_button("primary", "Draw a random diagram", random) }{ exam_button(session, layout) }</div>
+            <div class="moves">{ action_button("primary", "Draw a random diagram", random) }{ exam_button(session) }</div>
             <p class="sheet-row">{ action_button("plain", "Clear", clear) }</p>
         </>
     }

@@ -10,7 +10,6 @@ use crate::lab_kit::editor_controls::definition;
 use crate::lab_kit::exam_question::{Question, use_exam};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::story::use_story;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 
 lazy_view! { static LAZY_TABS: ClocksTabProps = clocks_tabs::clocks_tabs(tabs::render_tabs); }
@@ -22,18 +21,17 @@ lazy_view! { static LAZY_EXAM: u32 => Question<ClocksConfig> = clocks_exam::cloc
 #[component]
 pub fn ClocksLab() -> Html {
     let session = use_session::<ClocksConfig>();
-    let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
+    let layout = use_layout(&session);
     let exam = use_exam(&session, session.config.exam, &LAZY_EXAM);
     let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
     let config = exam.open.as_ref().map_or(&session.config, |question| &question.scene);
-    let is_asking = story.is_asking() || exam.is_asking;
+    let is_asking = layout.is_asking() || exam.is_asking;
     let marked = exam.open.as_ref().map_or(Some(Vec::new()), |question| question.marked.clone());
     let props = ClocksTabProps { session: session.clone(), layout: layout.clone() };
     let [term, meaning, source] = strings::definition(config);
     let page = PageSlots {
         class: "clocks editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&session.config)),
         stage: html! {
             <Sheet session={session.clone()} config={config.clone()} {is_asking} {marked} is_narrow={layout.viewport.is_narrow} />

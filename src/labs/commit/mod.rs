@@ -26,7 +26,7 @@ use settings::CommitConfig;
 
 const LAB: Lab = content::rows::COMMIT;
 
-pub(super) type Spec = CommitConfig;
+pub(crate) type Spec = CommitConfig;
 
 impl LabSpec for CommitConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

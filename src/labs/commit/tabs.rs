@@ -6,12 +6,11 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::CommitConfig;
 use super::{fingerprint, report, runs, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};
@@ -31,9 +30,6 @@ pub struct CommitTabProps {
 
 static TABS: TabSet<CommitTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
-        }),
         section(Tab::Theory, strings::RULES, |props| policies_tab(&props.session.config)),
         section(Tab::Theory, strings::BLOCKING, |props| {
             blocking_tab(&props.session, props.layout.is_open(Tab::Theory))
@@ -44,6 +40,7 @@ static TABS: TabSet<CommitTabProps> = TabSet {
         }),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config, &runs(&props.session.config)),
 };
 
@@ -96,5 +93,5 @@ fn in_doubt_table(config: &CommitConfig) -> Html {
 
 fn settings_tab(session: &Session<CommitConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["crash", "refuse"]), tools])
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["refuse"]), tools])
 }

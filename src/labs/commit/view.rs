@@ -11,7 +11,6 @@ use super::{fingerprint, runs, strings};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::story::use_story;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
 
@@ -21,8 +20,7 @@ lazy_view! { static LAZY_TABS: CommitTabProps = commit_tabs::commit_tabs(tabs::r
 #[component]
 pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let story = use_story(&session);
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
     let runs = runs(config);
     // Animate the rows when they change, but not on the first render.
@@ -30,7 +28,7 @@ pub fn CommitLab() -> Html {
     let initial_key = use_state(|| rows_key.clone());
     let changed = (*initial_key != rows_key).then_some("changed");
     let props = CommitTabProps { session: session.clone(), layout: layout.clone() };
-    let is_asking = story.is_asking();
+    let is_asking = layout.is_asking();
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(&config.plan, &runs) };
     let stage = html! {
         <>
@@ -42,11 +40,10 @@ pub fn CommitLab() -> Html {
     };
     // The selected policy would give away the answer to the story's question.
     let class = if is_asking { "concealed" } else { "" };
-    let controls = fields(&session, class, &["silence", "keeper"]);
+    let controls = fields(&session, class, &["silence", "keeper", "crash"]);
     let page = PageSlots {
         class: "commit simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,

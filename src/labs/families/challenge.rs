@@ -35,15 +35,15 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::challenges_of;
+    use crate::content::exercises;
     use crate::lab_kit::setting::Config;
 
     /// Returns the conditions of a challenge that a query does not meet.
     fn unmet_conditions(id: &str, query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::platform::query::encode_query(query)).0;
         let run = FamiliesRun::compute(&config);
-        let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
-        let conditions = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &run));
+        let challenge = exercises(super::super::LAB.id).challenge(id).expect(id);
+        let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &run));
         conditions.flatten().filter(|it| !it.is_met).map(|it| it.text).collect()
     }
 

@@ -20,7 +20,7 @@ use super::scoreboard::scoreboard;
 use super::settings::{Clients, FamiliesConfig, SITES};
 use super::strings;
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, OpStatus,
+    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history,
     combined_fingerprint, labelled_hops, participant_name, single_value_server, trace_fingerprint,
 };
@@ -50,34 +50,15 @@ const STRINGS: LiveStrings = LiveStrings {
 impl LiveLab for FamiliesConfig {
     const STRINGS: &'static LiveStrings = &STRINGS;
     const SETTING_KEYS: &'static [&'static str] = &["acks", "w", "r"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "One leader, no stale reads",
-            text: "Stop the [stale reads](term:stale-read) of the single-leader design, three times in a row.",
-            hint: "Under Settings, make the leader wait for both followers.",
-            why: "Synchronous followers have every write before it is acknowledged. Ana pays for that with a round trip.",
-            start: "",
-            n_needed: 3,
-            n_reached: |context| {
-                let reads = context.results().filter(|result| result.is_read && design_and_client(result).0 == 0);
-                crate::lab_kit::live::streak(reads.map(|read| read.status == OpStatus::Ok))
-            },
-            solution: "set=195ms acks=2",
-        },
-        Goal {
-            title: "Only multi-leader survives",
-            text: "Crash servers until Ana can write under multi-leader replication but not under leaderless replication.",
-            hint: "A write quorum needs two replicas. A local leader needs nobody else.",
-            why: "Each leader accepts writes on its own, so multi-leader replication stays writable without a [majority](term:majority).",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| {
-                let status =
-                    |row| context.results().filter(|result| result.row == row).last().map(|write| write.status);
-                u32::from(status(2) == Some(OpStatus::Ok) && status(4) == Some(OpStatus::Failed))
-            },
-            solution: "do=195 crash r1;195 crash r2",
-        },
+    const COUNTERS: &'static [Counter] = &[
+        ("fresh_single_leader_reads", |context| {
+            let reads = context.results().filter(|result| result.is_read && design_and_client(result).0 == 0);
+            crate::lab_kit::live::streak(reads.map(|read| read.status == OpStatus::Ok))
+        }),
+        ("multi_leader_only_writes", |context| {
+            let status = |row| context.results().filter(|result| result.row == row).last().map(|write| write.status);
+            u32::from(status(2) == Some(OpStatus::Ok) && status(4) == Some(OpStatus::Failed))
+        }),
     ];
 
     /// Links that predate the `clients` setting have a fingerprint that depends on a time scale of 1.
@@ -250,12 +231,7 @@ fn explain(family: Family, op: &CompletedOp, result: &ClientResult) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<FamiliesConfig>();
-    }
+    use crate::lab_kit::live::testing::check_run_cache;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {

@@ -25,7 +25,7 @@ use yew::prelude::*;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::FamiliesRun;
@@ -33,7 +33,7 @@ use settings::FamiliesConfig;
 
 const LAB: Lab = content::rows::FAMILIES;
 
-pub(super) type Spec = FamiliesConfig;
+pub(crate) type Spec = FamiliesConfig;
 
 impl LabSpec for FamiliesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -71,9 +71,5 @@ impl LabSpec for FamiliesConfig {
         }
         let run = FamiliesRun::compute(self);
         RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

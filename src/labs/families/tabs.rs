@@ -12,13 +12,12 @@ use super::panels::{comparison, differences, lab_links, reasons, settings, throu
 use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::hint;
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
@@ -56,12 +55,12 @@ thread_local! {
 
 static TABS: TabSet<FamiliesTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
         section(Tab::Run, strings::COMPARED, results_tab),
         section(Tab::Run, labels::RESULTS, responses_tab),
         section(Tab::Theory, strings::REASONS, reasons_tab),
         section(Tab::Settings, "Followers · Quorums · Conflicts", settings),
     ],
+    condition: |props, name, value| condition(name, value, &props.session().config, &props.run),
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
@@ -80,10 +79,6 @@ fn responses_tab(props: &FamiliesTabProps) -> Html {
 
 fn reasons_tab(props: &FamiliesTabProps) -> Html {
     html! { <div class="panels">{ reasons(props) }{ throughput(props) }{ differences() }{ lab_links() }</div> }
-}
-
-fn render_challenges(props: &FamiliesTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &props.session().config, &props.run))
 }
 
 /// Renders the menu of actions, which apply to all strategies at the playhead.

@@ -51,7 +51,7 @@ pub fn Bits(props: &BitsProps) -> Html {
     html! {
         <>
             <div class={classes!("bit-keys", is_marked)} role="group" aria-label={strings::FLIPS_LABEL} aria-describedby="bit-keys-hint"
-                onkeydown={on_key}>{ for (0..n).map(bit) }</div>
+                data-setting="flips" onkeydown={on_key}>{ for (0..n).map(bit) }</div>
             <p id="bit-keys-hint" hidden=true>{ strings::BITS }</p>
         </>
     }

@@ -26,7 +26,7 @@ use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
 
-pub(super) type Spec = FlipsConfig;
+pub(crate) type Spec = FlipsConfig;
 
 impl LabSpec for FlipsConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -8,12 +8,11 @@ use super::challenge::condition;
 use super::run::{CodeResult, ERROR_WEIGHTS, fingerprint, max_protected_lengths};
 use super::settings::FlipsConfig;
 use super::{report, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 
@@ -27,14 +26,12 @@ pub struct FlipsTabProps {
 
 static TABS: TabSet<FlipsTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
-        }),
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.results)),
         section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
         section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.results)),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),
 };
 

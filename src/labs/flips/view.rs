@@ -13,7 +13,6 @@ use super::{crc_view, strings};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::use_story;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
 
@@ -23,12 +22,11 @@ lazy_view! { static LAZY_TABS: FlipsTabProps = flips_tabs::flips_tabs(tabs::rend
 #[component]
 pub fn FlipsLab() -> Html {
     let session = use_session::<FlipsConfig>();
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let story = use_story(&session);
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
-    let is_asking = story.is_asking();
+    let is_asking = layout.is_asking();
     let caption = if is_asking { question(config) } else { caption(config, &results) };
     let shown = if is_asking { &[] } else { &results[..] };
     let svg = if config.is_long() {
@@ -46,7 +44,6 @@ pub fn FlipsLab() -> Html {
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(config)),
         stage,
         controls,

@@ -27,7 +27,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::HEALING;
 
-pub(super) type Spec = HealingConfig;
+pub(crate) type Spec = HealingConfig;
 
 impl LabSpec for HealingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -8,10 +8,9 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::HealingConfig;
 use super::{report, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::ui::format;
 use crate::ui::table::{head, row, table};
@@ -30,21 +29,17 @@ pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
 static TABS: TabSet<HealingTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
         section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(format::whole_seconds)),
         section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
+    condition: |HealingTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.outcome),
     report: |props| report::report(&props.run.session.config.run, &props.run.outcome),
 };
 
 pub fn render_tabs(props: &HealingTabProps) -> Html {
     props.render_tabs(&TABS)
-}
-
-fn render_challenges(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
 }
 
 fn guarantees_tab(HealingTabProps { run, page }: &HealingTabProps) -> Html {

@@ -21,8 +21,8 @@ pub fn condition(name: &str, value: &str, config: &HistoryConfig) -> Option<Cond
             is_met,
         });
     }
-    let challenge = content::challenges_of(super::LAB.id).iter().find(|challenge| challenge.id == value)?;
-    let start = view_model::drawn(&HistoryConfig::from_query(&encode_query(challenge.start)).0.history);
+    let challenge = content::exercises(super::LAB.id).challenge(value)?;
+    let start = view_model::drawn(&HistoryConfig::from_query(&encode_query(&challenge.scene.query)).0.history);
     let is_same_but = |forget: fn(&Op) -> Option<Op>| {
         let rest = |history: &History| {
             let ops = history
@@ -57,14 +57,15 @@ mod tests {
 
     #[test]
     fn each_solution_meets_its_goal_and_another_history_does_not() {
-        for challenge in content::challenges_of(super::super::LAB.id) {
+        for challenge in content::exercises(super::super::LAB.id).goals() {
+            let solution = challenge.solution.as_deref().unwrap();
             let is_solved = |query: &str| {
                 let config = HistoryConfig::from_query(&encode_query(query)).0;
-                challenge.conditions.iter().all(|(name, value)| condition(name, value, &config).unwrap().is_met)
+                challenge.requirements().iter().all(|it| condition(&it.name, &it.value, &config).unwrap().is_met)
             };
-            assert!(is_solved(challenge.solution), "{}", challenge.id);
+            assert!(is_solved(solution), "{}", challenge.id);
             assert!(
-                !is_solved(&format!("{};Eva: W(z)1@0..3", challenge.solution.split("&model").next().unwrap())),
+                !is_solved(&format!("{};Eva: W(z)1@0..3", solution.split("&model").next().unwrap())),
                 "{}",
                 challenge.id
             );

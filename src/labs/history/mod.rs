@@ -33,7 +33,7 @@ use view_model::{Scene, Window};
 
 const LAB: Lab = content::rows::HISTORY;
 
-pub(super) type Spec = HistoryConfig;
+pub(crate) type Spec = HistoryConfig;
 
 impl LabSpec for HistoryConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

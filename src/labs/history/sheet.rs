@@ -14,6 +14,7 @@ use super::view_model::{Geometry, Scene, Window, last_tick};
 use super::{results, strings};
 use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::editor_controls::action_button;
+use crate::lab_kit::page_state::Move;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
 use crate::ui::widgets::placeholder;
@@ -105,10 +106,10 @@ pub fn Sheet(props: &SheetProps) -> Html {
         }
         false => placeholder(),
     };
-    let undo = (session.can_undo && !is_asking).then(|| editor.callback(|editor, ()| editor.session.undo()));
+    let undo = (session.can_undo && !is_asking).then(|| editor.callback(|editor, ()| editor.session.go(Move::Undo)));
     html! {
         <div class="sheet-frame">
-            <div class="editor-sheet history-sheet">
+            <div class="editor-sheet history-sheet" data-setting="h model">
                 { picture }
                 <div class="history-details">
                     { overview }

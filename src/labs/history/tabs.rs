@@ -11,7 +11,6 @@ use super::challenge::condition;
 use super::settings::{HistoryConfig, notation, parse_history};
 use super::{edit, fingerprint, report, strings, view_model};
 use crate::content;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
@@ -19,7 +18,7 @@ use crate::lab_kit::history_link::LINK_OPS_MAX;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
@@ -42,9 +41,6 @@ pub struct HistoryTabProps {
 
 static TABS: TabSet<HistoryTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
-        }),
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
         section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
@@ -52,6 +48,7 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
             panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results", "exam"]), tools])
         }),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),
 };
 
@@ -95,7 +92,7 @@ fn random_history() -> History {
 }
 
 /// Renders where the history came from, and the buttons that replace it.
-pub fn render_play(HistoryTabProps { session, layout, can_go_back }: &HistoryTabProps) -> Html {
+pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProps) -> Html {
     let config = &session.config;
     let replace = |make: fn(&Rc<History>) -> History| {
         let session = session.clone();
@@ -122,7 +119,7 @@ pub fn render_play(HistoryTabProps { session, layout, can_go_back }: &HistoryTab
             <div class="history-origin" role="status">{ origin }</div>
             <div class="moves">
                 { action_button("primary", "Draw a random history", replace(|_| random_history())) }
-                { exam_button(session, layout) }
+                { exam_button(session) }
             </div>
             <p class="sheet-row">
                 { action_button("plain", "Clear", clear) }

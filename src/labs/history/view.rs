@@ -11,9 +11,8 @@ use super::tabs::{self, HistoryTabProps};
 use super::{exam, fingerprint, long, strings, view_model};
 use crate::lab_kit::editor_controls::{action_button, definition};
 use crate::lab_kit::exam_question::{Question, use_exam};
-use crate::lab_kit::layout::{Mode, PageSlots, use_layout};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::story::use_story;
 use crate::platform::navigation::{NavigationKind, use_site};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
@@ -30,10 +29,10 @@ lazy_view! { static LAZY_EXAM: u32 => Question<HistoryConfig> = history_exam::hi
 #[component]
 pub fn HistoryLab() -> Html {
     let (session, site) = (use_session::<HistoryConfig>(), use_site());
-    let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
+    let layout = use_layout(&session);
     let exam = use_exam(&session, session.config.exam, &LAZY_EXAM);
     let config = exam.open.as_ref().map_or(&session.config, |question| &question.scene);
-    let is_asking = story.is_asking() || exam.is_asking;
+    let is_asking = layout.is_asking() || exam.is_asking;
     let history = (*use_memo(config.history.clone(), view_model::drawn)).clone();
     let is_judged = config.shows_verdicts && !is_asking && !history.is_long();
     let assessment = use_memo((history.clone(), config.model, is_judged), |(history, model, is_judged)| {
@@ -50,13 +49,12 @@ pub fn HistoryLab() -> Html {
         Callback::from(move |file: Option<File>| opening.set(Some(file)))
     });
     let on_close = {
-        let (session, mode, opening) = (session.clone(), layout.mode.setter(), opening.setter());
+        let (session, opening) = (session.clone(), opening.setter());
         Callback::from(move |opened: Option<HistoryConfig>| {
             opening.set(None);
             browser::focus(".open-history");
             if let Some(config) = opened {
-                session.edit(config);
-                mode.set(Some(Mode::Play));
+                session.play(config);
             }
         })
     };
@@ -101,7 +99,6 @@ pub fn HistoryLab() -> Html {
     let page = PageSlots {
         class: "history editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&session.config)),
         stage,
         play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),

@@ -19,8 +19,8 @@ use super::ring::{self, ring_layout};
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use super::strings::milliseconds;
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
-    Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
+    ClientResult, ClusterLayout, Counter, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus,
+    Panel, Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::view_model::AnyTrace;
@@ -42,48 +42,15 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
 impl LiveLab for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "Detect a crash",
-            text: "Crash a server. How long does the monitor take to declare it dead?",
-            hint: "Press a server, and watch its bar.",
-            why: "The detection time is about one [timeout](term:time-out), counted from the last heartbeat that arrived.",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok)),
-            solution: "do=310 crash r2",
-        },
-        Goal {
-            title: "A false positive",
-            text: "Make a healthy server look dead, although the network is reliable.",
-            hint: "Press a link to cut it.",
-            why: "The monitor sees only silence, so it cannot tell a cut link from a crash.",
-            start: "loss=0",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
-            solution: "loss=0&do=310 partition r1 | r3",
-        },
-        Goal {
-            title: "Late, not lost",
-            text: "Make a healthy server look dead without losing a single heartbeat.",
-            hint: "Look behind a server’s “…”.",
-            why: "The heartbeats were only delayed, but until they arrive, late looks the same as lost.",
-            start: "loss=0",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.caption.ends_with(LATE))),
-            solution: "loss=0&do=310 hold r1 | r3",
-        },
-        Goal {
-            title: "Quick and careful",
-            text: "Choose a timeout under 400 ms with fewer than 50 false positives an hour. Then crash a server.",
-            hint: "Read both rows of the table under the slider.",
-            why: "At 350 ms, it takes three lost heartbeats in a row to fool the monitor. Each extra 100 ms makes \
-                  that ten times rarer.",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| is_quick_and_careful(context, result))),
-            solution: "set=305ms silence=350ms&do=420 crash r2",
-        },
+    const COUNTERS: &'static [Counter] = &[
+        ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),
+        ("false_positives", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
+        ("false_positives_without_loss", |context| {
+            u32::from(context.results().any(|result| result.caption.ends_with(LATE)))
+        }),
+        ("quick_careful_detections", |context| {
+            u32::from(context.results().any(|result| is_quick_and_careful(context, result)))
+        }),
     ];
 
     fn strings(&self) -> &'static LiveStrings {
@@ -227,17 +194,12 @@ fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
 mod tests {
     use super::*;
     use crate::lab_kit::live::live_summary;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
     use crate::platform::query::encode_query;
 
     fn report(query: &str) -> String {
         live_summary(&MembershipConfig::from_query(&encode_query(query)).0).expect("a live run").text
-    }
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<MembershipConfig>();
     }
 
     #[test]

@@ -24,7 +24,7 @@ mod view_matrix;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::MembershipRun;
@@ -33,7 +33,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MEMBERSHIP;
 
-pub(super) type Spec = MembershipConfig;
+pub(crate) type Spec = MembershipConfig;
 
 impl LabSpec for MembershipConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -69,9 +69,5 @@ impl LabSpec for MembershipConfig {
         let run = MembershipRun::compute(self);
         let fingerprint = run.experiment.recording.fingerprint();
         RunSummary { text: strings::report(self, &run), fingerprint }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

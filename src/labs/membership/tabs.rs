@@ -12,7 +12,6 @@ use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
 use super::view_matrix::{Snapshot, render_matrix};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;
@@ -21,7 +20,7 @@ use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;
@@ -51,11 +50,9 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
         section(Tab::Theory, "Gossip in larger clusters", |props| {
             client_only(|| html! { <LargeCluster session={props.page.session.clone()} /> })
         }),
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, props.page.config(), &props.run))
-        }),
         section(Tab::Settings, "Who watches whom · Network", |props| settings_tab(&props.page)),
     ],
+    condition: |props, name, value| condition(name, value, props.page.config(), &props.run),
     report: |props| strings::report(props.page.config(), &props.run),
 };
 

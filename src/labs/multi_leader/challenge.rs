@@ -91,7 +91,7 @@ fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::challenges_of;
+    use crate::content::exercises;
     use crate::lab_kit::setting::Config;
     use crate::labs::multi_leader::LAB;
 
@@ -157,16 +157,17 @@ mod tests {
             ),
             ("lose-a-write-to-another", "do=0 write c0 x=1;10 write c1 x=2"),
         ];
-        for challenge in challenges_of(LAB.id) {
+        for challenge in exercises(LAB.id).goals().filter(|goal| !goal.requirements().is_empty()) {
             let (_, solution) =
                 solution.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
             let is_solved = |query: &str| {
                 let (config, run) = run_query(query);
-                let is_met =
-                    |(name, value): &(&str, &str)| condition(name, value, &config, &run).is_some_and(|it| it.is_met);
-                challenge.conditions.iter().all(is_met)
+                let is_met = |it: &crate::content::Requirement| {
+                    condition(&it.name, &it.value, &config, &run).is_some_and(|it| it.is_met)
+                };
+                challenge.requirements().iter().all(is_met)
             };
-            assert!(!is_solved(challenge.start), "{} is already solved at its start", challenge.id);
+            assert!(!is_solved(&challenge.scene.query), "{} is already solved at its start", challenge.id);
             assert!(is_solved(solution), "{}", challenge.id);
         }
     }

@@ -17,7 +17,7 @@ use faultline_model::world::Setup;
 
 use super::settings::MultiConfig;
 use crate::lab_kit::live::{
-    Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel,
+    Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel,
     MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind,
     ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, trace_fingerprint, with_clients,
 };
@@ -44,49 +44,22 @@ impl LiveLab for MultiConfig {
         time_scale: 1,
     };
     const SETTING_KEYS: &'static [&'static str] = &["gap", "conflicts"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "A lost write without a fault",
-            text: "Cause a [lost write](term:lost-write) without breaking anything.",
-            hint: "Let Ana and Cleo write at the same time.",
-            why: "Both leaders acknowledged their write. [Last write wins](term:last-write-wins) then kept one and silently discarded the other.",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
-                u32::from(is_fault_free && attempt.has_lost_write(attempt.since))
-            },
-            solution: "set=180ms gap=0&do=",
-        },
-        Goal {
-            title: "Conflicts without loss",
-            text: "Make the writes [conflict](term:write-conflict), and lose nothing three times in a row.",
-            hint: "Let them write at the same time, and keep both values as siblings.",
-            why: "[Siblings](term:sibling) keep both concurrent values. The next writer who has seen both replaces them.",
-            start: "",
-            n_needed: 3,
-            n_reached: |attempt| {
-                let results = attempt.results().filter(|result| result.is_read || result.lost_at.is_some());
-                streak(results.map(|result| result.lost_at.is_none() && result.values[1].is_some()))
-            },
-            solution: "set=180ms gap=0;180ms conflicts=siblings&do=",
-        },
-        Goal {
-            title: "The older write wins",
-            text: "Use clock skew to make an older write win against a newer one.",
-            hint: "Open the three dots of B, and set its clock 5 s behind.",
-            why: "Last write wins trusts timestamps. With clock skew, the later write can have the earlier timestamp.",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                let has_skew = attempt.actions.iter().any(|action| match action.kind {
-                    UserActionKind::Step(Action::Skew(_, by)) => by != 0 && action.at >= attempt.since,
-                    _ => false,
-                });
-                u32::from(has_skew && attempt.has_lost_write(attempt.since))
-            },
-            solution: "set=180ms gap=0&do=185 skew r1 -5000",
-        },
+    const COUNTERS: &'static [Counter] = &[
+        ("lost_writes_without_faults", |attempt| {
+            let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
+            u32::from(is_fault_free && attempt.has_lost_write(attempt.since))
+        }),
+        ("conflicts_without_loss", |attempt| {
+            let results = attempt.results().filter(|result| result.is_read || result.lost_at.is_some());
+            streak(results.map(|result| result.lost_at.is_none() && result.values[1].is_some()))
+        }),
+        ("lost_writes_with_skew", |attempt| {
+            let has_skew = attempt.actions.iter().any(|action| match action.kind {
+                UserActionKind::Step(Action::Skew(_, by)) => by != 0 && action.at >= attempt.since,
+                _ => false,
+            });
+            u32::from(has_skew && attempt.has_lost_write(attempt.since))
+        }),
     ];
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
@@ -334,12 +307,7 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<MultiConfig>();
-    }
+    use crate::lab_kit::live::testing::check_run_cache;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {

@@ -20,7 +20,7 @@ mod view;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::MultiLeaderRun;
@@ -29,7 +29,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MULTI_LEADER;
 
-pub(super) type Spec = MultiConfig;
+pub(crate) type Spec = MultiConfig;
 
 impl LabSpec for MultiConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -67,9 +67,5 @@ impl LabSpec for MultiConfig {
         let run = MultiLeaderRun::compute(self);
         let fingerprint = run.stats.experiment.recording.fingerprint();
         RunSummary { text: strings::report(self, &run), fingerprint }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

@@ -15,10 +15,10 @@ use super::settings::Workload;
 use super::strings;
 use super::version_vectors::comparison_panel;
 use crate::lab_kit::last_result::LastResult;
-use crate::lab_kit::sim::counterexample::goal::challenges;
+use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
@@ -48,7 +48,7 @@ fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
 static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", guarantees),
-        challenges_section(render_challenges),
+        goal_section(|page| shorter_run(page, &SEARCH)),
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
         section(Tab::Theory, "Version vectors · Topologies", comparisons_tab),
         section(
@@ -57,6 +57,7 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
             |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
     ],
+    condition: |page, name, value| condition(name, value, page.config(), &full_run(page)),
     report: |page| strings::report(page.config(), &full_run(page)),
 };
 
@@ -71,10 +72,6 @@ fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
 
 fn comparisons_tab(page: &SimPage<MultiConfig>) -> Html {
     html! { <div class="panels">{ comparison_panel(&page.session) }{ client_only(|| topologies(page.config())) }</div> }
-}
-
-fn render_challenges(page: &SimPage<MultiConfig>) -> Html {
-    challenges(page, &SEARCH, |page, name, value| condition(name, value, page.config(), &full_run(page)))
 }
 
 /// Renders the menu of actions at the playhead.

@@ -27,12 +27,12 @@ pub fn steps(session: &OnceSession) -> Html {
     };
     html! {
         <>
-            <div class={wrapper_classes(session, "order")}>
+            <div class={wrapper_classes(session, "order")} data-setting="order">
                 <div class="step-order" role="group" aria-label={strings::ORDER_LABEL}>
                     { for units.iter().enumerate().map(unit) }
                 </div>
             </div>
-            <div class="fields">{ field(session, "tie") }</div>
+            <div class="fields">{ field(session, "tie") }{ field(session, "crashes") }</div>
         </>
     }
 }

@@ -29,7 +29,7 @@ use settings::OnceConfig;
 
 const LAB: Lab = content::rows::ONCE;
 
-pub(super) type Spec = OnceConfig;
+pub(crate) type Spec = OnceConfig;
 
 impl LabSpec for OnceConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -10,12 +10,11 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::{OnceConfig, TRANSACTIONS};
 use super::{fingerprint, report, strings};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
@@ -36,9 +35,6 @@ pub struct OnceTabProps {
 
 static TABS: TabSet<OnceTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.runs))
-        }),
         section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, strings::EVENT_LOG, event_log_tab),
         section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
@@ -47,6 +43,7 @@ static TABS: TabSet<OnceTabProps> = TabSet {
         }),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config, &props.runs),
     report: |props| report::report(&props.session.config, &props.runs),
 };
 
@@ -140,7 +137,7 @@ fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
 }
 
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
-    let keys = ["number", "error", "wait", "work", "keep", "tries", "crashes"];
+    let keys = ["number", "error", "wait", "work", "keep", "tries"];
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
     panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys), tools])
 }

@@ -12,7 +12,6 @@ use super::tabs::{self, OnceTabProps};
 use super::{fingerprint, strings};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -24,8 +23,7 @@ lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_
 #[component]
 pub fn OnceLab() -> Html {
     let session = use_session::<OnceConfig>();
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let story = use_story(&session);
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
     let runs = use_memo(config.plan, table);
     // Animate the rows when they change, but not on the first render.
@@ -40,7 +38,7 @@ pub fn OnceLab() -> Html {
     let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
     let rows = RowSelection { selected, on_select: on_select.clone() };
     let props = OnceTabProps { session: session.clone(), runs: runs.clone(), on_select, layout: layout.clone() };
-    let is_asking = story.is_asking();
+    let is_asking = layout.is_asking();
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(&config.plan, &runs) };
     let stage = html! {
         <>
@@ -55,7 +53,6 @@ pub fn OnceLab() -> Html {
     let page = PageSlots {
         class: "once simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,

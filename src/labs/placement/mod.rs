@@ -31,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::PLACEMENT;
 
-pub(super) type Spec = PlacementConfig;
+pub(crate) type Spec = PlacementConfig;
 
 impl LabSpec for PlacementConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -12,10 +12,9 @@ use super::settings::Source;
 use super::strategies::strategies;
 use super::strings;
 use super::view::PlacementState;
-use crate::lab_kit::challenges::{Condition, challenges};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
 use crate::platform::jobs::Offload;
 use crate::ui::widgets::client_only;
 
@@ -35,13 +34,13 @@ pub struct PlacementTabProps {
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
         section(Tab::Run, "Load · Fan-out · Salting", |props| details_tab(&props.state)),
         section(Tab::Settings, "Shards · Your own keys", |props| import_tab(&props.state)),
         section(Tab::Theory, "Shard count", |props| sizing(&props.state)),
         section(Tab::Theory, "Routing", |props| client_only(|| routes(&props.state, props.layout.viewport.is_narrow))),
     ],
+    condition: |PlacementTabProps { state, .. }, name, value| condition(name, value, state.config(), &state.run),
     report: |props| strings::report(props.state.config(), &props.state.run),
 };
 
@@ -64,12 +63,4 @@ fn details_tab(state: &PlacementState) -> Html {
 
 fn import_tab(state: &PlacementState) -> Html {
     client_only(|| html! { <div class="panels">{ more(&state.session) }{ import_panel(state) }</div> })
-}
-
-/// Renders the challenges. No condition is met while the run lags behind the settings.
-fn render_challenges(PlacementTabProps { state, is_settled, .. }: &PlacementTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| {
-        let condition = condition(name, value, state.config(), &state.run)?;
-        Some(Condition { is_met: condition.is_met && *is_settled, ..condition })
-    })
 }

@@ -14,7 +14,6 @@ use super::strings;
 use super::tabs::{self, PlacementTabProps};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::use_story;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -53,8 +52,7 @@ lazy_view! { static LAZY_TABS: PlacementTabProps = placement_tabs::placement_tab
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
     let measure = use_state(|| None);
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let story = use_story(&session);
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, job.output.clone());
@@ -62,7 +60,7 @@ pub fn PlacementLab() -> Html {
     let active_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
     let measure = (active_measure, measure.setter());
     let visualisation = state.as_ref().map(|state| {
-        let (config, run, is_asking) = (state.config(), &state.run, story.is_asking());
+        let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
         let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, active_measure) };
         html! {
             <>
@@ -88,7 +86,6 @@ pub fn PlacementLab() -> Html {
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| state.as_ref().map(|state| state.run.fingerprint()).unwrap_or_default()),
         is_stale: !job.is_settled || is_missing(&session.config),
         notice: state.as_ref().map_or_else(placeholder, missing_notice),

@@ -23,7 +23,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUEUES;
 
-pub(super) type Spec = QueuesConfig;
+pub(crate) type Spec = QueuesConfig;
 
 impl LabSpec for QueuesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -10,14 +10,13 @@ use super::strings;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 
 /// Props of the lazy-loaded views.
 pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| props.challenges(condition)),
         section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
         section(Tab::Run, "Percentiles", latency_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),
@@ -31,6 +30,7 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
     report: |props| strings::report(&props.session.config, &props.run),
 };
 

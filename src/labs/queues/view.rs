@@ -43,7 +43,7 @@ pub fn QueuesLab() -> Html {
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
-    let is_asking = page.is_asking;
+    let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();
         Callback::from(move |now| render_queues(&run, now, slo, is_narrow, is_asking))

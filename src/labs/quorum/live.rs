@@ -17,13 +17,13 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::Setup;
 
-use super::goals::GOALS;
+use super::goals::COUNTERS;
 use super::live_layout::cluster_layout;
 use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph,
-    MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle,
-    client_history, lost_at, participant_name, server_list, trace_fingerprint, with_clients,
+    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel,
+    MessageGlyph, MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard,
+    ValueStyle, client_history, lost_at, participant_name, server_list, trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
@@ -46,7 +46,7 @@ impl LiveLab for QuorumConfig {
         time_scale: 1,
     };
     const SETTING_KEYS: &'static [&'static str] = &["n", "w", "r"];
-    const GOALS: &'static [Goal] = GOALS;
+    const COUNTERS: &'static [Counter] = COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -328,13 +328,8 @@ fn explanation_text(Explanation { op, replies, n_needed, cause }: &Explanation) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<QuorumConfig>();
-    }
 
     #[test]
     fn reads_are_stale_only_without_overlap_and_tags_match_the_quorum_sizes() {

@@ -23,7 +23,7 @@ mod view;
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use settings::QuorumConfig;
@@ -31,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUORUM;
 
-pub(super) type Spec = QuorumConfig;
+pub(crate) type Spec = QuorumConfig;
 
 impl LabSpec for QuorumConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -73,9 +73,5 @@ impl LabSpec for QuorumConfig {
         run::sample_more(self, u32::MAX);
         let text = strings::report(self, &run::ClosedForm::new(self), &experiment, run::sampled(self).as_ref());
         RunSummary { text, fingerprint: experiment.recording.fingerprint() }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

@@ -47,7 +47,7 @@ pub fn use_samples(config: &QuorumConfig, is_visible: bool) -> Sampled {
         });
     }
     let key = (config.latency, config.scenario.seed, config.n, config.r, config.w, run::is_fully_sampled(config));
-    let done = use_state(|| (None, None));
+    let done = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
     {
         let (config, done) = (config.clone(), done.setter());
         use_effect_with(key, move |key| {

@@ -14,10 +14,11 @@ use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
-use crate::lab_kit::sim::counterexample::goal::challenges;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::placeholder;
@@ -38,10 +39,11 @@ fn search_view(request: &SearchRequest<QuorumConfig>) -> Html {
 static TABS: TabSet<QuorumTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
-        challenges_section(render_challenges),
+        goal_section(|props| shorter_run(&props.page, &SEARCH)),
         section(Tab::Theory, "Chance of a stale read · Cost of waiting", metrics_tab),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
+    condition: quorum_condition,
     report: |QuorumTabProps { page, exact, .. }| {
         strings::report(page.config(), exact, &page.systems[0].experiment, run::sampled(page.config()).as_ref())
     },
@@ -70,24 +72,27 @@ struct QuorumTabProps {
     page: SimPage<QuorumConfig>,
     exact: Rc<ClosedForm>,
     sampled: Option<Rc<Evaluated>>,
+    /// Whether `sampled` belongs to the current settings.
+    is_current: bool,
 }
 
 /// The tabs. They keep their old memoisation key until the new samples are evaluated, so metrics from different
 /// settings never appear together.
 #[component]
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
-    let sampled = use_samples(page.config(), page.layout.is_open(Tab::Theory) || page.layout.shows_challenges());
+    let sampled = use_samples(page.config(), page.layout.is_open(Tab::Theory) || page.layout.mode.goal().is_some());
     let memo_key = use_mut_ref(String::new);
     if sampled.is_current || memo_key.borrow().is_empty() {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
     }
     let memo_key = memo_key.borrow().clone();
     let exact = Rc::new(ClosedForm::new(page.config()));
-    let props = QuorumTabProps { page: page.clone(), exact, sampled: sampled.evaluated };
+    let props =
+        QuorumTabProps { page: page.clone(), exact, is_current: sampled.is_current, sampled: sampled.evaluated };
     page.tabs_with_key(props, &TABS, &memo_key)
 }
 
-fn metrics_tab(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -> Html {
+fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> Html {
     let (session, sampled) = (&page.session, sampled.as_deref());
     html! {
         <div class="panels">
@@ -104,13 +109,14 @@ fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
     html! { <div class="panels">{ replication(&page.session) }{ network(&page.session) }</div> }
 }
 
-fn render_challenges(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -> Html {
-    let (exact, sampled) = (exact.clone(), sampled.clone());
-    challenges(page, &SEARCH, move |page, name, value| {
-        let experiment = &page.systems[0].experiment;
-        let state = ChallengeState { config: page.config(), exact: &exact, experiment, sampled: sampled.as_deref() };
-        condition(name, value, &state)
-    })
+fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {
+    let QuorumTabProps { page, exact, sampled, is_current } = props;
+    let (config, experiment) = (page.config(), &page.systems[0].experiment);
+    condition(
+        name,
+        value,
+        &ChallengeState { config, exact, experiment, sampled: sampled.as_deref().filter(|_| *is_current) },
+    )
 }
 
 /// Renders the action menu for the playhead.

@@ -3,39 +3,12 @@
 use faultline_model::tick::Tick;
 
 use super::settings::RULES;
-use crate::lab_kit::live::{Goal, GoalContext, OpStatus};
+use crate::lab_kit::live::{Counter, GoalContext, OpStatus};
 
-pub const GOALS: &[Goal] = &[
-    Goal {
-        title: "A new leader",
-        text: "Crash the [leader](term:leader), and wait until the next leader has answered a read.",
-        hint: "Press the server labelled “leader”. Then watch the election timers run down.",
-        why: "Once the heartbeats stopped, the shortest timer started an [election](term:leader-election) in a new term. The winner had every committed entry.",
-        start: "",
-        n_needed: 1,
-        n_reached: |attempt| u32::from(fails_over(attempt)),
-        solution: "do=205 crash r0",
-    },
-    Goal {
-        title: "No majority",
-        text: "With every rule on, crash two servers until a request times out. Then restart them, and let a write succeed.",
-        hint: "One server of three is not a [majority](term:majority), so it can commit nothing.",
-        why: "Without a majority, Raft stops rather than risk two leaders. The logs survived on disk, so no committed write was lost.",
-        start: "",
-        n_needed: 1,
-        n_reached: |attempt| u32::from(recovers(attempt)),
-        solution: "do=200 crash r1;200 crash r2;300 restart r1;300 restart r2",
-    },
-    Goal {
-        title: "Lose a committed entry",
-        text: "Switch off one rule, and cause a [lost write](term:lost-write).",
-        hint: "Switch off “The log survives a crash”. Then crash all three servers, and restart two of them.",
-        why: "Raft is safe only with all of its rules. They make sure that every new leader holds every committed entry.",
-        start: "",
-        n_needed: 1,
-        n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
-        solution: "set=160ms log=off&do=250 crash r1;250 crash r2;254 crash r0;260 restart r1;260 restart r2",
-    },
+pub const COUNTERS: &[Counter] = &[
+    ("failovers", |attempt| u32::from(fails_over(attempt))),
+    ("recoveries", |attempt| u32::from(recovers(attempt))),
+    ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
 ];
 
 /// Returns whether a read succeeded after the leader crashed, with no write lost.

@@ -19,7 +19,7 @@ use super::narration::{self, name};
 use super::settings::{RULES, RaftConfig};
 use crate::content::strip_terms;
 use crate::lab_kit::live::{
-    Band, ClientHistory, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
+    Band, ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
     READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, trace_fingerprint,
     with_clients,
 };
@@ -48,7 +48,7 @@ impl LiveLab for RaftConfig {
         time_scale: 1,
     };
     const SETTING_KEYS: &'static [&'static str] = RULES;
-    const GOALS: &'static [Goal] = super::goals::GOALS;
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -242,18 +242,13 @@ fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> Str
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
     use crate::lab_kit::sim::live_params::phases;
     use crate::lab_kit::sim::scenario::SimConfig;
 
     fn config(more: &str) -> RaftConfig {
         RaftConfig::from_query(&format!("{}{more}", RaftConfig::LIVE_QUERY)).0
-    }
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<RaftConfig>();
     }
 
     #[test]

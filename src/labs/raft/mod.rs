@@ -26,7 +26,7 @@ mod view;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use settings::RaftConfig;
@@ -34,7 +34,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::RAFT;
 
-pub(super) type Spec = RaftConfig;
+pub(crate) type Spec = RaftConfig;
 
 impl LabSpec for RaftConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -70,9 +70,5 @@ impl LabSpec for RaftConfig {
         }
         let experiment = run::experiment(self);
         RunSummary { text: strings::report(self, &experiment), fingerprint: experiment.recording.fingerprint() }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

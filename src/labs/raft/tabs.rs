@@ -11,13 +11,12 @@ use super::challenge::condition;
 use super::settings::RaftConfig;
 use super::trials::TrialsPanel;
 use super::{run, strings, theory};
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::real_system::named_configs::{BASIC_RAFT, ETCD, named_configs_panel};
 use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{button, client_only, hint, panel, placeholder};
@@ -48,10 +47,10 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Theory, "Voting · Committing · Cluster size", |_| theory::view()),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Run, "1,000 runs", trials).also_live(),
-        challenges_section(render_challenges),
         section(Tab::RealSystem, "etcd", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Timers · Network", settings),
     ],
+    condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
@@ -73,11 +72,6 @@ fn settings(page: &RaftPage) -> Html {
             { named_configs_panel(session, &[BASIC_RAFT, ETCD]) }
         </div>
     }
-}
-
-fn render_challenges(page: &RaftPage) -> Html {
-    let (config, experiment) = (page.config(), &page.systems[0].experiment);
-    challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
 /// Renders the menu of actions on the selection at the playhead.

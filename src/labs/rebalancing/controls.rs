@@ -105,7 +105,7 @@ pub fn action_menu(session: &RebalancingSession) -> Html {
         tool_button(name, is_possible, onclick)
     };
     html! {
-        <div class="deeds" role="group" aria-label={strings::ACTIONS}>
+        <div class="deeds" data-setting="do" role="group" aria-label={strings::ACTIONS}>
             { action_button(strings::ADD, Change::Add { n: 1, weight: 1 }) }
             { action_button(strings::GROW, Change::Grow { factor_tenths: 20 }) }
             <span class="on-server">

@@ -33,7 +33,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REBALANCING;
 
-pub(super) type Spec = RebalancingConfig;
+pub(crate) type Spec = RebalancingConfig;
 
 impl LabSpec for RebalancingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

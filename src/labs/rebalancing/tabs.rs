@@ -15,12 +15,11 @@ use super::sampling::Curves;
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
 use super::view_model::Shape;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::jobs::Offload;
 use crate::ui::memo::Memo;
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
@@ -43,7 +42,6 @@ pub struct RebalancingTabProps {
 
 static TABS: TabSet<RebalancingTabProps> = TabSet {
     sections: &[
-        challenges_section(render_challenges),
         section(Tab::Run, "All schemes", comparison_tab),
         section(Tab::Run, strings::MAP, map_tab),
         section(Tab::Run, "Servers", |RebalancingTabProps { displayed, run, .. }| {
@@ -58,6 +56,7 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
             client_only(|| panel("more", strings::MORE, vec![field(&props.session, "do"), more(&props.session)]))
         }),
     ],
+    condition: |props, name, value| condition(name, value, &props.displayed, &props.run),
     report: |props| strings::report(&props.displayed, &props.run),
 };
 
@@ -72,10 +71,6 @@ pub fn render_tabs(props: &RebalancingTabProps) -> Html {
     props
         .layout
         .render_tabs(props, &TABS, &memo_key, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
-}
-
-fn render_challenges(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, displayed, run))
 }
 
 fn comparison_tab(RebalancingTabProps { session, displayed, run, .. }: &RebalancingTabProps) -> Html {

@@ -17,7 +17,6 @@ use super::{key_moves, strings};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::use_story;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -42,8 +41,7 @@ pub fn RebalancingLab() -> Html {
     let config = &session.config;
     let job = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
     let curves = use_curves(config);
-    let story = use_story(&session);
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
@@ -53,11 +51,10 @@ pub fn RebalancingLab() -> Html {
         .map(|(run, settings)| (Rc::as_ptr(run) as usize, settings.kind, settings.at, settings.key.clone()));
     let view = use_memo(memo_key, |_| run_and_config.as_ref().map(|(run, displayed)| ChangeView::new(displayed, run)));
     let prerendered = use_prerendered_view();
-    let (is_asking, story) = (story.is_asking(), story.view(&session, None, &layout));
+    let is_asking = layout.is_asking();
     let page = PageSlots {
         class: "rebalancing",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        story,
         ..PageSlots::default()
     };
     let (Some((run, displayed)), Some(view)) = (run_and_config, &*view) else {

@@ -19,7 +19,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REPLICATION_LOG;
 
-pub(super) type Spec = LogConfig;
+pub(crate) type Spec = LogConfig;
 
 impl LabSpec for LogConfig {
     const HIDEABLE: &'static [EmbedOption] =
@@ -30,7 +30,7 @@ impl LabSpec for LogConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        svg::render(&run::outcome(self), props.viewport.is_narrow)
+        svg::render(&run::outcome(self), props.viewport.is_narrow, false)
     }
 
     fn summary(&self) -> RunSummary {

@@ -24,6 +24,7 @@ pub const ANA: &str = "Ana";
 pub const POST: &str = "Post it";
 pub const LEADS: &str = "leader";
 pub const FOLLOWS: &str = "follower";
+pub const ASKING: &str = "The leader has written its log. The followers apply it once you have made your prediction.";
 pub const AGREE: &str = "The replicas agree";
 pub const DIFFER: &str = "The replicas diverge";
 pub const EMPTY: &str = "The script writes nothing into the log.";

@@ -28,8 +28,11 @@ struct Geometry {
 const WIDE: Geometry = Geometry { is_tall: false, width: 900, server: 270, font_sizes: [30, 20, 15] };
 const TALL: Geometry = Geometry { is_tall: true, width: 358, server: 174, font_sizes: [20, 14, 12] };
 
-/// Renders the leader, its log and the followers' tables.
-pub fn render(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
+/// Renders the leader, its log and the followers' tables. If `is_asking`, the followers have applied nothing yet.
+pub fn render(outcome: &ReplayOutcome, is_narrow: bool, is_asking: bool) -> Html {
+    let followers = vec![Table::default(); outcome.followers.len()];
+    let pending = ReplayOutcome { followers, differences: Vec::new(), is_unreadable: false, ..outcome.clone() };
+    let outcome = if is_asking { &pending } else { outcome };
     let geometry = if is_narrow { &TALL } else { &WIDE };
     let n = outcome.followers.len() as i32;
     let box_height = geometry.height(outcome);
@@ -54,13 +57,15 @@ pub fn render(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
     let replica =
         |(nth, table): (i32, &Table)| geometry.server(outcome, nth as u8 + 1, table, follower(nth), box_height);
     let (agree, verdict) = match outcome.differences.is_empty() && !outcome.is_unreadable {
+        _ if is_asking => ("soft", "?"),
         true => ("agree", strings::AGREE),
         false => ("differ", strings::DIFFER),
     };
     let (size, below) = if is_narrow { (14, 20) } else { (24, 38) };
+    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(outcome) };
     let class = if outcome.is_unreadable { "cable" } else { "trail write" };
     html! {
-        <svg class="people-picture log-picture" role="img" aria-label={strings::describe(outcome)}
+        <svg class="people-picture log-picture" role="img" aria-label={description}
             viewBox={format!("0 0 {} {height}", geometry.width)}>
             <path {class} d={(0..n).map(link).collect::<String>()} />
             { geometry.ana(outcome, leader) }

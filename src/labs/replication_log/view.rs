@@ -13,7 +13,6 @@ use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::table::{Row, head, table, text};
@@ -25,6 +24,7 @@ static TABS: TabSet<Session<LogConfig>> = TabSet {
         section(Tab::Run, "The log · The tables", |session| text_view(&run::outcome(&session.config))),
         section(Tab::Settings, "Script · Followers · Seed", more_settings),
     ],
+    condition: |_, _, _| None,
     report: |session| strings::report(&session.config, &run::outcome(&session.config)),
 };
 
@@ -32,15 +32,16 @@ static TABS: TabSet<Session<LogConfig>> = TabSet {
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
-    let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
+    let layout = use_layout(&session);
     let outcome = run::outcome(&session.config);
     let permalink = |Session { config, .. }: &Session<LogConfig>| {
         config.to_permalink_query(&run::fingerprint(&run::outcome(config)))
     };
+    let caption = if layout.is_asking() { strings::ASKING.to_owned() } else { strings::caption(&outcome) };
     let stage = html! {
         <>
-            <div class="squared">{ render(&outcome, layout.viewport.is_narrow) }</div>
-            <p class="stage-caption" role="status">{ dynamic_text(strings::caption(&outcome)) }</p>
+            <div class="squared">{ render(&outcome, layout.viewport.is_narrow, layout.is_asking()) }</div>
+            <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
         </>
     };
     let controls = html! {
@@ -52,7 +53,6 @@ pub fn ReplicationLogLab() -> Html {
     let page = PageSlots {
         class: "replication-log",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
         controls,

@@ -29,7 +29,7 @@ use settings::SavedConfig;
 
 const LAB: Lab = content::rows::SAVED;
 
-pub(super) type Spec = SavedConfig;
+pub(crate) type Spec = SavedConfig;
 
 impl LabSpec for SavedConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -11,12 +11,11 @@ use super::challenge::condition;
 use super::settings::SavedConfig;
 use super::{fingerprint, report, strings};
 use crate::content::Inline;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
 use crate::ui::flashcard::ordering::sortable_list;
 use crate::ui::format::{self, fixed};
 use crate::ui::table::{head, row, table};
@@ -44,9 +43,7 @@ pub struct SavedTabProps {
 static TABS: TabSet<SavedTabProps> = TabSet {
     sections: &[
         section(Tab::Settings, strings::STEPS, |props| steps_tab(&props.session)),
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.cuts))
-        }),
+        goal_section(|props| if props.session.is_brought("order") { step_list(&props.session) } else { placeholder() }),
         section(Tab::Run, strings::GUARANTEES, |props| {
             let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.cuts));
             panel("guarantees", strings::GUARANTEES, vec![list])
@@ -55,6 +52,7 @@ static TABS: TabSet<SavedTabProps> = TabSet {
         section(Tab::Theory, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(Tab::Theory))),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
+    condition: |props, name, value| condition(name, value, &props.session.config, &props.cuts),
     report: |props| report::report(&props.session.config, &props.cuts),
 };
 
@@ -64,8 +62,13 @@ pub fn render_tabs(props: &SavedTabProps) -> Html {
     })
 }
 
-/// Renders the reorderable list of steps. Those below the end marker are omitted.
+/// Renders the list of steps in its tab, unless the open goal has brought it.
 fn steps_tab(session: &Session<SavedConfig>) -> Html {
+    if session.is_brought("order") { placeholder() } else { panel("program", strings::STEPS, vec![step_list(session)]) }
+}
+
+/// Renders the reorderable list of steps. Those below the end marker are omitted.
+fn step_list(session: &Session<SavedConfig>) -> Html {
     let order = session.config.order.clone();
     let name = |step: Option<_>| vec![Inline::Text(step.map_or(strings::END, strings::step).to_owned())];
     let names: Vec<Vec<Inline>> = order.to_list().into_iter().map(name).collect();
@@ -74,8 +77,7 @@ fn steps_tab(session: &Session<SavedConfig>) -> Html {
     let on_move = Callback::from(move |by: [usize; 2]| {
         session.change(false, move |config| config.order = config.order.moved(by));
     });
-    let steps = html! { <div role="group" aria-label={strings::ORDER_LABEL}>{ sortable_list(&names, &on_move) }</div> };
-    panel("program", strings::STEPS, vec![steps])
+    html! { <div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">{ sortable_list(&names, &on_move) }</div> }
 }
 
 /// Renders a button for each row, and the disk states of the selected one.
@@ -143,9 +145,5 @@ fn metrics_table(config: &SavedConfig) -> Html {
 
 fn settings_tab(session: &Session<SavedConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel(
-        "more-settings",
-        strings::SETTINGS,
-        vec![fields(session, "many", &["force", "checksum", "pages", "cut"]), tools],
-    )
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "checksum", "pages"]), tools])
 }

@@ -11,10 +11,9 @@ use super::step_order::StepOrder;
 use super::svg::render;
 use super::tabs::{self, SavedTabProps};
 use super::{cuts, fingerprint, strings};
-use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::controls::{fields, wrapper_classes};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -26,8 +25,7 @@ lazy_view! { static LAZY_TABS: SavedTabProps = saved_tabs::saved_tabs(tabs::rend
 #[component]
 pub fn SavedLab() -> Html {
     let session = use_session::<SavedConfig>();
-    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let story = use_story(&session);
+    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
     let inputs: (Plan, bool) = (config.plan(), config.has_cut);
     let cuts = use_memo(inputs.clone(), |(plan, has_cut)| -> Vec<CrashPoint> { cuts(plan, *has_cut) });
@@ -42,7 +40,7 @@ pub fn SavedLab() -> Html {
         })
     };
     let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
-    let is_asking = story.is_asking();
+    let is_asking = layout.is_asking();
     let rows = (!cuts.is_empty() && !is_asking).then(|| RowSelection { selected, on_select: on_select.clone() });
     let plan = &inputs.0;
     let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), on_select, layout: layout.clone() };
@@ -55,18 +53,21 @@ pub fn SavedLab() -> Html {
             <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
         </>
     };
+    // A goal that brings the whole list of steps does without these two shortcuts, which would solve it.
     let controls = html! {
-        <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>
-            <div class={wrapper_classes(&session, "order")}>
-                { order_checkbox(&session, strings::USE_LOG, plan.steps.contains(&Step::Log), StepOrder::with_log) }
-                { order_checkbox(&session, strings::ACK_EARLY, config.order.acks_early(), StepOrder::with_ack) }
+        <>
+            <div class="fields" role="group" aria-label={strings::ORDER_LABEL} hidden={session.is_brought("order")}>
+                <div class={wrapper_classes(&session, "order")}>
+                    { order_checkbox(&session, strings::USE_LOG, plan.steps.contains(&Step::Log), StepOrder::with_log) }
+                    { order_checkbox(&session, strings::ACK_EARLY, config.order.acks_early(), StepOrder::with_ack) }
+                </div>
             </div>
-        </div>
+            { fields(&session, "", &["cut"]) }
+        </>
     };
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run_id.clone()),
         stage,
         controls,

@@ -118,19 +118,19 @@ fn parse_ms_as_us(text: &str) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::challenges_of;
+    use crate::content::exercises;
     use crate::lab_kit::setting::Config;
 
     /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
     fn unmet_conditions(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
-        let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
+        let challenge = exercises(super::super::LAB.id).challenge(id).expect(id);
         let is_unchanged = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
-        let unchanged: Vec<&str> = challenge.start.split('&').filter(is_unchanged).collect();
+        let unchanged: Vec<&str> = challenge.scene.query.split('&').filter(is_unchanged).collect();
         let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();
         let query = unchanged.join("&") + &settings;
         let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
-        let conditions = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &experiment));
+        let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &experiment));
         conditions.flatten().filter(|it| !it.is_met).map(|it| it.text).collect()
     }
 

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
-    Bubble, ClientResult, ClientSlot, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState,
-    MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
+    Bubble, ClientResult, ClientSlot, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder,
+    LogState, MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
     leader_workload, participant_name, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
@@ -40,63 +40,36 @@ impl LiveLab for LeaderConfig {
         time_scale: 1,
     };
     const SETTING_KEYS: &'static [&'static str] = &["acks"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "A lost write",
-            text: "Cause a [lost write](term:lost-write): make a write disappear after Ana has been told that it is saved.",
-            hint: "Crash the leader just after Ana sees “Saved”. Pause the run if you need more time.",
-            why: "With [asynchronous replication](term:asynchronous-replication), the leader acknowledges a write before any follower has it. A failover then discards it.",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
-            solution: "do=205 crash r0",
-        },
-        Goal {
-            title: "A safe failover",
-            text: "Make replication semi-synchronous, then crash the leader and lose nothing.",
-            hint: "Set the synchronous followers to 1. Then crash the leader, and wait for Ana’s next write.",
-            why: "A follower had every acknowledged write, and the follower with the newest log became the leader.",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                let is_survived = |(at, server): (Tick, u8)| {
-                    let panel = &attempt.model.panels[0];
-                    let was_leader = panel.leader.at(Tick(at.0 - 1)) == Some(&server);
-                    let accepts_writes = attempt
-                        .results()
-                        .any(|result| !result.is_read && result.status == OpStatus::Ok && result.invoked > at);
-                    was_leader
-                        && accepts_writes
-                        && !attempt.has_lost_write(at)
-                        && attempt.value_at(at, "acks").is_some_and(|acks| acks != "0")
-                };
-                u32::from(attempt.crashes().any(is_survived))
-            },
-            solution: "set=180ms acks=1&do=240 crash r0",
-        },
-        Goal {
-            title: "One follower stops all writes",
-            text: "Make Ana’s write time out by crashing a follower, while the leader keeps running.",
-            hint: "Make both followers synchronous. Then crash one of them.",
-            why: "With fully [synchronous replication](term:synchronous-replication), a single crashed follower blocks every write.",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                let is_refused = |result: &&ClientResult| !result.is_read && result.status == OpStatus::Failed;
-                let has_leader = |at: Tick| {
-                    let panel = &attempt.model.panels[0];
-                    let leader = panel.leader.at(at).and_then(|leader| panel.servers.get(usize::from(*leader)));
-                    leader.and_then(|server| server.at(at)).is_some_and(|server| !server.is_down)
-                };
-                u32::from(
-                    attempt
-                        .results()
-                        .filter(is_refused)
-                        .any(|result| has_leader(result.invoked) && has_leader(result.returned)),
-                )
-            },
-            solution: "set=180ms acks=2&do=190 crash r2",
-        },
+    const COUNTERS: &'static [Counter] = &[
+        ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
+        ("safe_failovers", |attempt| {
+            let is_survived = |(at, server): (Tick, u8)| {
+                let panel = &attempt.model.panels[0];
+                let was_leader = panel.leader.at(Tick(at.0 - 1)) == Some(&server);
+                let accepts_writes = attempt
+                    .results()
+                    .any(|result| !result.is_read && result.status == OpStatus::Ok && result.invoked > at);
+                was_leader
+                    && accepts_writes
+                    && !attempt.has_lost_write(at)
+                    && attempt.value_at(at, "acks").is_some_and(|acks| acks != "0")
+            };
+            u32::from(attempt.crashes().any(is_survived))
+        }),
+        ("timeouts_with_a_leader", |attempt| {
+            let is_refused = |result: &&ClientResult| !result.is_read && result.status == OpStatus::Failed;
+            let has_leader = |at: Tick| {
+                let panel = &attempt.model.panels[0];
+                let leader = panel.leader.at(at).and_then(|leader| panel.servers.get(usize::from(*leader)));
+                leader.and_then(|server| server.at(at)).is_some_and(|server| !server.is_down)
+            };
+            u32::from(
+                attempt
+                    .results()
+                    .filter(is_refused)
+                    .any(|result| has_leader(result.invoked) && has_leader(result.returned)),
+            )
+        }),
     ];
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
@@ -319,12 +292,7 @@ fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
-
-    #[test]
-    fn each_goal_needs_its_solution() {
-        check_goals::<LeaderConfig>();
-    }
+    use crate::lab_kit::live::testing::check_run_cache;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {

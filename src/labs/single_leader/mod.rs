@@ -20,7 +20,7 @@ mod view;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{goal_queries, live_summary, static_picture};
+use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use settings::LeaderConfig;
@@ -28,7 +28,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::SINGLE_LEADER;
 
-pub(super) type Spec = LeaderConfig;
+pub(crate) type Spec = LeaderConfig;
 
 impl LabSpec for LeaderConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
@@ -66,9 +66,5 @@ impl LabSpec for LeaderConfig {
         }
         let experiment = run::experiment(self);
         RunSummary { text: strings::report(self, &experiment), fingerprint: experiment.recording.fingerprint() }
-    }
-
-    fn goal_queries() -> Vec<String> {
-        goal_queries::<Self>()
     }
 }

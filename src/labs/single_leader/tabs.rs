@@ -12,10 +12,10 @@ use super::settings::LeaderConfig;
 use super::{run, strings};
 use crate::lab_kit::real_system::named_configs::{POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel};
 use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section};
-use crate::lab_kit::sim::counterexample::goal::challenges;
+use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, goal_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
@@ -39,12 +39,13 @@ fn find_counterexample(request: &SearchRequest<LeaderConfig>) -> Html {
 static TABS: TabSet<LeaderPage> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", guarantees),
-        challenges_section(render_challenges),
+        goal_section(|page| shorter_run(page, &SEARCH)),
         dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))),
         section(Tab::RealSystem, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
     ],
+    condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
@@ -66,10 +67,6 @@ fn settings_tab(page: &LeaderPage) -> Html {
 
 fn failover_tab(page: &LeaderPage) -> Html {
     failover_panel(page.config(), &page.systems[0].experiment)
-}
-
-fn render_challenges(page: &LeaderPage) -> Html {
-    challenges(page, &SEARCH, |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment))
 }
 
 /// Renders the menu of actions on the cluster at the playhead.

@@ -26,7 +26,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
 
-pub(super) type Spec = StormConfig;
+pub(crate) type Spec = StormConfig;
 
 impl LabSpec for StormConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -9,11 +9,10 @@ use super::challenge::condition;
 use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
 use super::settings::StormConfig;
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::table::{Row, head, row, table};
@@ -47,13 +46,13 @@ fn guarantees(StormTabProps { run, page }: &StormTabProps) -> Html {
 static TABS: TabSet<StormTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, strings::MITIGATIONS, mitigations_tab),
-        challenges_section(render_challenges),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(strings::time)),
         section(Tab::Settings, "Clients · Incident", |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
     ],
+    condition: |StormTabProps { run, .. }, name, value| condition(name, value, &run.settings, &run.outcome),
     report: |props| strings::report(&props.run.settings, &props.run.outcome),
 };
 
@@ -64,10 +63,6 @@ pub fn render_tabs(props: &StormTabProps) -> Html {
 fn mitigations_tab(StormTabProps { run, page }: &StormTabProps) -> Html {
     let is_open = page.layout.is_open(Tab::Theory);
     client_only(|| html! { <Mitigations session={run.session.clone()} base={run.settings} {is_open} /> })
-}
-
-fn render_challenges(StormTabProps { run, .. }: &StormTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &run.settings, &run.outcome))
 }
 
 fn results_tab(StormTabProps { run, .. }: &StormTabProps) -> Html {

@@ -144,7 +144,7 @@ fn LabLink(LabLinkProps { run, pause_ms, question }: &LabLinkProps) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| card_origin::remember(&site, lab, &question));
     html! {
         <span {onclick}>
-            <Link to={Route::Lab(lab)} query={query::encode_query(&(run.scenario.clone() + &at))}>
+            <Link to={Route::Lab(lab)} query={query::encode_scene(&(run.scenario.clone() + &at))}>
                 { "Open this run in the lab" }
             </Link>
         </span>

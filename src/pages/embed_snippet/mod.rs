@@ -11,7 +11,7 @@
 pub mod markup;
 pub mod platforms;
 
-use crate::content::{self, Challenge, Lab, Topic};
+use crate::content::{self, Exercise, Lab, Topic};
 use crate::labs::{self, EmbedOption};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
@@ -166,14 +166,14 @@ impl EmbedConfig {
 
     /// Sets the goal to a challenge's conditions. A lab still in its default state also gets the challenge's starting
     /// scenario.
-    pub fn set_challenge(&mut self, challenge: &Challenge) {
+    pub fn set_challenge(&mut self, challenge: &Exercise) {
         self.goal = goal_param(challenge);
         let is_default = self.page_query().is_empty();
-        if let EmbedContent::Lab { scenario, .. } = &mut self.content
+        if let EmbedContent::Lab { lab, scenario, .. } = &mut self.content
             && is_default
         {
-            let keys: Vec<&str> = lab_keys(challenge.lab).collect();
-            *scenario = QueryParams::parse(&query::encode_query(challenge.start)).take_all(&keys);
+            let keys: Vec<&str> = lab_keys(lab.id).collect();
+            *scenario = QueryParams::parse(&query::encode_query(&challenge.scene.query)).take_all(&keys);
         }
     }
 
@@ -309,11 +309,16 @@ impl EmbedConfig {
     }
 }
 
+/// Returns a lab's goals that `goal=` can express: those about a finished run.
+pub fn markable_goals(lab: &str) -> impl Iterator<Item = &'static Exercise> + use<> {
+    content::exercises(lab).goals().filter(|goal| !goal.requirements().is_empty())
+}
+
 /// Formats a challenge's conditions as a `goal=` value. Commas separate conditions, so a condition with a list of
 /// values becomes one condition per value.
-pub fn goal_param(challenge: &Challenge) -> String {
+pub fn goal_param(challenge: &Exercise) -> String {
     let conditions =
-        challenge.conditions.iter().flat_map(|(name, value)| value.split(',').map(move |one| (name, one.trim())));
+        challenge.requirements().iter().flat_map(|it| it.value.split(',').map(|one| (&it.name, one.trim())));
     conditions.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
 }
 
@@ -437,11 +442,11 @@ mod tests {
 
     #[test]
     fn a_challenge_sets_the_goal_and_starting_scenario() {
-        let challenges = || content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id));
-        for challenge in challenges() {
-            let mut config = EmbedConfig::for_lab(content::lab(challenge.lab).expect("the lab exists"));
+        let challenges = || content::LABS.iter().flat_map(|lab| markable_goals(lab.id).map(move |goal| (lab, goal)));
+        for (lab, challenge) in challenges() {
+            let mut config = EmbedConfig::for_lab(lab);
             config.set_challenge(challenge);
-            assert_eq!(config.page_query(), query::encode_query(challenge.start), "{}", challenge.id);
+            assert_eq!(config.page_query(), query::encode_query(&challenge.scene.query), "{}", challenge.id);
             let is_condition = |text: &str| text.split(':').filter(|part| !part.is_empty()).count() == 2;
             assert!(config.goal.split(',').all(is_condition), "{}: {}", challenge.id, config.goal);
         }

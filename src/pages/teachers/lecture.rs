@@ -83,7 +83,7 @@ fn notes_row(lab: &'static Lab) -> Html {
 }
 
 fn present_link(lab: &'static Lab, class: &'static str, label: Html) -> Html {
-    html! { <Link to={Route::Lab(lab)} query={presenter_link::with_slide("", Some("1"))} {class}>{ label }</Link> }
+    html! { <Link to={Route::Lab(lab)} query={format!("{}=1", presenter_link::KEY)} {class}>{ label }</Link> }
 }
 
 /// Requests fullscreen if the click followed a link, which is the only thing here that prevents the default action.

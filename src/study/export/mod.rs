@@ -101,7 +101,7 @@ impl Export {
     /// Returns the URL of the run that demonstrates a card.
     fn run_url(&self, card: &Card) -> Option<String> {
         let evidence = card.evidence.as_ref()?;
-        Some(format!("{}labs/{}/?{}", self.root, evidence.lab, query::encode_query(&evidence.scenario)))
+        Some(format!("{}labs/{}/?{}", self.root, evidence.lab, query::encode_scene(&evidence.scenario)))
     }
 
     /// Renders the explanation and the link to the run as HTML.

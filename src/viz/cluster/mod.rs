@@ -16,7 +16,7 @@ pub mod caption;
 pub mod clients;
 pub mod draw;
 pub mod history_chart;
-mod hit_targets;
+pub mod hit_targets;
 pub mod hops;
 pub mod labels;
 pub mod layout;

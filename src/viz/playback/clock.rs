@@ -55,7 +55,7 @@ pub type FrameCallback = Box<dyn Fn(Tick, bool)>;
 pub struct PlaybackClock {
     pub at: Cell<Tick>,
     /// The position last given by or reported to the caller.
-    synced_at: Cell<Option<Tick>>,
+    pub synced_at: Cell<Option<Tick>>,
     pub is_playing: Cell<bool>,
     is_reduced_motion: Cell<bool>,
     /// The speed that the user chose, in simulated microseconds per second.
@@ -99,7 +99,12 @@ impl PlaybackClock {
 
     /// Updates the clock for a new render, and seeks if `at` has changed.
     pub fn begin_rendering(self: &Rc<Self>, timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tick>) {
+        // A run that takes time to compute arrives after its playhead, which the run before may have cut short.
+        let was_cut_short = !self.is_playing.get() && self.at.get() == self.end() && at > self.end();
         self.timeline.replace(Some(timeline));
+        if was_cut_short {
+            self.at.set(at);
+        }
         self.on_rest.borrow_mut().clone_from(on_rest);
         self.frame_callbacks.borrow_mut().clear();
         self.paint_callbacks.borrow_mut().clear();

@@ -196,6 +196,12 @@ impl Playhead {
         Playhead::from_clock(&self.clock)
     }
 
+    /// Pauses at the position that the caller last gave. For use during a render.
+    pub fn returned(self) -> Playhead {
+        let at = self.clock.synced_at.get().unwrap_or(self.at);
+        self.jumped(at, false)
+    }
+
     /// Like [`Self::jumped`], for use in event handlers.
     pub fn jump(&self, at: Tick, plays: bool) {
         self.clock.jump(at, plays);

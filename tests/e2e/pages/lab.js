@@ -192,38 +192,44 @@ function story(page) {
   };
 }
 
-/** Challenges mode. Its menu lists the goals and then the predictions. */
+/** Challenges mode: the list, and the goal or prediction that is open. */
 function challenges(page) {
   const region = page.getByRole("region", { name: "Challenges", exact: true });
-  const menu = region.getByRole("combobox", { name: "Challenge" });
   const button = (name) => region.getByRole("button", { name, exact: true });
   const open = () => modes(page).open("Challenges");
-  const choose = async (option) => {
+  const choose = async (entry) => {
     await open();
-    await menu.selectOption(await option.first().getAttribute("value"));
+    await entry.waitFor({ state: "attached" });
+    if (!(await entry.isVisible())) await region.locator(".more-tasks > summary").click();
+    await entry.click();
   };
-  const goals = menu.locator("optgroup:first-child option");
-  const predictions = page.locator(".challenge-host optgroup:last-child option");
+  const goals = region.locator(".tasks > .goal > button");
+  const predictions = region.locator(".tasks > .predictions > button");
   return {
     region,
-    menu,
     button,
+    /** Shows the list. */
     open,
-    /** The menu's options. */
+    /** The list's entries. */
     goals,
     predictions,
-    /** Enters the mode and selects the goal or prediction with this title, which starts it. */
-    select: (title) => choose(menu.locator("option").filter({ hasText: title })),
+    /** Opens the goal or prediction with this title. */
+    select: (title) => choose(goals.or(predictions).filter({ hasText: title }).first()),
     selectGoal: (index) => choose(goals.nth(index)),
     selectPrediction: (index) => choose(predictions.nth(index)),
+    title: region.locator(".where h2"),
     text: region.locator(".say"),
     hint: region.locator(".nudge"),
-    conditions: region.locator(".challenge.selected > ul > li"),
-    metConditions: region.locator(".challenge.selected > ul > .met"),
-    reached: region.getByText("Goal reached."),
+    /** The checks on screen. A condition that held at the start is among them only while it is broken. */
+    conditions: region.locator(".checks > li:not([hidden])"),
+    metConditions: region.locator(".checks > .met"),
+    /** The announcement that the goal is reached, by the student or by "Show me". */
+    reached: region.getByText(/^(Goal reached\.|One way to do it)$/),
+    /** Opens the step editor that a goal has brought beside the picture. */
+    openStepEditor: () => region.getByText("Edit the requests and faults").click(),
     /** A prediction's choices, and the verdict on the one that was made. */
     choices: region.locator(".guess"),
-    verdict: region.locator(".verdict:not([hidden])"),
+    verdict: region.locator(".verdict"),
     /** Asks for the hint, if there is one, and then for the solution. Returns whether a solution was offered. */
     async showSolution() {
       await expect(button("Restart")).toBeVisible();

@@ -33,12 +33,13 @@ test.describe("with reduced motion", () => {
         await expect(story.currentStep).toHaveText(String(step));
         const isQuestion = (await story.choices.count()) > 0;
         await story.next.click();
-        if (isQuestion) await expect(story.verdict).toContainText(/You predicted it\.|Correct: /);
+        if (isQuestion) await expect(story.verdict).toContainText(/You predicted it: |Correct: /);
         nQuestions += Number(isQuestion);
       }
       expect(nQuestions).toBeGreaterThan(0);
       for (const term of terms) await expect(story.summary).toContainText(term, { ignoreCase: true });
       await story.follow("Try a challenge");
+      await challenges.button("Start with the first").click();
       await expect(challenges.button("Restart")).toBeVisible();
     });
   }

@@ -47,14 +47,19 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await lab.challenges.selectGoal(0);
   await lab.challenges.showSolution();
   await expect(lab.challenges.reached).toBeVisible();
+  await lab.challenges.selectGoal(1);
+  await lab.tabs.showAll();
+  await page.getByLabel("The same diagram as text").fill("(web 99.9% | spare 99.9%) > (db 99.9% | replica 99.9%)");
+  await expect(lab.challenges.reached).toBeVisible();
   await lab.open();
   await lab.challenges.open();
-  await expect(lab.challenges.goals.first()).toHaveText(/^✓/);
-  await expect(lab.challenges.goals.nth(1)).not.toHaveText(/^✓/);
+  await expect(lab.challenges.goals.nth(1)).toHaveText(/solved$/);
+  // "Show me" earns no tick.
+  await expect(lab.challenges.goals.first()).not.toHaveText(/solved$/);
 
   await open(page, "topics/cap/");
   await page.getByRole("heading", { name: "Cards", exact: true }).scrollIntoViewIfNeeded();
-  await expect(totals(overview)).toHaveText([/^1 of \d+ labs/, /^1 of \d+ goals/, /^1 of \d+ lessons/]);
+  await expect(totals(overview)).toHaveText([/^1 of \d+ labs/, /^1 of \d+ challenges/, /^1 of \d+ lessons/]);
   await open(page, "");
   await expect(continueBar(page)).toContainText("Next lab CAP theorem");
 });

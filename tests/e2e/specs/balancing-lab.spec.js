@@ -30,7 +30,7 @@ test("a challenge is not judged on the previous run", async ({ page }) => {
   // The story's run has fresh load data, with which least connections would meet the first goal.
   const { challenges, caption } = await openLab(page, "balancing");
   await expect(caption).toContainText("Random assignment");
-  await challenges.open();
+  await challenges.selectGoal(0);
   await expect(caption).toContainText("the herd effect");
   await expect(challenges.reached).toBeHidden();
   await challenges.showSolution();

@@ -1,7 +1,7 @@
 // Faultline in a page of another site: three frames by one script, each with its own wishes; hostile hosts and links.
 import { readFileSync } from "node:fs";
 import { labField, labPage, openLab, sliderOf } from "../pages/lab.js";
-import { open, STILL } from "../support/faultline.js";
+import { knobsOf, open, STILL } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
 import { violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -170,13 +170,10 @@ test("a goal is marked in the frame and told to the host", async ({ page, baseUR
 
 test("a preset's question is asked, and its run appears only with the answer", async ({ page }) => {
   const lab = await openLab(page, "quorum", "embed=1&preset=stale-without-overlap");
-  const { menu, choices, verdict, region } = lab.challenges;
+  const { title, choices, verdict } = lab.challenges;
   await expect(choices.first()).toBeVisible();
-  const words = await page.evaluate(() => document.documentElement.dataset.words);
-  const lines = (await (await page.request.get(`${words}lessons-quorum.txt`)).text()).split("\n");
-  const [, , title] = lines.map((line) => line.split("\t")).find((line) => line[1] === "stale-without-overlap");
-  await expect(region.locator("option:checked")).toContainText(title);
-  for (const hidden of [menu, lab.stage, lab.modes.button("Play")]) await expect(hidden).toBeHidden();
+  await expect(title).toHaveText(knobsOf("quorum", "preset").find(([, id]) => id === "stale-without-overlap")[2]);
+  for (const hidden of [title, lab.stage, lab.modes.button("Play")]) await expect(hidden).toBeHidden();
   await choices.first().click();
   await expect(verdict).toBeVisible();
   await expect(lab.picture).toBeVisible();
@@ -187,7 +184,7 @@ test("hiding the sidebar leaves the challenges, and hiding the panels leaves the
   const lab = await openLab(page, "quorum", "embed=1&hide=beside");
   for (const hidden of [lab.story.region, lab.sliderOf("n"), lab.modes.button("Play")]) await expect(hidden).toBeHidden();
   expect((await lab.stage.boundingBox()).width).toBeGreaterThan(page.viewportSize().width * 0.85);
-  await lab.challenges.open();
+  await lab.challenges.selectGoal(0);
   await expect(lab.challenges.text).toBeVisible();
 
   await lab.open("embed=1&hide=panels");

@@ -102,7 +102,7 @@ async function checkStoryByKeyboard(lab) {
     if (CORE_LABS.includes(lab.id)) expect(await violations(page, { within: story.selector }), `step ${step}`).toEqual([]);
     const isQuestion = (await story.choices.count()) > 0;
     await page.keyboard.press(isQuestion ? "1" : "Enter");
-    if (isQuestion) await expect(story.verdict).toContainText(/You predicted it\.|Correct: /, { timeout: 20_000 });
+    if (isQuestion) await expect(story.verdict).toContainText(/You predicted it: |Correct: /, { timeout: 20_000 });
     await expect(page.locator(":focus")).toBeVisible();
   });
 }
@@ -231,13 +231,16 @@ async function checkEmbed(lab) {
   // The locks remove the predictions, and disable the parts that appear on demand: the fault menu and a block's editor.
   await lab.open("embed=1&seed=1");
   await lab.waitUntilLoaded();
-  await lab.challenges.selectPrediction(0);
+  await lab.challenges.open();
+  await expect(lab.challenges.predictions.first()).toBeAttached();
+  for (const name of ["predictions", "challenges"]) await expect(lab.embed.part(name), name).toBeAttached();
+  await lab.modes.open("Play");
   if (await lab.live.region.count()) await lab.openFaultMenu();
   const block = page.getByRole("treeitem").last();
   if (await block.count()) await block.click();
   const parts = knobsOf(id, "part").map(([, name]) => name);
   expect(parts.length).toBeGreaterThan(3);
-  for (const name of parts) await expect(lab.embed.part(name), name).toBeAttached();
+  for (const name of parts.filter((name) => !["predictions", "challenges"].includes(name))) await expect(lab.embed.part(name), name).toBeAttached();
 
   if (inline.length === 0) return;
   await lab.open(`embed=1&lock=${inline}&${labChecks(id).inlineSettings}`);

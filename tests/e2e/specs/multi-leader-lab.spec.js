@@ -43,6 +43,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
     const solved = lab.challenges.reached;
     await lab.challenges.select("Fast, and no conflict");
     await expect(solved).toBeHidden();
+    await lab.challenges.openStepEditor();
     await enter(lab.script, "0 write c0 x=1\n150 write c1 x=2\n300 write c0 x=3\n450 write c1 x=4");
     await expect(solved).toBeVisible();
   });

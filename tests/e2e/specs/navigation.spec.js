@@ -73,7 +73,7 @@ test.describe("whoever saves no data", () => {
 
   test("has the lab of a lesson before asking for it", async ({ page, complaints }) => {
     complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/); // what stands below the picture comes later
-    const missing = new Set([...filesOf("once"), "story-once.txt", "looks-once.css"]);
+    const missing = new Set([...filesOf("once"), "exercises-once.bin", "looks-once.css"]);
     page.on("requestfinished", (request) => missing.delete(request.url().split("/").pop()));
     await open(page, "topics/messaging/");
     await expect.poll(() => [...missing], { timeout: 30_000 }).toEqual([]);

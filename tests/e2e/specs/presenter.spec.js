@@ -168,7 +168,8 @@ test("predictions and challenges can be presented, and no answer shows before it
   const lab = await openLab(page, "quorum", "seed=1");
   const { next, pollOptions, correctOption, challengeConditions, watchForAnswer } = presenter(lab);
   await lab.challenges.selectPrediction(0);
-  await lab.challenges.button("Present").click();
+  await lab.tabs.open("Share");
+  await lab.button("Present", { exact: true }).click();
   await expect(pollOptions).not.toHaveCount(0);
   const wasAnswerShown = await watchForAnswer();
   // A slow device paints between two renders.
@@ -182,6 +183,7 @@ test("predictions and challenges can be presented, and no answer shows before it
   await expect(next).toHaveText("Next question");
   await page.keyboard.press("Escape");
   await lab.challenges.select("A catalogue");
-  await lab.challenges.button("Present").click();
+  await lab.tabs.open("Share");
+  await lab.button("Present", { exact: true }).click();
   await expect(challengeConditions.first()).toBeInViewport({ ratio: 1 });
 });

@@ -23,7 +23,7 @@ test("the story, the load and a user's own numbers drive the picture and the ver
   await expect(story.region).toContainText("No request waits while a server is idle");
 
   await test.step("a shared queue solves a challenge", async () => {
-    await lab.challenges.open();
+    await lab.challenges.selectGoal(0);
     await expect(queues).toHaveValue("chance");
     await expect(lab.challenges.reached).toBeHidden();
     await queues.selectOption({ label: "One shared queue" });

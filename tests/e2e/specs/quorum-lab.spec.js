@@ -11,7 +11,7 @@ const STALE_READ = "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 
 test("a prediction, a verdict and a challenge follow the run", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "quorum");
   const { challenges, verdicts } = lab;
-  await challenges.select("A stale read with R = 1");
+  await challenges.select("A read with R = 1");
   await challenges.choices.first().click();
   await lab.expectParameter("r", "1");
   await expect(challenges.verdict).toBeVisible();

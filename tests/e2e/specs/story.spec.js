@@ -89,23 +89,46 @@ test.describe("with reduced motion", () => {
     await expect(lab.story.currentStep).toHaveText("3");
   });
 
-  test("a challenge is not judged before it is started", async ({ page }) => {
-    const lab = await openLab(page, "cache", "seed=1");
+  test("a goal opens in its own scene, whatever was on screen, and its link restores it", async ({ page }) => {
+    const lab = await openLab(page, "cache", "room=2000&late=on");
     const { challenges } = lab;
     await challenges.selectGoal(0);
-    expect(await challenges.showSolution()).toBe(true);
-    await expect(challenges.reached).toBeVisible(STEP);
-    await expect.poll(() => new URL(page.url()).search).not.toBe("?seed=1");
-
-    // The link now holds a solution.
-    await open(page, page.url());
-    await challenges.open();
     await expect(challenges.conditions.first()).toBeVisible(STEP);
     await expect(page.getByRole("progressbar")).toHaveCount(0, STEP);
-    await expect(challenges.metConditions).toHaveCount(0);
     await expect(challenges.reached).toBeHidden();
-    await challenges.button("Check my current run").click();
-    await expect(challenges.reached).toBeVisible();
+    expect(await challenges.showSolution()).toBe(true);
+    await expect(challenges.reached).toHaveText("One way to do it", STEP);
+    await lab.expectParameter("help", "solution");
+    await open(page, page.url());
+    await expect(challenges.reached).toHaveText("One way to do it", STEP);
+  });
+
+  test("Back and reload return to a prediction, the list and the user's own scene", async ({ page }) => {
+    const lab = await openLab(page, "commit", "silence=ask");
+    const { challenges, modes, tabs } = lab;
+    await challenges.selectPrediction(0);
+    await expect(challenges.text).toBeFocused();
+    const question = await challenges.text.innerText();
+    await tabs.open("This run");
+    await expect(tabs.panel("This run")).toContainText("could give the answer away");
+    await open(page, page.url());
+    await expect(challenges.text).toHaveText(question);
+    await challenges.choices.first().click();
+    await expect(challenges.verdict).toBeVisible();
+    await expect(challenges.text).toHaveText(question);
+    await page.goBack();
+    await expect(challenges.goals.first()).toBeVisible();
+    await page.goBack();
+    await modes.expectCurrent("Play");
+    await lab.expectParameter("silence", "ask");
+  });
+
+  test("doing what a step asks keeps the step and confirms it", async ({ page }) => {
+    const lab = await openLab(page, "clocks", "step=6");
+    await lab.waitUntilLoaded();
+    await lab.stage.getByText("FIFO").first().click();
+    await expect(lab.story.verdict).toHaveText("Goal reached.");
+    await expect(lab.story.caption).toContainText("different senders");
   });
 
   test("at most one tab is open, and the picture stays", async ({ page }) => {

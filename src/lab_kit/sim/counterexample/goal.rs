@@ -5,14 +5,15 @@ use faultline_model::checks::{Property, Verdict};
 use yew::prelude::*;
 
 use super::{SearchButton, SearchRequest, searchable, settings_key, strings};
-use crate::content::Challenge;
-use crate::lab_kit::challenges::{Condition, challenges_with};
+use crate::content::Exercise;
+use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::system::System;
 use crate::platform::query::encode_query;
 use crate::ui::lazy::LazyView;
+use crate::ui::widgets::placeholder;
 
 /// Name of the condition that a property is violated. Its value is the property, such as `no stale read`, prefixed with
 /// the system's name if there are several: `AP no stale read`.
@@ -41,22 +42,17 @@ fn parse_property(value: &str, experiment: &Experiment) -> Option<Property> {
     experiment.verdicts().iter().find(is_named).map(|verdict| verdict.property)
 }
 
-/// Renders the challenges of a lab with counterexample search. `condition` evaluates a condition from its name and
-/// value.
-pub fn challenges<C: SimConfig>(
-    page: &SimPage<C>,
-    search: &'static LazyView<SearchRequest<C>>,
-    condition: impl Fn(&SimPage<C>, &str, &str) -> Option<Condition> + 'static,
-) -> Html {
-    searchable(page, search, move |page, search_button| {
-        let more = |challenge: &Challenge| shorter_run_button(challenge, &page.systems, search_button);
-        challenges_with(C::LAB, &|name, value| condition(page, name, value), &more)
+/// Renders the offer to search for a shorter run, once the open goal has been reached by violating a property.
+pub fn shorter_run<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
+    searchable(page, search, |page, search_button| {
+        let reached = page.layout.mode.goal().filter(|_| page.layout.mode.is_goal_reached());
+        reached.and_then(|goal| shorter_run_button(goal, &page.systems, search_button)).unwrap_or_else(placeholder)
     })
 }
 
 /// Renders the button that searches for a shorter solution to a solved challenge.
-fn shorter_run_button(challenge: &Challenge, systems: &[System], search_button: &SearchButton) -> Option<Html> {
-    let (_, value) = challenge.conditions.iter().find(|(name, _)| *name == BREAKS)?;
+fn shorter_run_button(goal: &Exercise, systems: &[System], search_button: &SearchButton) -> Option<Html> {
+    let value = &goal.requirements().iter().find(|requirement| requirement.name == BREAKS)?.value;
     let system = match systems {
         [_] => 0,
         several => several.iter().position(|system| value.starts_with(system.name))?,

@@ -31,6 +31,11 @@ pub enum Kind {
 impl Kind {
     const ALL: [Kind; 6] = [Kind::Step, Kind::Story, Kind::Goal, Kind::Prediction, Kind::Reading, Kind::Lesson];
 
+    /// Returns the kind under which a solved challenge is saved.
+    pub fn of_challenge(challenge: &crate::content::Exercise) -> Kind {
+        if challenge.is_goal() { Kind::Goal } else { Kind::Prediction }
+    }
+
     /// Returns the name in saved data.
     pub(super) fn name(self) -> &'static str {
         ["step", "story", "goal", "prediction", "reading", "lesson"][self as usize]

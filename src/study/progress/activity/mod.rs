@@ -14,7 +14,7 @@ mod summary;
 mod sync;
 
 pub use log::{Activity, Kind, is_in_backup};
-pub use recorder::{record, step_in_query};
+pub use recorder::record;
 pub(super) use store::{delete_all, import, to_backup};
 pub use store::{storage_status, use_activity};
-pub use summary::{LabProgress, ResumePoint, live_goal_ids};
+pub use summary::{LabProgress, ResumePoint};

@@ -10,9 +10,6 @@ use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::study::progress::storage::{ACTIVITY, LocalStorage, Storage};
 
-/// The query that opens a story step, without the step's number.
-pub(super) const STEP_QUERY: &str = "step=";
-
 /// The lines that this tab has recorded since it last synchronised with storage.
 #[derive(Debug, Default)]
 pub(super) struct Recorded {
@@ -47,26 +44,5 @@ pub fn record(kind: Kind, subject: &str, item: &str) {
     if !browser::has_root_attribute("data-embed") && !browser::has_root_attribute("data-presented") {
         let line = format_line(kind, subject, item, browser::now_ms() as u64);
         RECORDED.with_borrow_mut(|recorded| recorded.append(&LocalStorage, &line));
-    }
-}
-
-/// Returns the index of the step that a lab's query `step=3` opens, in a story of `n_steps`. A story may have been
-/// shortened, so a number beyond its end opens the last step.
-pub fn step_in_query(query: &str, n_steps: usize) -> Option<usize> {
-    query.strip_prefix(STEP_QUERY)?.parse::<usize>().ok()?.min(n_steps).checked_sub(1)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_step_query_opens_that_step_or_the_last() {
-        for (query, index) in [("step=1", Some(0)), ("step=3", Some(2)), ("step=99", Some(4))] {
-            assert_eq!(step_in_query(query, 5), index, "{query}");
-        }
-        for query in ["", "step=0", "step=x", "step=2&n=3", "steps=2"] {
-            assert_eq!(step_in_query(query, 5), None, "{query}");
-        }
     }
 }

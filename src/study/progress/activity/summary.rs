@@ -1,8 +1,7 @@
 //! Derives progress from the activity log: how far each lab is, and the place that "Continue" opens.
 
 use super::log::{Activity, Entry, Kind};
-use super::recorder::STEP_QUERY;
-use crate::content::{self, GOAL_COUNTS, LABS, LIVE_GOAL_IDS, Lab, STORY_LENGTHS, Topic};
+use crate::content::{self, CHALLENGE_COUNTS, LABS, Lab, STORY_LENGTHS, Topic};
 use crate::platform::course_path;
 use crate::platform::route::Route;
 use crate::study::progress::{Mastery, Progress};
@@ -15,15 +14,15 @@ pub struct LabProgress {
     /// The step at which an unfinished story was left, from 1.
     pub step: Option<usize>,
     pub n_steps: usize,
-    /// Number of goals reached, including solved challenges.
-    pub n_reached: usize,
-    pub n_goals: usize,
+    /// Number of challenges solved: goals and predictions.
+    pub n_solved: usize,
+    pub n_challenges: usize,
 }
 
 impl LabProgress {
     /// Returns the query that opens the lab where the student left its story.
     pub fn query(&self) -> String {
-        self.step.filter(|step| *step > 1).map_or_else(String::new, |step| format!("{STEP_QUERY}{step}"))
+        self.step.filter(|step| *step > 1).map_or_else(String::new, |step| format!("step={step}"))
     }
 }
 
@@ -50,25 +49,21 @@ fn lab_index(lab: &str) -> usize {
     LABS.iter().position(|other| other.id == lab).unwrap_or_default()
 }
 
-/// Returns the ids under which a lab's live goals are saved, in menu order.
-pub fn live_goal_ids(lab: &str) -> &'static [&'static str] {
-    LIVE_GOAL_IDS[lab_index(lab)]
-}
-
 impl Activity {
     /// Returns the progress in a lab. Counts are limited to what the lab has today.
     pub fn lab(&self, lab: &Lab) -> LabProgress {
         let index = lab_index(lab.id);
-        let (n_steps, n_goals) = (usize::from(STORY_LENGTHS[index]), usize::from(GOAL_COUNTS[index]));
+        let (n_steps, n_challenges) = (usize::from(STORY_LENGTHS[index]), usize::from(CHALLENGE_COUNTS[index]));
         let is_finished = self.contains(Kind::Story, lab.id, "");
         let step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
-        let goals = self.entries.iter().filter(|entry| entry.kind == Kind::Goal && entry.subject == lab.id);
+        let is_challenge =
+            |entry: &&Entry| matches!(entry.kind, Kind::Goal | Kind::Prediction) && entry.subject == lab.id;
         LabProgress {
             is_finished,
             step: step.filter(|_| !is_finished).map(|step| step.min(n_steps)),
             n_steps,
-            n_reached: goals.count().min(n_goals),
-            n_goals,
+            n_solved: self.entries.iter().filter(is_challenge).count().min(n_challenges),
+            n_challenges,
         }
     }
 
@@ -184,19 +179,14 @@ mod tests {
     #[test]
     fn every_task_of_every_lab_can_be_saved_and_is_counted() {
         for lab in LABS {
-            let challenges = content::challenges_of(lab.id).iter().map(|challenge| challenge.id);
-            let goals: Vec<String> = live_goal_ids(lab.id)
-                .iter()
-                .copied()
-                .chain(challenges)
-                .map(|id| format!("goal,{},{id},1", lab.id))
-                .collect();
-            let presets =
-                content::presets_of(lab.id).iter().map(|preset| format!(" prediction,{},{},1", lab.id, preset.id));
-            let entries = format!("step,{},99,1 {}{}", lab.id, goals.join(" "), presets.collect::<String>());
-            let (n_steps, n_goals) = (content::story_steps(lab.id).len(), goals.len());
+            let exercises = content::exercises(lab.id);
+            let entry = |challenge: &content::Exercise| {
+                format!(" {},{},{},1", if challenge.is_goal() { "goal" } else { "prediction" }, lab.id, challenge.id)
+            };
+            let entries = format!("step,{},99,1{}", lab.id, exercises.challenges.iter().map(entry).collect::<String>());
+            let (n_steps, n_challenges) = (exercises.story.len(), exercises.challenges.len());
             let expected =
-                LabProgress { is_finished: false, step: Some(n_steps), n_steps, n_reached: n_goals, n_goals };
+                LabProgress { is_finished: false, step: Some(n_steps), n_steps, n_solved: n_challenges, n_challenges };
             assert_eq!(activity(&entries).lab(lab), expected, "{}", lab.id);
         }
     }

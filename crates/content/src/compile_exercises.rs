@@ -1,0 +1,150 @@
+//! Converts the story steps, presets and challenges of the content files into each lab's [`LabExercises`].
+
+use std::collections::BTreeMap;
+
+use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Requirement, Scene};
+use crate::load::{Content, TopicContent};
+use crate::schema::{Challenge, Preset, StoryStep};
+
+/// Returns a lab's exercises.
+pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
+    let (mut goals, mut predictions) = (Vec::new(), Vec::new());
+    for entry in &content.topics {
+        let challenges = entry.challenges.iter().filter(|challenge| lab_or_first(&challenge.lab, entry) == lab);
+        goals.extend(challenges.map(goal));
+        let presets = entry.presets.iter().filter(|preset| lab_or_first(&preset.lab, entry) == lab);
+        predictions.extend(presets.map(|preset| prediction(preset, content)));
+    }
+    let challenges = in_list_order(goals, predictions);
+    let mut stories = content.topics.iter().flat_map(|entry| &entry.stories);
+    let Some(story) = stories.find(|story| story.lab.get_ref() == lab) else {
+        return LabExercises { challenges, ..LabExercises::default() };
+    };
+    // A question without a scenario shows the previous step's run.
+    let mut query = "";
+    let steps = story.steps.iter().map(|step| {
+        query = step.scenario.as_deref().unwrap_or(query);
+        story_step(step, query)
+    });
+    LabExercises {
+        story: steps.collect(),
+        learned: story.learned.iter().map(|sentence| prose(sentence)).collect(),
+        play: Exercise { scene: scene(&story.play_scenario), prompt: prose(&story.play), ..Exercise::default() },
+        challenges,
+    }
+}
+
+/// Orders the challenges so that those listed before "More" are half goals and half predictions, if there are enough.
+fn in_list_order(mut goals: Vec<Exercise>, mut predictions: Vec<Exercise>) -> Vec<Exercise> {
+    let n_goals = goals.len().min((N_LISTED / 2).max(N_LISTED.saturating_sub(predictions.len())));
+    let more_goals = goals.split_off(n_goals);
+    let more_predictions = predictions.split_off(predictions.len().min(N_LISTED - n_goals));
+    [goals, predictions, more_goals, more_predictions].concat()
+}
+
+fn story_step(step: &StoryStep, query: &str) -> Exercise {
+    let choices: Vec<String> = step.choices.iter().map(|choice| prose(&choice.text)).collect();
+    let answer = match (choices.is_empty(), step.goal.is_empty()) {
+        (false, _) => Answer::Choice { choices, correct: 0, misconception: String::new() },
+        (true, false) => requirements(&step.goal, &[]),
+        (true, true) => Answer::None,
+    };
+    Exercise {
+        scene: Scene { from_ms: step.from_ms.into(), ..scene(query) },
+        prompt: prose(&step.say),
+        answer,
+        controls: step.control.split_whitespace().map(str::to_owned).collect(),
+        other_values: step.enough.clone(),
+        solution: step.solution.as_deref().map(one_line),
+        takeaway: prose(&step.then),
+        next: prose(&step.next),
+        ..Exercise::default()
+    }
+}
+
+fn prediction(preset: &Preset, content: &Content) -> Exercise {
+    Exercise {
+        id: preset.id.get_ref().clone(),
+        title: one_line(&preset.title),
+        scene: Scene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
+        prompt: prose(&preset.question),
+        answer: Answer::Choice {
+            choices: preset.choices.iter().map(|choice| prose(choice)).collect(),
+            correct: preset.correct,
+            misconception: preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default(),
+        },
+        takeaway: prose(&preset.claim),
+        ..Exercise::default()
+    }
+}
+
+/// Returns the text of the myth or misconception that a preset refutes.
+fn refuted_claim(id: &str, content: &Content) -> Option<String> {
+    let myth = content.myths.iter().find(|myth| myth.id.get_ref() == id);
+    let misconception = content.misconceptions.iter().find(|misconception| misconception.id.get_ref() == id);
+    let myth = myth.map(|myth| format!("A common myth: “{}”", one_line(&myth.says)));
+    myth.or_else(|| misconception.map(|misconception| format!("A common mistake: “{}”", one_line(&misconception.name))))
+}
+
+fn goal(challenge: &Challenge) -> Exercise {
+    Exercise {
+        id: challenge.id.get_ref().clone(),
+        title: one_line(&challenge.title),
+        scene: scene(&challenge.start),
+        prompt: prose(&challenge.goal),
+        answer: match &challenge.count {
+            Some(count) => Answer::Count { of: count.of.clone(), needed: count.needed },
+            None => requirements(&challenge.conditions, &challenge.keep),
+        },
+        controls: challenge.controls.clone(),
+        hint: prose(&challenge.hint),
+        solution: Some(one_line(&challenge.solution)),
+        takeaway: prose(&challenge.takeaway),
+        ..Exercise::default()
+    }
+}
+
+fn requirements(conditions: &BTreeMap<String, toml::Value>, kept: &[String]) -> Answer {
+    let requirement = |(name, value): (&String, &toml::Value)| Requirement {
+        name: name.clone(),
+        value: value.as_str().map_or_else(|| value.to_string(), one_line),
+        is_kept: kept.contains(name),
+    };
+    Answer::Requirements(conditions.iter().map(requirement).collect())
+}
+
+fn scene(query: &str) -> Scene {
+    Scene { query: one_line(query), ..Scene::default() }
+}
+
+/// Collapses the whitespace of a TOML string that may span several lines.
+fn one_line(text: &str) -> String {
+    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Like [`one_line`], with non-breaking spaces that keep an equation on one line.
+fn prose(text: &str) -> String {
+    one_line(text).replace(" = ", "\u{a0}=\u{a0}")
+}
+
+fn lab_or_first<'a>(lab: &'a Option<String>, entry: &'a TopicContent) -> &'a str {
+    lab.as_deref().or(entry.topic.labs.first().map(String::as_str)).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_listed_challenges_are_goals_and_predictions_in_equal_parts() {
+        let order = |n_goals: usize, n_predictions: usize| {
+            let of_kind = |kind: &str, n| vec![Exercise { id: kind.to_owned(), ..Exercise::default() }; n];
+            let all = in_list_order(of_kind("g", n_goals), of_kind("p", n_predictions));
+            all.into_iter().map(|challenge| challenge.id).collect::<String>()
+        };
+        assert_eq!(order(6, 6), "ggggppppggpp");
+        assert_eq!(order(2, 7), "ggppppppp");
+        assert_eq!(order(7, 2), "ggggggppg");
+        assert_eq!(order(0, 1), "p");
+    }
+}

@@ -1,0 +1,162 @@
+//! The one type behind story steps, predictions and goals: a scene, a prompt and what counts as an answer.
+
+use serde::{Deserialize, Serialize};
+
+/// Something that a lab shows or asks.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Exercise {
+    /// Its name in URLs and saved progress. Empty for a story step, which is known by its number.
+    pub id: String,
+    /// Its name in the list of challenges.
+    pub title: String,
+    /// The run that it opens.
+    pub scene: Scene,
+    /// The sentence, question or task. Like the hint and the takeaway, it may link glossary terms.
+    pub prompt: String,
+    /// What counts as an answer.
+    pub answer: Answer,
+    /// The keys of the settings that it needs. A story step highlights them, and a goal brings them beside the picture.
+    pub controls: Vec<String>,
+    /// Other values of a story step's control for which its text is still true.
+    pub other_values: Vec<String>,
+    /// A nudge towards the solution, or empty.
+    pub hint: String,
+    /// The unencoded query of a run that reaches the goal.
+    pub solution: Option<String>,
+    /// What the run has shown. It appears once the run has played or the goal is reached.
+    pub takeaway: String,
+    /// The label of the button that leaves a story step.
+    pub next: String,
+}
+
+/// A run, and the part of it that an exercise plays.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Scene {
+    /// The lab's query string, not percent-encoded. Empty for the lab's defaults.
+    pub query: String,
+    /// Where playback starts, in milliseconds. A prediction waits here for its answer.
+    pub from_ms: u64,
+    /// Where playback stops, in milliseconds. By default that is the query's playhead, or else the end of the run.
+    pub until_ms: Option<u64>,
+}
+
+/// What counts as an answer to an [`Exercise`].
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub enum Answer {
+    /// Nothing: the student watches.
+    #[default]
+    None,
+    /// One of a few predictions.
+    Choice {
+        /// The buttons' labels.
+        choices: Vec<String>,
+        /// Index into `choices`.
+        correct: usize,
+        /// The belief that the run refutes, as a sentence that marks it as false, or empty.
+        misconception: String,
+    },
+    /// Whatever the class says. The lecturer then reveals the run.
+    Spoken,
+    /// A finished run that meets every requirement.
+    Requirements(Vec<Requirement>),
+    /// A live run in which something has happened often enough.
+    Count {
+        /// The name of one of the lab's counters.
+        of: String,
+        /// The count that reaches the goal.
+        needed: u32,
+    },
+}
+
+/// A condition of a goal, which its lab evaluates: `availability_min` with the value `99.99`.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Requirement {
+    /// The condition's name.
+    pub name: String,
+    /// Its parameter.
+    pub value: String,
+    /// Whether it holds at the start, and so is shown only once the student breaks it.
+    pub is_kept: bool,
+}
+
+/// A lab's story, Play mode and challenges.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct LabExercises {
+    /// The story's steps.
+    pub story: Vec<Exercise>,
+    /// The sentences of the summary after the last step.
+    pub learned: Vec<String>,
+    /// The scene that Play starts in, and what to try there.
+    pub play: Exercise,
+    /// The goals and predictions, in the order of their list.
+    pub challenges: Vec<Exercise>,
+}
+
+/// The number of challenges that a lab lists before "More".
+pub const N_LISTED: usize = 8;
+
+impl Exercise {
+    /// Returns whether the student predicts its outcome.
+    pub fn is_question(&self) -> bool {
+        matches!(self.answer, Answer::Choice { .. } | Answer::Spoken)
+    }
+
+    /// Returns whether the student must bring about a run.
+    pub fn is_goal(&self) -> bool {
+        matches!(self.answer, Answer::Requirements(_) | Answer::Count { .. })
+    }
+
+    /// Returns a prediction's choices.
+    pub fn choices(&self) -> &[String] {
+        if let Answer::Choice { choices, .. } = &self.answer { choices } else { &[] }
+    }
+
+    /// Returns the index of a prediction's correct choice.
+    pub fn correct(&self) -> Option<usize> {
+        if let Answer::Choice { correct, .. } = self.answer { Some(correct) } else { None }
+    }
+
+    /// Returns the conditions of a goal that is judged on a finished run.
+    pub fn requirements(&self) -> &[Requirement] {
+        if let Answer::Requirements(requirements) = &self.answer { requirements } else { &[] }
+    }
+}
+
+impl Requirement {
+    /// Formats it as the embed option `goal` does: `writes_min:2`.
+    pub fn to_option(&self) -> String {
+        format!("{}:{}", self.name, self.value)
+    }
+}
+
+impl LabExercises {
+    /// Looks up a goal or prediction by id.
+    pub fn challenge(&self, id: &str) -> Option<&Exercise> {
+        self.challenges.iter().find(|challenge| challenge.id == id)
+    }
+
+    /// Returns the predictions, in teaching order.
+    pub fn predictions(&self) -> impl DoubleEndedIterator<Item = &Exercise> + Clone {
+        self.challenges.iter().filter(|challenge| challenge.is_question())
+    }
+
+    /// Returns the goals, easiest first.
+    pub fn goals(&self) -> impl DoubleEndedIterator<Item = &Exercise> + Clone {
+        self.challenges.iter().filter(|challenge| challenge.is_goal())
+    }
+
+    /// Serialises the exercises with postcard.
+    pub fn encode(&self) -> Vec<u8> {
+        postcard::to_allocvec(self).expect("strings and lists always serialise")
+    }
+
+    /// Deserialises the exercises. Returns `None` if they are truncated or from another version.
+    pub fn decode(bytes: &[u8]) -> Option<LabExercises> {
+        postcard::from_bytes(bytes).ok()
+    }
+}
+
+/// Returns the name of the file that has a lab's encoded exercises.
+pub fn exercises_file(lab: &str) -> String {
+    format!("exercises-{lab}.bin")
+}

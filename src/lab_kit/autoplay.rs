@@ -1,0 +1,76 @@
+//! What the playhead does when a step, a question or another scene opens.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::page_state::{Cause, Mode, Phase, scene};
+use super::session::Session;
+use super::setting::Config;
+use crate::content::{self, Exercise};
+use crate::viz::playback::{PlaySegment, Playhead};
+
+/// Estimated reading time of a caption, in milliseconds: a fixed cost plus a cost per word. Generous, because many
+/// students are not native speakers.
+const READING_BASE_MS: u64 = 1_500;
+const READING_PER_WORD_MS: u64 = 300;
+/// How long the run that answers a challenge's question takes, in milliseconds.
+const ANSWER_MS: u64 = 4_000;
+
+/// Starts playback as the mode requires, whenever the state calls for it. Returns the updated playhead.
+///
+/// Moving it in an effect would first render the end of the run, and a slow device would flash the answer.
+#[hook]
+pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
+    let (mode, n_cues) = (session.mode(), session.state.n_cues);
+    let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
+    match (mode, segment(C::LAB, mode)) {
+        // On every render, because a slow run arrives later and may be longer than the one before.
+        (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() => {
+            playhead.jumped(start_time(exercise), false)
+        }
+        _ if !is_new => playhead,
+        (_, Some(segment)) => playhead.playing(segment),
+        _ if playhead.is_open_ended() => playhead,
+        (Mode::Challenge { phase: Phase::Answered(_), .. }, _) => {
+            playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
+        }
+        (Mode::Story { phase: Phase::TakenOver, .. }, _) if session.state.cause == Cause::Edit => {
+            playhead.playing(PlaySegment { from: None, until: None, lasts_ms: None })
+        }
+        _ => playhead.returned(),
+    }
+}
+
+/// Returns the part of the run that a mode plays. A finite step lasts as long as its caption takes to read, and a live
+/// run has its own pace.
+pub fn segment(lab: &str, mode: &Mode) -> Option<PlaySegment> {
+    let (exercise, phase) = mode.exercise()?;
+    let is_live = exercise.scene.query.contains("live=");
+    let lasts_ms = match (mode, phase) {
+        (&Mode::Story { index, step, .. }, _) => {
+            let before = index.checked_sub(1).map(|before| &content::exercises(lab).story[before]);
+            if step.is_question() && before.is_some_and(|before| before.scene.query == step.scene.query) {
+                return None;
+            }
+            READING_BASE_MS + step.prompt.split_whitespace().count() as u64 * READING_PER_WORD_MS
+        }
+        (_, Phase::Answered(_)) if mode.is_prediction() => ANSWER_MS,
+        _ => return None,
+    };
+    let until = scene::end_time(&exercise.scene);
+    Some(PlaySegment { from: Some(start_time(exercise)), until, lasts_ms: (!is_live).then_some(lasts_ms) })
+}
+
+/// Returns whether the run has played as far as an exercise shows it. A picture without playback always has.
+pub fn has_played(exercise: &Exercise, playhead: Option<&Playhead>) -> bool {
+    playhead.is_none_or(|playhead| playhead.at >= end_time(exercise, playhead))
+}
+
+/// Returns the time at which an exercise's run stops.
+pub fn end_time(exercise: &Exercise, playhead: &Playhead) -> Tick {
+    scene::end_time(&exercise.scene).unwrap_or(playhead.end).min(playhead.end)
+}
+
+fn start_time(exercise: &Exercise) -> Tick {
+    Tick(exercise.scene.from_ms * 1_000)
+}

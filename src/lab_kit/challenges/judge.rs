@@ -1,0 +1,57 @@
+//! Judges a goal on the run that is on screen.
+
+use std::rc::Rc;
+
+use crate::content::{Answer, Exercise, Requirement};
+
+/// One condition of a goal, evaluated against the current run.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Condition {
+    pub text: String,
+    pub is_met: bool,
+}
+
+/// What a lab can say about the run on screen. Each function returns `None` for a name that it does not know.
+#[derive(Clone)]
+pub enum Judge {
+    /// Evaluates a condition on a finished run, from its name and value. The key identifies the settings and the run.
+    Finished { memo_key: Rc<str>, condition: Rc<ConditionFn> },
+    /// Counts how often something has happened in a live run since the start of a goal.
+    Live(Rc<CountFn>),
+}
+
+type ConditionFn = dyn Fn(&str, &str) -> Option<Condition>;
+type CountFn = dyn Fn(&Exercise, &str) -> Option<u32>;
+
+/// How far a run is from a goal.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Judgement {
+    /// The goal's conditions. Those that the lab does not know are left out; the tests check that there are none.
+    pub conditions: Vec<(Requirement, Condition)>,
+    /// In a live run, the count so far and the count that is needed.
+    pub count: Option<(u32, u32)>,
+}
+
+impl Judge {
+    pub fn judge(&self, goal: &Exercise) -> Judgement {
+        match (self, &goal.answer) {
+            (Judge::Finished { condition, .. }, Answer::Requirements(requirements)) => {
+                let evaluate = |it: &Requirement| Some((it.clone(), condition(&it.name, &it.value)?));
+                Judgement { conditions: requirements.iter().filter_map(evaluate).collect(), count: None }
+            }
+            (Judge::Live(count), Answer::Count { of, needed }) => {
+                Judgement { conditions: Vec::new(), count: count(goal, of).map(|n| (n.min(*needed), *needed)) }
+            }
+            _ => Judgement::default(),
+        }
+    }
+}
+
+impl Judgement {
+    pub fn is_met(&self) -> bool {
+        match self.count {
+            Some((n, needed)) => n >= needed,
+            None => !self.conditions.is_empty() && self.conditions.iter().all(|(_, condition)| condition.is_met),
+        }
+    }
+}

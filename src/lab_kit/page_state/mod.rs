@@ -1,0 +1,295 @@
+//! The state of a lab page: its [`Mode`], the scene in the picture, and the undo history.
+//!
+//! [`PageState::reduce`] is the only way to change it, and uses no browser API. The mode is never inferred from the
+//! scene: a press names the mode, and the mode brings its scene. `url` maps the state to the query string and back.
+
+mod mode;
+mod moves;
+pub mod scene;
+mod url;
+
+use std::rc::Rc;
+
+pub use self::mode::{Help, Mode, Move, Phase};
+pub use self::url::{KEYS, scene_in_link, scene_query};
+use super::setting::Config;
+use crate::content::{self, Answer, Exercise, LabExercises};
+use crate::platform::embed;
+use crate::platform::query::QueryWarning;
+
+/// Maximum depth of the undo stack.
+const UNDO_MAX: usize = 200;
+
+/// The options of an embed that affect the state. The default is a standalone page.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct HostOptions {
+    pub is_embedded: bool,
+    /// Whether the host has asked for something that replaces the story: a lock, a goal or a preset.
+    pub replaces_story: bool,
+    /// The keys of the locked settings, separated by commas.
+    pub locked_keys: Option<String>,
+    /// The id of the prediction to open.
+    pub preset: Option<String>,
+}
+
+/// A mode with its scene. Undo restores both, so text and picture always belong together.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Screen<C> {
+    pub scene: C,
+    pub mode: Mode,
+}
+
+/// A screen with its undo and redo stacks.
+#[derive(Debug, Clone, PartialEq)]
+struct History<C> {
+    // First field, because states are compared on every edit and this one differs soonest.
+    present: Screen<C>,
+    past: Vec<Rc<Screen<C>>>,
+    future: Vec<Rc<Screen<C>>>,
+}
+
+/// What made the latest change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    /// A URL was opened.
+    Link,
+    Move,
+    /// The user changed the scene by hand.
+    Edit,
+}
+
+/// Everything that a lab page shows.
+#[derive(Debug, Clone, PartialEq)]
+pub struct PageState<C> {
+    history: History<C>,
+    /// Play's scene and undo history, while the story or a challenge is open.
+    parked_play: Option<Rc<History<C>>>,
+    /// The scene that Play starts in.
+    play_start: Rc<C>,
+    /// Index of the step at which the story was left.
+    bookmark: usize,
+    pub is_presented: bool,
+    /// Whether the page has a story. An embed has none if its host asked for something specific.
+    pub offers_story: bool,
+    /// The challenges solved without being shown the answer, since the page was opened.
+    pub solved: Vec<&'static Exercise>,
+    /// Warnings about invalid parts of the URL.
+    pub warnings: Vec<QueryWarning>,
+    pub cause: Cause,
+    /// Counts the changes after which playback starts afresh.
+    pub n_cues: u32,
+    host: HostOptions,
+}
+
+/// A change to the scene. It is applied to the latest state, which may be newer than the last render.
+pub type Change<C> = Box<dyn FnOnce(&mut C)>;
+
+/// Anything that changes a [`PageState`].
+pub enum Action<C> {
+    Move(Move),
+    /// Changes the scene. Within a gesture (a drag) it joins the current undo step; otherwise it starts a new one.
+    Edit {
+        is_gesture: bool,
+        change: Change<C>,
+    },
+    /// Replaces the scene, and plays it afresh even if it is the same.
+    Restart(C),
+    /// Opens a scene in Play.
+    OpenInPlay(C),
+    /// Changes view state that does not affect the run, such as the playhead.
+    UpdateView(Change<C>),
+    /// Opens a query string.
+    Open(String),
+}
+
+impl<C> History<C> {
+    fn new(present: Screen<C>) -> History<C> {
+        History { present, past: Vec::new(), future: Vec::new() }
+    }
+}
+
+impl<C: Config> History<C> {
+    /// Shows `next` as a new undo step.
+    fn push(&mut self, next: Screen<C>) {
+        if next != self.present {
+            self.past.push(Rc::new(std::mem::replace(&mut self.present, next)));
+            self.past.drain(..self.past.len().saturating_sub(UNDO_MAX));
+            self.future.clear();
+        }
+    }
+
+    fn undo(&mut self) {
+        if let Some(before) = self.past.pop() {
+            self.future.push(Rc::new(std::mem::replace(&mut self.present, Rc::unwrap_or_clone(before))));
+        }
+    }
+
+    fn redo(&mut self) {
+        if let Some(after) = self.future.pop() {
+            self.past.push(Rc::new(std::mem::replace(&mut self.present, Rc::unwrap_or_clone(after))));
+        }
+    }
+}
+
+impl<C: Config> PageState<C> {
+    pub fn screen(&self) -> &Screen<C> {
+        &self.history.present
+    }
+
+    pub fn mode(&self) -> &Mode {
+        &self.screen().mode
+    }
+
+    pub fn scene(&self) -> &C {
+        &self.screen().scene
+    }
+
+    pub fn can_undo(&self) -> bool {
+        !self.history.past.is_empty()
+    }
+
+    pub fn can_redo(&self) -> bool {
+        !self.history.future.is_empty()
+    }
+
+    /// Returns the step that the story's main button leads to, if there is such a button.
+    pub fn next_step(&self) -> Option<(usize, &'static Exercise)> {
+        match *self.mode() {
+            Mode::Story { index, step, phase } if phase != Phase::TakenOver && !step.is_question() => {
+                Some((index + 1, Self::exercises().story.get(index + 1)?))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the state after `action`.
+    pub fn reduce(&self, action: Action<C>) -> PageState<C> {
+        let mut next = self.clone();
+        match action {
+            Action::Move(pressed) => next.apply_move(pressed),
+            Action::Edit { is_gesture, change } => {
+                let mut scene = self.scene().clone();
+                scene.clear_fingerprint();
+                change(&mut scene);
+                next.edit(scene, is_gesture);
+            }
+            Action::Restart(scene) => {
+                next.edit(scene, false);
+                (next.cause, next.n_cues) = (Cause::Move, self.n_cues + 1);
+            }
+            Action::OpenInPlay(scene) => next.open_in_play(scene, Cause::Move),
+            Action::UpdateView(change) => next.update_view(change),
+            Action::Open(query) => next.open(&query),
+        }
+        if let Mode::Story { index, .. } = *next.mode() {
+            next.bookmark = index;
+        }
+        next.enforce_locks(self)
+    }
+
+    fn exercises() -> &'static LabExercises {
+        content::exercises(C::LAB)
+    }
+
+    /// Applies a change of view. A text that is about one run does not let it turn into another unnoticed.
+    fn update_view(&mut self, change: Change<C>) {
+        let mut scene = self.scene().clone();
+        change(&mut scene);
+        if self.mode().runs_on() && !self.mode().is_prediction() || scene::is_same(&scene, self.scene()) {
+            self.history.present.scene = scene;
+        } else if scene::live_until(&scene) == scene::live_until(self.scene()) {
+            self.edit(scene, true);
+        }
+    }
+
+    /// Shows a scene that the user has made by hand.
+    fn edit(&mut self, scene: C, is_gesture: bool) {
+        if scene == *self.scene() {
+            return;
+        }
+        let Some(mode) = self.mode_after_edit(&scene) else { return self.open_in_play(scene, Cause::Edit) };
+        // A step plays again for its new scene, and one that has just been taken over plays to its end.
+        let was_taken_over = matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. });
+        self.n_cues += u32::from(mode.is_story() && !(was_taken_over && mode == *self.mode()));
+        match is_gesture {
+            true => self.history.present = Screen { scene, mode },
+            false => self.history.push(Screen { scene, mode }),
+        }
+        self.cause = Cause::Edit;
+        self.warnings.clear();
+    }
+
+    /// Returns the mode in which the user carries on with an edited scene, or `None` if they have left for Play.
+    fn mode_after_edit(&self, scene: &C) -> Option<Mode> {
+        let is_live = scene::live_until(scene).is_some();
+        let mut mode = match self.mode() {
+            Mode::Play => Mode::Play,
+            &Mode::Story { index, step, phase } => Self::story_after_edit(index, step, phase, scene),
+            Mode::Summary | Mode::ChallengeList => return None,
+            challenge @ Mode::Challenge { exercise, .. } => match exercise.answer {
+                Answer::Spoken => challenge.clone(),
+                Answer::Requirements(_) if !is_live => challenge.clone(),
+                Answer::Count { .. } if is_live => challenge.clone(),
+                _ => return None,
+            },
+        };
+        // A finished run is judged afresh. In a live run, what has happened stays true.
+        if let Some(Phase::Attempt { is_reached, .. }) = mode.phase_mut() {
+            *is_reached &= is_live;
+        }
+        Some(mode)
+    }
+
+    /// Doing by hand what a step's button says counts as pressing it. A scene that fits neither step is taken over.
+    fn story_after_edit(index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
+        let stay =
+            Mode::Story { index, step, phase: if phase == Phase::TakenOver { Phase::start(step) } else { phase } };
+        let next = Self::exercises().story.get(index + 1).filter(|_| !step.is_question());
+        let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
+        let is_own = |step: &Exercise| scene::is_same(scene, &scene::parse(&step.scene.query));
+        match next {
+            _ if is_own(step) => stay,
+            Some(next) if is_own(next) => advance(next),
+            _ if scene::fits(scene, step) => stay,
+            Some(next) if !next.is_goal() && scene::fits(scene, next) => advance(next),
+            _ => Mode::Story { index, step, phase: Phase::TakenOver },
+        }
+    }
+
+    /// Opens a screen of the story or a challenge. It has an undo history of its own, and Play's is kept for later.
+    fn enter(&mut self, screen: Screen<C>) {
+        let mut left = std::mem::replace(&mut self.history, History::new(screen));
+        if matches!(left.present.mode, Mode::Play | Mode::ChallengeList) {
+            left.present.mode = Mode::Play;
+            self.parked_play = Some(Rc::new(left));
+        }
+    }
+
+    /// Returns to Play as it was left, or opens its starting scene.
+    fn return_to_play(&mut self) {
+        if !matches!(self.mode(), Mode::Play | Mode::ChallengeList) {
+            let start = || History::new(Screen { scene: (*self.play_start).clone(), mode: Mode::Play });
+            self.history = self.parked_play.clone().map_or_else(start, Rc::unwrap_or_clone);
+        }
+        self.parked_play = None;
+        self.history.present.mode = Mode::Play;
+    }
+
+    /// Shows a scene in Play. Undo returns to the scene that Play had before.
+    fn open_in_play(&mut self, scene: C, cause: Cause) {
+        self.return_to_play();
+        self.history.push(Screen { scene, mode: Mode::Play });
+        self.n_cues += u32::from(cause != Cause::Edit);
+        self.cause = cause;
+        self.warnings.clear();
+    }
+
+    /// Restores the settings that the embed's host has locked. Rejects the change if the result would be invalid.
+    fn enforce_locks(mut self, before: &PageState<C>) -> PageState<C> {
+        let Some(keys) = &self.host.locked_keys else { return self };
+        let (scene, warnings) =
+            C::from_query(&embed::apply_locks(keys, &self.scene().to_query(), &before.scene().to_query()));
+        self.history.present.scene = scene;
+        if warnings.is_empty() { self } else { before.clone() }
+    }
+}

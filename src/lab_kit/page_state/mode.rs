@@ -1,0 +1,161 @@
+//! What a lab page is showing, apart from its scene, and the presses that change that.
+
+use std::borrow::Cow;
+
+use crate::content::{Answer, Exercise};
+
+/// The part of a lab that is open.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Mode {
+    /// The story's step with this index.
+    Story {
+        index: usize,
+        step: &'static Exercise,
+        phase: Phase,
+    },
+    /// "What you learned", beside the last step's run.
+    Summary,
+    Play,
+    /// The list of challenges, beside Play's scene.
+    ChallengeList,
+    /// A goal, a prediction, or the question that a lecturer has typed in presenter mode.
+    Challenge {
+        exercise: Cow<'static, Exercise>,
+        phase: Phase,
+    },
+}
+
+/// How far the student is with an exercise.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Phase {
+    /// A step is playing, or a question waits for its answer.
+    Open,
+    /// The run answers a question, with the index of the student's choice. In a story, the question was the step before.
+    Answered(Option<usize>),
+    /// The student works on a goal.
+    Attempt { help: Help, is_reached: bool },
+    /// The student has changed a story step's scene, so that its text no longer applies.
+    TakenOver,
+}
+
+/// The help that the student has had with a goal.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Help {
+    None,
+    Hint,
+    Solution,
+}
+
+/// A press that needs no knowledge of the lab's settings.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Move {
+    /// Opens the step with this index, or the summary if there is no such step.
+    OpenStep(usize),
+    /// Opens the step at which the story was left.
+    ResumeStory,
+    Play,
+    /// Takes the scene on screen into Play.
+    Explore,
+    ListChallenges,
+    OpenChallenge(&'static Exercise),
+    /// Answers the open question with the index of a choice, or with `None` just reveals its run.
+    Answer(Option<usize>),
+    Replay,
+    Hint,
+    ShowSolution,
+    /// Returns to the beginning of the story, of Play or of the challenge.
+    StartAgain,
+    /// Reports that the run on screen meets the open goal.
+    GoalReached,
+    /// Sets the lecturer's own question. An empty one removes it.
+    Ask(String),
+    EndPresentation,
+    Undo,
+    Redo,
+}
+
+impl Phase {
+    /// Returns the phase in which an exercise opens.
+    pub fn start(exercise: &Exercise) -> Phase {
+        if exercise.is_goal() { Phase::Attempt { help: Help::None, is_reached: false } } else { Phase::Open }
+    }
+}
+
+impl Mode {
+    /// Creates the mode of a lecturer's own question, before its run is revealed.
+    pub(super) fn own_question(prompt: String) -> Mode {
+        let exercise = Cow::Owned(Exercise { prompt, answer: Answer::Spoken, ..Exercise::default() });
+        Mode::Challenge { exercise, phase: Phase::Open }
+    }
+
+    /// Returns the exercise whose text is on screen, with its phase.
+    pub fn exercise(&self) -> Option<(&Exercise, Phase)> {
+        match self {
+            Mode::Story { phase: Phase::TakenOver, .. } | Mode::Summary | Mode::Play | Mode::ChallengeList => None,
+            Mode::Story { step, phase, .. } => Some((step, *phase)),
+            Mode::Challenge { exercise, phase } => Some((exercise, *phase)),
+        }
+    }
+
+    pub(super) fn phase_mut(&mut self) -> Option<&mut Phase> {
+        match self {
+            Mode::Story { phase, .. } | Mode::Challenge { phase, .. } => Some(phase),
+            Mode::Summary | Mode::Play | Mode::ChallengeList => None,
+        }
+    }
+
+    /// Returns whether a question is open. Its outcome must then be hidden, and at no other time.
+    pub fn is_asking(&self) -> bool {
+        self.exercise().is_some_and(|(exercise, phase)| exercise.is_question() && phase == Phase::Open)
+    }
+
+    /// Returns the goal that the student is working on.
+    pub fn goal(&self) -> Option<&Exercise> {
+        self.exercise().map(|(exercise, _)| exercise).filter(|exercise| exercise.is_goal())
+    }
+
+    pub fn is_goal_reached(&self) -> bool {
+        matches!(self.exercise(), Some((_, Phase::Attempt { is_reached: true, .. })))
+    }
+
+    /// Returns whether one of the lab's predictions is open, answered or not.
+    pub fn is_prediction(&self) -> bool {
+        matches!(self, Mode::Challenge { exercise, .. } if !exercise.choices().is_empty())
+    }
+
+    /// Returns the text of the lecturer's own question.
+    pub fn own_prompt(&self) -> Option<&str> {
+        self.exercise().filter(|(exercise, _)| exercise.answer == Answer::Spoken).map(|(own, _)| own.prompt.as_str())
+    }
+
+    /// Returns the keys of the settings that the open challenge brings beside the picture.
+    pub fn brought_controls(&self) -> &[String] {
+        if let Mode::Challenge { exercise, .. } = self { &exercise.controls } else { &[] }
+    }
+
+    pub fn is_story(&self) -> bool {
+        matches!(self, Mode::Story { .. } | Mode::Summary)
+    }
+
+    pub fn is_challenges(&self) -> bool {
+        matches!(self, Mode::ChallengeList | Mode::Challenge { .. })
+    }
+
+    /// Returns whether a live run carries on by itself, instead of stopping where the text has got to.
+    pub fn runs_on(&self) -> bool {
+        match self {
+            Mode::Story { phase, .. } => *phase == Phase::TakenOver,
+            Mode::Summary | Mode::ChallengeList => false,
+            Mode::Play => true,
+            Mode::Challenge { phase, .. } => *phase != Phase::Open,
+        }
+    }
+
+    /// Returns whether the browser's Back button treats both modes as one page: the story is one, whatever its step.
+    pub fn is_same_place(&self, other: &Mode) -> bool {
+        match (self, other) {
+            (Mode::Challenge { exercise, .. }, Mode::Challenge { exercise: other, .. }) => exercise.id == other.id,
+            _ => self == other || self.is_story() && other.is_story(),
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! The transitions between the modes of a lab page, and between the phases of an exercise.
+
+use std::borrow::Cow;
+
+use faultline_model::tick::Tick;
+
+use super::{Cause, Help, Mode, Move, PageState, Phase, Screen, scene};
+use crate::content::Exercise;
+use crate::lab_kit::setting::Config;
+
+impl<C: Config> PageState<C> {
+    pub(super) fn apply_move(&mut self, pressed: Move) {
+        match pressed {
+            // These four leave playback as it is.
+            Move::GoalReached => return self.reach_goal(),
+            Move::Hint => return self.give_hint(),
+            Move::Ask(prompt) => return self.ask(prompt),
+            Move::EndPresentation => return self.end_presentation(),
+            Move::OpenStep(index) => self.open_step(index, None),
+            Move::ResumeStory => self.open_step(self.bookmark, None),
+            Move::Play => self.play(),
+            Move::Explore => self.open_in_play(self.scene().clone(), Cause::Move),
+            Move::ListChallenges => {
+                self.play();
+                self.history.present.mode = Mode::ChallengeList;
+            }
+            Move::OpenChallenge(exercise) => self.open_challenge(exercise),
+            Move::Answer(choice) => self.answer(choice),
+            Move::Replay => {}
+            Move::ShowSolution => self.show_solution(),
+            Move::StartAgain => self.start_again(),
+            Move::Undo => self.history.undo(),
+            Move::Redo => self.history.redo(),
+        }
+        (self.cause, self.n_cues) = (Cause::Move, self.n_cues + 1);
+        self.warnings.clear();
+    }
+
+    /// Returns the screen of the step with this index, or of the summary if there is no such step.
+    pub(super) fn step_screen(index: usize, guess: Option<usize>) -> Option<Screen<C>> {
+        let story = &Self::exercises().story;
+        let scene = scene::parse(&story.get(index).or(story.last())?.scene.query);
+        let Some(step) = story.get(index) else { return Some(Screen { scene, mode: Mode::Summary }) };
+        let phase = match Phase::start(step) {
+            Phase::Open if guess.is_some() => Phase::Answered(guess),
+            start => start,
+        };
+        Some(Screen { scene, mode: Mode::Story { index, step, phase } })
+    }
+
+    /// Returns the screen on which a challenge opens.
+    pub(super) fn challenge_screen(exercise: &'static Exercise) -> Screen<C> {
+        let mut scene = scene::parse(&exercise.scene.query);
+        if let Some(until_ms) = exercise.scene.until_ms {
+            scene = scene::with_playhead(scene, Tick(until_ms * 1_000));
+        }
+        Screen { scene, mode: Mode::Challenge { exercise: Cow::Borrowed(exercise), phase: Phase::start(exercise) } }
+    }
+
+    fn open_step(&mut self, index: usize, guess: Option<usize>) {
+        match Self::step_screen(index, guess).filter(|_| self.offers_story) {
+            // Undo leads back to what the student had made of a step.
+            Some(screen) if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) => {
+                self.history.push(screen);
+            }
+            Some(screen) => self.enter(screen),
+            None => {}
+        }
+    }
+
+    /// Opens Play. What the student has made of a story step comes along, and so does any scene that has locks.
+    fn play(&mut self) {
+        match matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) || self.host.locked_keys.is_some() {
+            true => self.open_in_play(self.scene().clone(), Cause::Move),
+            false => self.return_to_play(),
+        }
+    }
+
+    fn open_challenge(&mut self, exercise: &'static Exercise) {
+        let mut screen = Self::challenge_screen(exercise);
+        // Locks would bend the challenge's own scene, so it is set in the host's.
+        if self.host.locked_keys.is_some() {
+            screen.scene = self.scene().clone();
+        }
+        match self.mode().is_same_place(&screen.mode) && exercise.is_goal() {
+            true => self.history.push(screen),
+            false => self.enter(screen),
+        }
+    }
+
+    fn answer(&mut self, choice: Option<usize>) {
+        let Some((question, _)) = self.mode().exercise().filter(|_| self.mode().is_asking()) else { return };
+        let choice = choice.filter(|choice| *choice < question.choices().len());
+        match *self.mode() {
+            Mode::Story { index, .. } => self.open_step(index + 1, choice),
+            _ => {
+                if choice.is_some() && choice == question.correct() {
+                    self.mark_solved();
+                }
+                self.set_phase(Phase::Answered(choice));
+            }
+        }
+    }
+
+    fn give_hint(&mut self) {
+        if let Mode::Challenge { phase: Phase::Attempt { help: help @ Help::None, .. }, .. } =
+            &mut self.history.present.mode
+        {
+            *help = Help::Hint;
+        }
+    }
+
+    fn show_solution(&mut self) {
+        let Mode::Challenge { exercise, .. } = self.mode() else { return };
+        let Some(solution) = &exercise.solution else { return };
+        let phase = Phase::Attempt { help: Help::Solution, is_reached: false };
+        let screen =
+            Screen { scene: scene::parse(solution), mode: Mode::Challenge { exercise: exercise.clone(), phase } };
+        self.history.push(screen);
+    }
+
+    /// A solution that was shown, or that came in a link, earns no tick.
+    fn reach_goal(&mut self) {
+        let Some((_, Phase::Attempt { help, .. })) = self.mode().exercise() else { return };
+        self.set_phase(Phase::Attempt { help, is_reached: true });
+        if help != Help::Solution && self.cause != Cause::Link {
+            self.mark_solved();
+        }
+    }
+
+    fn start_again(&mut self) {
+        match *self.mode() {
+            Mode::Story { .. } | Mode::Summary => self.open_step(0, None),
+            Mode::Challenge { exercise: Cow::Borrowed(exercise), .. } if self.host.locked_keys.is_none() => {
+                self.open_challenge(exercise);
+            }
+            _ => self.open_in_play((*self.play_start).clone(), Cause::Move),
+        }
+    }
+
+    fn ask(&mut self, prompt: String) {
+        if !self.is_presented {
+            return;
+        }
+        if self.mode().own_prompt().is_none() {
+            self.open_in_play(self.scene().clone(), Cause::Edit);
+        }
+        self.history.present.mode = if prompt.trim().is_empty() { Mode::Play } else { Mode::own_question(prompt) };
+        self.cause = Cause::Edit;
+    }
+
+    fn end_presentation(&mut self) {
+        // A lecturer's question exists only on a slide, so Undo must not bring one back.
+        if self.mode().own_prompt().is_some() {
+            self.history.present.mode = Mode::Play;
+        }
+        for stack in [&mut self.history.past, &mut self.history.future] {
+            stack.retain(|screen| screen.mode.own_prompt().is_none());
+        }
+        self.parked_play = self.parked_play.take().filter(|_| self.mode() != &Mode::Play);
+        (self.is_presented, self.cause) = (false, Cause::Move);
+    }
+
+    fn set_phase(&mut self, phase: Phase) {
+        if let Some(current) = self.history.present.mode.phase_mut() {
+            *current = phase;
+        }
+    }
+
+    fn mark_solved(&mut self) {
+        if let Mode::Challenge { exercise: Cow::Borrowed(exercise), .. } = *self.mode()
+            && !self.solved.contains(&exercise)
+        {
+            self.solved.push(exercise);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! Scenes as lab configurations: parsing them, their playhead, and whether a step's text is true of one.
+
+use faultline_model::tick::Tick;
+
+use crate::content::{Exercise, Scene};
+use crate::lab_kit::setting::Config;
+use crate::platform::query::encode_query;
+use crate::platform::query_values::parse_duration_in;
+
+/// Parses a query from the content files.
+pub fn parse<C: Config>(query: &str) -> C {
+    C::from_query(&encode_query(query)).0
+}
+
+/// Moves the playhead, if the lab has one.
+pub fn with_playhead<C: Config>(mut config: C, at: Tick) -> C {
+    if let Some(row) = C::SETTINGS.iter().find(|row| row.key == "at") {
+        // In a lab without time, `at` means something else and rejects a time.
+        let _ = row.value.read(&mut config, &at.compact());
+    }
+    config
+}
+
+/// Returns the time at which a scene's playback stops, or `None` for the end of the run.
+pub fn end_time(scene: &Scene) -> Option<Tick> {
+    let time_of = |prefix| parse_time(scene.query.split('&').find_map(|pair| pair.strip_prefix(prefix))?);
+    scene.until_ms.map(|ms| Tick(ms * 1_000)).or_else(|| time_of("at=")).or_else(|| time_of("live="))
+}
+
+/// Returns how far a live run has advanced, or `None` for any other run.
+pub fn live_until<C: Config>(config: &C) -> Option<Tick> {
+    parse_time(&value(config, "live"))
+}
+
+/// Returns whether both configurations give the same run, up to the same time if it is live.
+pub fn is_same<C: Config>(one: &C, other: &C) -> bool {
+    differs_only_in(one, other, "")
+}
+
+/// Returns whether `config` is the live run `whole`, stopped earlier.
+pub fn is_prefix_of<C: Config>(config: &C, whole: &C) -> bool {
+    live_until(config).is_some_and(|until| Some(until) <= live_until(whole))
+        && config.is_same_run(whole, "")
+        && value(config, "set") == value(whole, "set")
+}
+
+/// Returns whether a step's text is true of `config`: it is the step's run, or differs only in the step's control, in a
+/// way that the text allows. A step that states no outcome or sets a goal allows any value.
+pub fn fits<C: Config>(config: &C, step: &Exercise) -> bool {
+    let values: Vec<String> = step.controls.iter().map(|key| value(config, key)).collect();
+    let allows_any = step.is_goal() || step.takeaway.is_empty() && step.other_values.is_empty();
+    let is_allowed = allows_any || step.other_values.contains(&values.join(" "));
+    let free_keys = if is_allowed { step.controls.join(" ") } else { String::new() };
+    differs_only_in(config, &parse(&step.scene.query), &free_keys)
+}
+
+fn differs_only_in<C: Config>(one: &C, other: &C, keys: &str) -> bool {
+    // A live run's length and timed changes have no control, so `is_same_run` ignores them.
+    one.is_same_run(other, keys) && ["live", "set"].iter().all(|key| value(one, key) == value(other, key))
+}
+
+/// Returns a setting's value in its URL form, or nothing if the lab has no such setting.
+fn value<C: Config>(config: &C, key: &str) -> String {
+    C::SETTINGS.iter().find(|row| row.key == key).map(|row| row.value.write(config)).unwrap_or_default()
+}
+
+fn parse_time(text: &str) -> Option<Tick> {
+    parse_duration_in(text, Tick::ZERO, Tick(u64::MAX)).ok()
+}

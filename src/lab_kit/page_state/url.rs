@@ -1,0 +1,278 @@
+//! The state of a lab page as a query string: the keys that name the mode, followed by the scene's settings.
+//!
+//! ```text
+//! (empty)                          the story's first step
+//! step=3&guess=2                   its third step, after the second choice in the question before it
+//! step=summary                     "What you learned"
+//! r=1    mode=play                 Play, in this scene or in its starting scene
+//! mode=challenges                  the list of challenges
+//! challenge=stale-read&help=hint   a goal or a prediction
+//! ```
+//!
+//! Without settings, a mode opens its own scene. `scene=default` stands for a scene whose settings are all defaults.
+//! `present=` turns on presenter mode, and can name a step or a challenge itself.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+
+use super::{Cause, Help, History, HostOptions, Mode, PageState, Phase, Screen, scene};
+use crate::content::{self, Exercise};
+use crate::lab_kit::setting::Config;
+use crate::platform::query::{self, DEFAULT_SCENE, QueryParams, QueryWarning};
+use crate::ui::presenter_link;
+
+/// The query keys that name the mode. No lab may use one for a setting.
+pub const KEYS: [&str; 7] = ["step", "mode", "challenge", "guess", "help", "scene", presenter_link::KEY];
+
+const SUMMARY: &str = "summary";
+/// The value of `guess` for a question whose run was revealed without a choice.
+const NO_GUESS: &str = "none";
+
+/// The mode that a URL names.
+enum Target {
+    /// A step's index, or the number of steps for the summary.
+    Step(usize),
+    Play,
+    ChallengeList,
+    Challenge(&'static Exercise),
+    OwnQuestion(String),
+}
+
+/// Splits a query into the pairs that name the mode and those that describe the scene.
+fn split(query: &str) -> [String; 2] {
+    let pairs = query.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !query::is_tracking(pair));
+    let (mode, scene): (Vec<&str>, Vec<&str>) =
+        pairs.partition(|pair| KEYS.contains(&pair.split('=').next().unwrap_or(pair)));
+    [mode.join("&"), scene.join("&")]
+}
+
+/// Returns the part of a lab's query that describes the scene.
+pub fn scene_query(query: &str) -> String {
+    let [_, scene] = split(query);
+    scene
+}
+
+/// Returns the run that a lab's query describes. Without a mode, an empty query stands for the lab's defaults.
+pub fn scene_in_link<C: Config>(query: &str) -> (C, Vec<QueryWarning>) {
+    if split(query)[0].is_empty() {
+        return C::from_query(query);
+    }
+    let state = PageState::<C>::new(query, HostOptions::default());
+    (state.history.present.scene, state.warnings)
+}
+
+impl<C: Config> PageState<C> {
+    /// Creates the state that a query names. Never fails: invalid input produces warnings.
+    pub fn new(query: &str, host: HostOptions) -> PageState<C> {
+        let [mode_query, scene_query] = split(query);
+        let mut params = QueryParams::parse(&mode_query);
+        let is_default = params.take_known("scene", |name| (name == "default").then_some(()), unknown("default"));
+        let (parsed, mut warnings) = C::from_query(&scene_query);
+        let given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
+        let slide = params.take_text(presenter_link::KEY);
+        let named = target(C::LAB, &mut params, slide.as_deref(), &host);
+        let is_story = matches!(named, Some(Target::Step(_)));
+        let offers_story = !host.replaces_story && (!host.is_embedded || given.is_none() || is_story);
+        let play_start = match &given {
+            Some(given) if host.is_embedded && named.is_none() => given.clone(),
+            _ if host.replaces_story => scene::with_playhead(C::default(), Tick::ZERO),
+            _ => scene::parse(&Self::exercises().play.scene.query),
+        };
+        let target = named.unwrap_or(if given.is_none() && offers_story { Target::Step(0) } else { Target::Play });
+        let mut screen = Self::screen_of(target, given, &play_start, &mut params);
+        if screen.mode.is_story() && !offers_story {
+            screen.mode = Mode::Play;
+        }
+        // Whatever is left of the mode's keys does not apply to this mode.
+        params.take_all(&KEYS);
+        warnings.extend(params.finish(&KEYS));
+        PageState {
+            bookmark: if let Mode::Story { index, .. } = screen.mode { index } else { 0 },
+            history: History::new(screen),
+            parked_play: None,
+            play_start: Rc::new(play_start),
+            is_presented: slide.is_some(),
+            offers_story,
+            solved: Vec::new(),
+            warnings,
+            cause: Cause::Link,
+            n_cues: 0,
+            host,
+        }
+    }
+
+    /// Returns the screen for a mode, in the URL's scene if it has one and the mode allows it.
+    fn screen_of(target: Target, given: Option<C>, play_start: &C, params: &mut QueryParams) -> Screen<C> {
+        let free = |given: Option<C>, mode| Screen { scene: given.unwrap_or_else(|| play_start.clone()), mode };
+        match target {
+            Target::Play => free(given, Mode::Play),
+            Target::ChallengeList => free(given, Mode::ChallengeList),
+            Target::OwnQuestion(prompt) => {
+                let first_step = || Self::step_screen(0, None).map(|screen| screen.scene);
+                with_phase(free(given.or_else(first_step), Mode::own_question(prompt)), params)
+            }
+            Target::Challenge(exercise) => {
+                let own = Self::challenge_screen(exercise);
+                let applies = |given: &C| match exercise.is_goal() {
+                    true => scene::live_until(given).is_some() == scene::live_until(&own.scene).is_some(),
+                    false => scene::is_same(given, &own.scene),
+                };
+                let scene = given.filter(applies).unwrap_or_else(|| own.scene.clone());
+                with_phase(Screen { scene, ..own }, params)
+            }
+            Target::Step(index) => {
+                let question = index.checked_sub(1).and_then(|before| Self::exercises().story.get(before));
+                let guess = question.and_then(|question| take_guess(params, question)).flatten();
+                match Self::step_screen(index, guess) {
+                    Some(own) => in_scene(own, given),
+                    None => free(given, Mode::Play),
+                }
+            }
+        }
+    }
+
+    /// Follows a navigation. Play keeps its scene and undo history, so nothing that the user has made is lost.
+    pub(super) fn open(&mut self, query: &str) {
+        if query == self.to_query() {
+            return;
+        }
+        let opened = Self::new(query, self.host.clone());
+        let Screen { scene, mode } = opened.history.present;
+        match mode {
+            Mode::Play | Mode::ChallengeList => {
+                self.open_in_play(scene, Cause::Link);
+                self.history.present.mode = mode;
+            }
+            _ => self.enter(Screen { scene, mode }),
+        }
+        (self.play_start, self.offers_story) = (opened.play_start, opened.offers_story);
+        (self.is_presented, self.warnings) = (opened.is_presented, opened.warnings);
+        (self.cause, self.n_cues) = (Cause::Link, self.n_cues + 1);
+    }
+
+    /// Returns whether opening `query` would show what this state shows.
+    pub fn is_named_by(&self, query: &str) -> bool {
+        Self::new(query, self.host.clone()).to_query() == self.to_query()
+    }
+
+    /// Formats the state as a query string.
+    pub fn to_query(&self) -> String {
+        let scene = Some(self.scene().to_query()).filter(|scene| !scene.is_empty());
+        let scene = scene.unwrap_or_else(|| DEFAULT_SCENE.to_owned());
+        let mut pairs = self.mode_pairs();
+        let slide = self.is_presented.then(|| match (self.mode().own_prompt(), pairs.first()) {
+            (Some(prompt), _) => prompt.to_owned(),
+            (None, Some(("step" | "challenge", name))) if name != SUMMARY => pairs.remove(0).1,
+            _ => presenter_link::ON.to_owned(),
+        });
+        let slide = slide.map(|slide| query::write(&[(presenter_link::KEY, slide)])).unwrap_or_default();
+        let parts = [query::write(&pairs), scene, slide];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
+    }
+
+    /// Returns the part of the query that names the mode, to which a link adds its scene. Empty in Play.
+    pub fn mode_query(&self) -> String {
+        query::write(&self.mode_pairs())
+    }
+
+    fn mode_pairs(&self) -> Vec<(&'static str, String)> {
+        let (key, name) = match self.mode() {
+            Mode::Story { index, .. } => ("step", (index + 1).to_string()),
+            Mode::Summary => ("step", SUMMARY.to_owned()),
+            // Settings alone open Play, unless the host has asked for a preset.
+            Mode::Play if self.host.preset.is_none() => return Vec::new(),
+            Mode::ChallengeList => ("mode", "challenges".to_owned()),
+            Mode::Challenge { exercise, .. } if self.mode().own_prompt().is_none() => {
+                ("challenge", exercise.id.clone())
+            }
+            Mode::Play | Mode::Challenge { .. } => ("mode", "play".to_owned()),
+        };
+        let phase = match self.mode().exercise().map(|(_, phase)| phase) {
+            Some(Phase::Answered(Some(choice))) => Some(("guess", (choice + 1).to_string())),
+            Some(Phase::Answered(None)) => Some(("guess", NO_GUESS.to_owned())),
+            Some(Phase::Attempt { help: Help::Hint, .. }) => Some(("help", "hint".to_owned())),
+            Some(Phase::Attempt { help: Help::Solution, .. }) => Some(("help", "solution".to_owned())),
+            _ => None,
+        };
+        std::iter::once((key, name)).chain(phase).collect()
+    }
+}
+
+/// Returns the mode that the keys name, or else the one that the slide or the host's preset does.
+fn target(lab: &str, params: &mut QueryParams, slide: Option<&str>, host: &HostOptions) -> Option<Target> {
+    let exercises = content::exercises(lab);
+    let n_steps = exercises.story.len();
+    // A story may have been shortened, so a number beyond its end opens the last step.
+    let step = |name: &str| match name {
+        SUMMARY => Some(Target::Step(n_steps)),
+        number => number.parse::<usize>().ok()?.min(n_steps).checked_sub(1).map(Target::Step),
+    };
+    let challenge = |id: &str| exercises.challenge(id).map(Target::Challenge);
+    let mode = |name: &str| match name {
+        "play" => Some(Target::Play),
+        "challenges" => Some(Target::ChallengeList),
+        _ => None,
+    };
+    let slide = slide.filter(|slide| !slide.trim().is_empty() && *slide != presenter_link::ON);
+    let own_question = || slide.map(|prompt| Target::OwnQuestion(prompt.to_owned()));
+    let no_challenge = |id: &str| format!("this lab has no challenge `{id}`; choose one under Challenges");
+    let named = [
+        params.take_known("challenge", challenge, no_challenge),
+        params.take_known("step", step, unknown("a step’s number or summary")),
+        params.take_known("mode", mode, unknown("play or challenges")),
+    ];
+    match named.into_iter().flatten().next() {
+        Some(Target::Play) => own_question().or(Some(Target::Play)),
+        Some(named) => Some(named),
+        None => {
+            let is_step = |slide: &&str| slide.parse().is_ok_and(|number: usize| number <= n_steps);
+            let presented = slide.filter(is_step).and_then(step).or_else(|| challenge(slide?)).or_else(own_question);
+            presented.or_else(|| challenge(host.preset.as_deref()?))
+        }
+    }
+}
+
+/// Returns the warning for a value that is not the expected one.
+fn unknown(expected: &'static str) -> impl FnOnce(&str) -> String {
+    move |value| format!("expected {expected}, not `{value}`; ignored")
+}
+
+/// Takes the choice that the URL has for a question. The inner `None` means that the run was revealed without one.
+fn take_guess(params: &mut QueryParams, question: &Exercise) -> Option<Option<usize>> {
+    let choice = |text: &str| match text {
+        NO_GUESS => Some(None),
+        number => number.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < question.choices().len()).map(Some),
+    };
+    params.take_known("guess", choice, unknown("the number of a choice"))
+}
+
+/// Sets a challenge's phase from `guess` or `help`. Whether a goal is reached is judged again from its run.
+fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
+    if let Mode::Challenge { exercise, phase } = &mut screen.mode {
+        let help = |name: &str| match name {
+            "hint" => Some(Phase::Attempt { help: Help::Hint, is_reached: false }),
+            "solution" => Some(Phase::Attempt { help: Help::Solution, is_reached: false }),
+            _ => None,
+        };
+        let named = match exercise.is_goal() {
+            true => params.take_known("help", help, unknown("hint or solution")),
+            false => take_guess(params, exercise).map(Phase::Answered),
+        };
+        *phase = named.unwrap_or(*phase);
+    }
+    screen
+}
+
+/// Shows a step in the URL's scene. If the step's text is not true of that scene, the step has been taken over.
+fn in_scene<C: Config>(own: Screen<C>, given: Option<C>) -> Screen<C> {
+    let Some(scene) = given else { return own };
+    match own.mode {
+        Mode::Story { step, .. } if scene::fits(&scene, step) => Screen { scene, ..own },
+        Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
+        // A link that was copied while the step was playing.
+        _ if scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene) => own,
+        Mode::Story { index, step, .. } => Screen { scene, mode: Mode::Story { index, step, phase: Phase::TakenOver } },
+        _ => Screen { scene, mode: Mode::Play },
+    }
+}

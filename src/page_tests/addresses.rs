@@ -1,0 +1,132 @@
+//! What URLs and presses mean, shown on single examples.
+
+use super::page::{open, press, set};
+use crate::content;
+use crate::lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, scene};
+use crate::lab_kit::setting::Config;
+use crate::labs::{commit, quorum};
+
+type Commit = PageState<commit::Spec>;
+
+fn challenge(id: &str) -> Move {
+    Move::OpenChallenge(content::exercises("commit").challenge(id).expect(id))
+}
+
+#[test]
+fn urls_open_the_state_that_they_name() {
+    for (query, expected) in [
+        ("", "step=1&crash=off"),
+        ("utm_source=moodle", "step=1&crash=off"),
+        ("step=4", "step=4&silence=abort"),
+        ("step=99", "step=5&keeper=majority"),
+        ("step=summary", "step=summary&keeper=majority"),
+        ("step=3&guess=2", "step=3&guess=2&scene=default"),
+        // The scene of step 4, but no step is named.
+        ("silence=abort", "silence=abort"),
+        ("scene=default", "scene=default"),
+        ("mode=play", "scene=default"),
+        ("mode=challenges", "mode=challenges&scene=default"),
+        ("challenge=half-a-payment", "challenge=half-a-payment&scene=default"),
+        ("present=on", "crash=off&present=1"),
+        ("present=4", "silence=abort&present=4"),
+        ("present=half-a-payment", "scene=default&present=half-a-payment"),
+        ("keeper=majority&present=on", "keeper=majority&present=on"),
+        ("keeper=majority&present=Who+waits?", "mode=play&keeper=majority&present=Who+waits?"),
+    ] {
+        let state: Commit = open(query);
+        assert_eq!((state.to_query().as_str(), state.warnings.as_slice()), (expected, &[][..]), "{query}");
+    }
+}
+
+#[test]
+fn a_wrong_name_is_reported_and_the_rest_is_used() {
+    for (query, key) in
+        [("challenge=nope", "challenge"), ("step=0", "step"), ("mode=x", "mode"), ("step=3&guess=9", "guess")]
+    {
+        let state: Commit = open(query);
+        assert_eq!(state.warnings.iter().map(|warning| warning.key.as_str()).collect::<Vec<_>>(), [key], "{query}");
+        assert!(state.mode().is_story(), "{query}");
+    }
+}
+
+#[test]
+fn a_lecturers_question_hides_its_outcome_until_it_is_shown() {
+    let asked: Commit = open("keeper=majority&present=Who+waits?");
+    assert!(asked.mode().is_asking() && set(&asked, "silence", "ask").mode().is_asking());
+    assert!(!press(&asked, Move::Answer(None)).mode().is_asking());
+    assert_eq!(press(&asked, Move::EndPresentation).to_query(), "keeper=majority");
+}
+
+#[test]
+fn a_step_is_advanced_taken_over_and_resumed_by_hand() {
+    let third: Commit = open("step=3");
+    assert_eq!(set(&third, "silence", "abort").to_query(), "step=4&silence=abort");
+    let own = set(&third, "silence", "ask");
+    assert!(matches!(own.mode(), Mode::Story { index: 2, phase: Phase::TakenOver, .. }));
+    assert!(press(&own, Move::Undo).screen() == third.screen());
+    assert_eq!(press(&own, Move::Play).to_query(), "silence=ask");
+}
+
+#[test]
+fn play_keeps_its_scene_and_its_undo_history_while_something_else_is_open() {
+    let built = set(&open::<commit::Spec>("mode=play"), "silence", "ask");
+    for away in [Move::OpenStep(3), challenge("nobody-waits")] {
+        let away = press(&built, away);
+        assert!(!away.can_undo());
+        let back = press(&away, Move::Play);
+        assert_eq!(back.to_query(), "silence=ask");
+        assert_eq!(press(&back, Move::Undo).to_query(), "scene=default");
+    }
+}
+
+#[test]
+fn only_a_goal_reached_by_hand_earns_a_tick() {
+    let start = press(&open::<commit::Spec>(""), challenge("nobody-waits"));
+    let n_ticks = |state: &Commit| press(state, Move::GoalReached).solved.len();
+    assert_eq!(n_ticks(&set(&press(&start, Move::Hint), "keeper", "majority")), 1);
+    assert_eq!(n_ticks(&press(&start, Move::ShowSolution)), 0);
+    assert_eq!(n_ticks(&open("challenge=nobody-waits&keeper=majority")), 0);
+}
+
+#[test]
+fn a_reached_goal_is_judged_again_after_an_edit() {
+    let solved: Commit = open("challenge=nobody-waits&keeper=majority");
+    let reached = press(&solved, Move::GoalReached);
+    assert!(reached.mode().is_goal_reached() && !set(&reached, "silence", "abort").mode().is_goal_reached());
+}
+
+#[test]
+fn a_drag_is_one_undo_step_and_navigation_can_be_undone() {
+    let drag = |state: &PageState<quorum::Spec>, n: u8| {
+        state.reduce(Action::Edit { is_gesture: true, change: Box::new(move |config| config.n = n) })
+    };
+    let dragged = drag(&drag(&set(&open("r=1"), "n", "4"), 5), 6);
+    assert_eq!(press(&dragged, Move::Undo).to_query(), "r=1");
+    assert_eq!(press(&dragged.reduce(Action::Open("w=3".to_owned())), Move::Undo).to_query(), "n=6&r=1");
+    assert!(!set(&press(&dragged, Move::Undo), "w", "1").can_redo());
+}
+
+#[test]
+fn the_undo_stack_is_bounded() {
+    let edited = (2..300).fold(open::<quorum::Spec>("r=1"), |state, seed| set(&state, "seed", &seed.to_string()));
+    let undone = std::iter::successors(Some(edited), |state| state.can_undo().then(|| press(state, Move::Undo)));
+    assert_eq!(undone.last().expect("not empty").to_query(), "r=1&seed=99");
+}
+
+#[test]
+fn a_link_that_was_copied_during_a_live_step_opens_that_step() {
+    let step = &content::exercises("quorum").story[2];
+    let copied = scene::parse::<quorum::Spec>(&step.scene.query.replace("live=69ms", "live=55ms")).to_query();
+    assert!(open::<quorum::Spec>(&format!("step=3&{copied}&trace=2.aaaaaaa")).screen() == open("step=3").screen());
+}
+
+#[test]
+fn locked_settings_survive_every_move() {
+    let host =
+        HostOptions { is_embedded: true, replaces_story: true, locked_keys: Some("keeper".to_owned()), preset: None };
+    let state = Commit::new("keeper=majority&silence=ask", host);
+    assert!(!state.offers_story);
+    let moves = [Move::ListChallenges, challenge("wait-less"), Move::StartAgain, Move::ResumeStory, Move::Play];
+    let moved = moves.into_iter().fold(set(&state, "keeper", "coordinator"), |state, pressed| press(&state, pressed));
+    assert!(moved.screen() == state.screen());
+}

@@ -1,0 +1,42 @@
+//! Tests of what students can do on every lab's page. Each presses buttons through the reducer, and then renders the
+//! page from the URL that the reducer has produced, as a reload would.
+
+mod addresses;
+mod goals;
+mod live;
+mod page;
+mod predictions;
+mod random_presses;
+
+use self::live::{LiveControls, NotLive, Probe};
+
+macro_rules! lab_tests {
+    ($($lab:ident $row:ident $static_chunk:ident),*) => {$(
+        mod $lab {
+            // Labs with a live run have `Probe::LIVE` of their own.
+            #[allow(unused_imports)]
+            use super::NotLive as _;
+            use super::{LiveControls, Probe, goals, predictions, random_presses};
+            use crate::labs::$lab::Spec;
+
+            const LIVE: Option<LiveControls<Spec>> = Probe::<Spec>::LIVE;
+
+            #[test]
+            fn goals_start_unmet_and_are_reached_with_the_controls_on_screen() {
+                goals::check::<Spec>(LIVE);
+            }
+
+            #[test]
+            fn questions_show_their_own_scene_and_only_they_hide_its_outcome() {
+                predictions::check::<Spec>();
+            }
+
+            #[test]
+            fn random_presses_keep_text_picture_and_url_together() {
+                random_presses::check::<Spec>(LIVE);
+            }
+        }
+    )*};
+}
+
+crate::content::with_labs!(lab_tests);

@@ -1,0 +1,83 @@
+//! A lab's page as a browser would show it for a state's URL, and ways to change that state.
+
+use faultline_strict_html::{Element, ancestors, is_within, parse};
+
+use crate::app::{App, AppProps};
+use crate::lab_kit::page_state::{Action, HostOptions, Move, PageState};
+use crate::lab_kit::setting::{Config, Control};
+use crate::platform::navigation::{BaseUrl, Location};
+use crate::platform::route::Route;
+use crate::ssg::render;
+
+/// Opens a standalone page.
+pub fn open<C: Config>(query: &str) -> PageState<C> {
+    PageState::new(query, HostOptions::default())
+}
+
+pub fn press<C: Config>(state: &PageState<C>, pressed: Move) -> PageState<C> {
+    state.reduce(Action::Move(pressed))
+}
+
+/// Sets a setting as its control does.
+pub fn set<C: Config>(state: &PageState<C>, key: &str, text: &str) -> PageState<C> {
+    let (row, text) = (C::SETTINGS.iter().find(|row| row.key == key).expect(key), text.to_owned());
+    let change = Box::new(move |config: &mut C| drop(row.value.read(config, &text)));
+    state.reduce(Action::Edit { is_gesture: false, change })
+}
+
+/// Returns the values that a control offers, or `None` if any value can be typed or drawn.
+pub fn offered_values(control: &Control) -> Option<Vec<String>> {
+    Some(match control {
+        Control::Slider { min, max, unit } => (*min..=*max).map(|number| format!("{number}{unit}")).collect(),
+        Control::Stops(stops) => stops.iter().map(u32::to_string).collect(),
+        Control::Choice(choices) => choices.iter().map(|(value, _)| (*value).to_owned()).collect(),
+        Control::Checkbox { off, on } => vec![(*off).to_owned(), (*on).to_owned()],
+        _ => return None,
+    })
+}
+
+pub struct Page(Vec<Element>);
+
+impl Page {
+    pub fn new<C: Config>(state: &PageState<C>) -> Page {
+        let location = Location { route: Route::lab(C::LAB), query: state.to_query() };
+        let html = render::<App>(AppProps { root: BaseUrl::Relative("../../"), location });
+        Page(parse(&html).unwrap_or_else(|error| panic!("{}: {error}", state.to_query())))
+    }
+
+    pub fn has_class(&self, class: &str) -> bool {
+        self.0.iter().any(|element| element.has_class(class))
+    }
+
+    /// Returns the value of the first attribute with this name.
+    pub fn attribute(&self, name: &str) -> Option<&str> {
+        self.0.iter().find_map(|element| element.get(name))
+    }
+
+    /// Returns whether a setting can be changed in or beside the picture, without opening a tab.
+    pub fn has_control(&self, key: &str) -> bool {
+        let is_out_of_sight = |element: &Element| element.has_class("drawer") || element.get("hidden").is_some();
+        self.0.iter().enumerate().any(|(index, element)| {
+            element.get("data-setting").is_some_and(|keys| keys.split(' ').any(|other| other == key))
+                && !ancestors(&self.0, index).any(is_out_of_sight)
+        })
+    }
+
+    /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is shown.
+    pub fn checks(&self) -> Vec<(&str, bool, bool)> {
+        let checks = self.0.iter().filter_map(|element| {
+            let (name, _) = element.get("data-condition")?.split_once(':')?;
+            Some((name, element.has_class("met"), element.get("hidden").is_none()))
+        });
+        checks.collect()
+    }
+
+    /// Returns the text and the accessible names within the first element that has one of these classes.
+    pub fn text_of(&self, classes: &[&str]) -> String {
+        let outer = self.0.iter().position(|element| classes.iter().any(|class| element.has_class(class)));
+        let inner = (0..self.0.len())
+            .filter(|inner| outer.is_some_and(|outer| *inner == outer || is_within(&self.0, *inner, outer)));
+        let words = |index: usize| [self.0[index].get("aria-label").unwrap_or_default(), &self.0[index].text].join(" ");
+        inner.map(words).collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+}

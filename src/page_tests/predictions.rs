@@ -1,0 +1,56 @@
+//! Every question shows its own scene with the outcome hidden, whatever was open before. Nothing else hides one.
+
+use super::page::{Page, open, press};
+use crate::content::{self, Exercise};
+use crate::lab_kit::page_state::{Action, Mode, Move, PageState, scene};
+use crate::lab_kit::setting::Config;
+
+const STAGE: &[&str] = &["stage"];
+const CAPTION: &[&str] = &["caption", "stage-caption"];
+
+pub fn check<C: Config>() {
+    let exercises = content::exercises(C::LAB);
+    let (first_step, play) = (open::<C>(""), open::<C>("mode=play"));
+    let mut previous = press(&first_step, Move::OpenStep(exercises.story.len()));
+    let mut problems = Vec::new();
+    for question in exercises.predictions() {
+        let asked = press(&previous, Move::OpenChallenge(question));
+        for other in [&first_step, &play] {
+            assert!(press(other, Move::OpenChallenge(question)).screen() == asked.screen(), "{}", question.id);
+        }
+        previous = press(&asked, Move::Answer(question.correct()));
+        assert_eq!(previous.solved.last(), Some(&question));
+        problems.extend(problem(question, &asked, &previous).map(|problem| format!("`{}` {problem}", question.id)));
+    }
+    for (index, question) in exercises.story.iter().enumerate().filter(|(_, step)| step.is_question()) {
+        let asked = press(&previous, Move::OpenStep(index));
+        let answered = press(&asked, Move::Answer(Some(0)));
+        problems.extend(problem(question, &asked, &answered).map(|problem| format!("step {} {problem}", index + 1)));
+        // Whoever builds the same scene in Play sees its outcome.
+        let scene = asked.scene().clone();
+        let built = play.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = scene) });
+        let page = Page::new(&built);
+        assert!(*built.mode() == Mode::Play && page.attribute("data-asking").is_none() && !page.has_class("withheld"));
+    }
+    assert!(problems.is_empty(), "{}:\n{}", C::LAB, problems.join("\n"));
+}
+
+fn problem<C: Config>(question: &Exercise, asked: &PageState<C>, answered: &PageState<C>) -> Option<String> {
+    let is_own = |state: &PageState<C>| scene::is_same(state.scene(), &scene::parse(&question.scene.query));
+    let (before, after) = (Page::new(asked), Page::new(answered));
+    let outcome = after.text_of(CAPTION);
+    let problem = match () {
+        () if !is_own(asked) || !is_own(&open(&asked.to_query())) => "is asked beside another scene",
+        () if before.attribute("data-asking").is_none() || !before.has_class("withheld") => "does not hide the tabs",
+        () if before.has_class("takeaway") => "shows its takeaway before the answer",
+        () if after.attribute("data-asking").is_some() || after.has_class("withheld") => {
+            "stays hidden after the answer"
+        }
+        () if before.text_of(STAGE) == after.text_of(STAGE) => "has the same picture before and after the answer",
+        () if !outcome.is_empty() && before.text_of(CAPTION) == outcome => {
+            "has its outcome's caption before the answer"
+        }
+        () => return None,
+    };
+    Some(format!("{problem}: {outcome}"))
+}

@@ -18,6 +18,7 @@ use std::path::{Path, PathBuf};
 
 use faultline_model::prng::Fnv1a;
 use faultline_static_server::CSP_META;
+use html_escape::encode_double_quoted_attribute as escape;
 
 pub use self::render::render;
 use crate::app::chunks::Chunk;
@@ -276,8 +277,8 @@ impl Template {
         let root = base_path.map_or(BaseUrl::Relative(relative), |base| BaseUrl::Absolute(base.to_owned()));
         let location = Location { route: route.clone(), query: String::new() };
         let body = render::<App>(AppProps { root, location });
-        let (title, description) = (escape(&route.document_title()), escape(&route.description()));
-        self.fill(&title, &description, &self.preloads(route), base_path.unwrap_or(relative))
+        let (title, description) = (route.document_title(), route.description());
+        self.fill(&escape(&title), &escape(&description), &self.preloads(route), base_path.unwrap_or(relative))
             .replace("<div id=\"app\"></div>", &format!("<div id=\"app\">{body}</div>"))
     }
 
@@ -294,10 +295,6 @@ impl Template {
             .replace("<title>Faultline</title>", &format!("<title>{title}</title>"))
             .replace("%DESCRIPTION%", description)
     }
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

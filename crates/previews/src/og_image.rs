@@ -4,10 +4,11 @@
 //! It shows the page's title and description and, if the page has a lab, its SVG on a card. The card goes beside or
 //! below the text, whichever makes the SVG larger. Lines are wrapped by measuring the text in its actual font.
 
+use html_escape::encode_double_quoted_attribute as escape;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{self, Options, Tree, fontdb::Database};
 
-use crate::styles::{Styles, TEXT_FONT, escape_xml};
+use crate::styles::{Styles, TEXT_FONT};
 
 /// The image size in pixels.
 pub const SIZE: (u32, u32) = (1_200, 630);
@@ -133,7 +134,7 @@ impl<'a> Painter<'a> {
     fn line(&self, text: &str, x: f32, y: f32, px: f32, weight: &str, colour: &str) -> String {
         format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"{px}\" font-weight=\"{weight}\" fill=\"{colour}\">{}</text>",
-            escape_xml(text)
+            escape(text)
         )
     }
 

@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use html_escape::encode_double_quoted_attribute as escape;
 use resvg::usvg::roxmltree::{Document, Node};
 use simplecss::{AttributeOperator, Element, PseudoClass, Selector};
 
@@ -92,7 +93,7 @@ impl<'a> Styles<'a> {
 
     fn write(&self, node: Node, outer: &Scope, out: &mut String) {
         if let Some(text) = node.text().filter(|_| node.is_text()) {
-            return out.push_str(&escape_xml(text));
+            return out.push_str(&escape(text));
         }
         if !node.is_element() || node.has_tag_name("title") {
             return;
@@ -112,7 +113,7 @@ impl<'a> Styles<'a> {
         let attributes = attributes.map(|attribute| (attribute.name(), attribute.value()));
         let styled = style.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         for (name, value) in attributes.chain(styled) {
-            out.push_str(&format!(" {name}=\"{}\"", escape_xml(value)));
+            out.push_str(&format!(" {name}=\"{}\"", escape(value)));
         }
         if node.parent_element().is_none() {
             out.push_str(" xmlns=\"http://www.w3.org/2000/svg\"");
@@ -252,11 +253,6 @@ fn expand_font(value: &str) -> Vec<Declaration> {
     let family: Vec<&str> = words.collect();
     parts.push(("font-family".to_owned(), family.join(" ")));
     parts
-}
-
-/// Escapes text for XML.
-pub fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 /// Adapts an XML node for selector matching.

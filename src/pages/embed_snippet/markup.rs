@@ -87,21 +87,9 @@ fn encode_strict(query: &str) -> String {
     query.replace('|', "%7C").replace('\\', "%5C").replace('^', "%5E").replace('{', "%7B").replace('}', "%7D")
 }
 
-/// Escapes text for a double-quoted HTML attribute or element content.
+/// Escapes text for a double-quoted HTML attribute or element content, and keeps it on one line.
 pub fn escape_html(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\n' => escaped.push_str("&#10;"),
-            '\r' => escaped.push_str("&#13;"),
-            c => escaped.push(c),
-        }
-    }
-    escaped
+    html_escape::encode_double_quoted_attribute(text).replace('\n', "&#10;").replace('\r', "&#13;")
 }
 
 #[cfg(test)]

@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+pub use html_escape::encode_double_quoted_attribute as escape;
+
 use crate::content::{Inline, Target};
 use crate::platform::query;
 
@@ -10,21 +12,6 @@ use crate::platform::query;
 pub fn html(text: &[Inline], root: &str) -> String {
     let mut html = String::new();
     text.iter().for_each(|part| push(&mut html, part, root));
-    html
-}
-
-/// Escapes text for HTML content or a double-quoted attribute.
-pub fn escape(text: &str) -> String {
-    let mut html = String::new();
-    for c in text.chars() {
-        match c {
-            '&' => html += "&amp;",
-            '<' => html += "&lt;",
-            '>' => html += "&gt;",
-            '"' => html += "&quot;",
-            c => html.push(c),
-        }
-    }
     html
 }
 

@@ -9,7 +9,7 @@ use std::fmt::Write;
 use faultline_model::alerting::{AlertRule, PERIOD, RULES, Settings};
 use faultline_model::tick::Tick;
 
-use crate::viz::chart::axis::label;
+use crate::ui::format::from_millionths;
 
 /// File name for the download.
 pub const FILE: &str = "error-budget.rules.yml";
@@ -43,7 +43,7 @@ pub fn workbook_settings(allowed_ppm: u32) -> Settings {
 
 /// Formats parts per million as a percentage without the sign: `0.05`.
 pub fn percent(ppm: u32) -> String {
-    label(i64::from(ppm) * 100)
+    from_millionths(i64::from(ppm) * 100)
 }
 
 /// Returns the percentage of the monthly error budget that is spent when the rule fires.
@@ -71,7 +71,7 @@ pub fn explain_burn_rate(settings: &Settings, rule: &AlertRule) -> String {
     let (limit, allowed) = (percent(threshold_ppm(settings, rule)), percent(settings.allowed_ppm));
     let explanation = match rule.rate_tenths {
         10 => format!("{limit} % is all that is allowed"),
-        rate => format!("{limit} % is {} times the allowed {allowed} %", label(i64::from(rate) * 100_000)),
+        rate => format!("{limit} % is {} times the allowed {allowed} %", from_millionths(i64::from(rate) * 100_000)),
     };
     let (spent, window) = (budget_spent_percent(rule), long_window(rule.long));
     format!("{explanation}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
@@ -87,7 +87,7 @@ fn reset_window(settings: &Settings, rule: &AlertRule) -> Tick {
 }
 
 fn seconds(time: Tick) -> String {
-    label(time.0 as i64)
+    from_millionths(time.0 as i64)
 }
 
 /// Formats a window for a sentence: `5 min`, `6 h`, `3 days`.
@@ -205,7 +205,8 @@ const SERVERS_DOWN_RECORDS: &str = "      - record: job:http_requests:present
 
 /// Returns a rule's condition as PromQL, with a comment that explains its threshold.
 fn condition(settings: &Settings, rule: &AlertRule) -> String {
-    let (rate, allowed) = (label(i64::from(rule.rate_tenths) * 100_000), label(settings.allowed_ppm.into()));
+    let (rate, allowed) =
+        (from_millionths(i64::from(rule.rate_tenths) * 100_000), from_millionths(settings.allowed_ppm.into()));
     let ratio = |window: Tick| format!("job:http_request_errors:ratio_rate{}", window.compact());
     let burns = |window: Tick| format!("{} > {rate} * {allowed}", ratio(window));
     let mut parts = vec![burns(rule.long)];
@@ -344,7 +345,7 @@ mod tests {
                     check_grammar(&text);
                     assert_eq!(text.matches("severity: page").count(), 1, "{text}");
                     for (rule, is_enabled) in RULES.iter().zip(has_rule) {
-                        let burn_rate = format!("> {} * ", label(i64::from(rule.rate_tenths) * 100_000));
+                        let burn_rate = format!("> {} * ", from_millionths(i64::from(rule.rate_tenths) * 100_000));
                         assert_eq!(text.contains(&burn_rate), is_enabled, "{text}");
                     }
                 }

@@ -1,5 +1,10 @@
 //! Number formatting. It uses integer arithmetic, because the standard library's float formatting would be a tenth of
 //! the wasm bundle.
+//!
+//! Scripts read the labs' reports, so the digits, the rounding and the kind of space before a unit never change. That is
+//! why some formats come in several variants.
+
+use std::fmt::Display;
 
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
@@ -13,6 +18,13 @@ pub fn fixed(number: f64, decimals: u32) -> String {
         0 => scaled.to_string(),
         _ => format!("{}.{:0width$}", scaled / unit, scaled % unit, width = decimals as usize),
     }
+}
+
+/// Formats millionths as a decimal: `0.05`, `-2`, `1500`.
+pub fn from_millionths(millionths: i64) -> String {
+    let (sign, size) = (if millionths < 0 { "-" } else { "" }, millionths.unsigned_abs());
+    let text = format!("{sign}{}.{:06}", size / 1_000_000, size % 1_000_000);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// Rounds exactly as [`fixed`] does.
@@ -58,14 +70,113 @@ pub fn exact_duration(duration: Tick) -> String {
     if text.ends_with('m') { text + "in" } else { text }
 }
 
+/// Formats an estimate given in seconds: `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
+pub fn rough_duration(seconds: f64) -> String {
+    let whole = (seconds + 0.5) as u64;
+    match whole {
+        0..10 => format!("{} s", fixed(seconds, 1)),
+        10..120 => format!("{whole} s"),
+        120..7_200 => format!("{} min", (whole + 30) / 60),
+        7_200..172_800 => format!("{} h {} min", (whole + 30) / 3_600, (whole + 30) % 3_600 / 60),
+        _ => format!("{} days", format_thousands(whole / 86_400)),
+    }
+}
+
+/// Formats a duration with at most two units: `4.2 s`, `3 h 20 min`.
+pub fn two_unit_duration(span: Tick) -> String {
+    let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
+    match units.iter().position(|(unit, _)| span >= *unit) {
+        None => span.to_string(),
+        Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
+        Some(at) => {
+            let ((large, name), (small, rest)) = (units[at], units[at + 1]);
+            // Round to the smaller unit first, so that the remainder is never 60.
+            let n = (span.0 + small.0 / 2) / small.0;
+            let each = large.0 / small.0;
+            format!("{} {name} {} {rest}", n / each, n % each)
+        }
+    }
+}
+
+/// Formats a duration to about two significant digits: `52 s`, `8.6 min`, `3.6 h`.
+pub fn short_duration(span: Tick) -> String {
+    let (unit, name) = match span {
+        Tick::ZERO => return "0".to_owned(),
+        span if span.0 < 2 * Tick::MINUTE.0 => (Tick::SECOND, "s"),
+        span if span.0 < 2 * Tick::HOUR.0 => (Tick::MINUTE, "min"),
+        span if span.0 < 3 * Tick::DAY.0 => (Tick::HOUR, "h"),
+        _ => (Tick::DAY, "days"),
+    };
+    let decimals = if unit == Tick::SECOND { 0 } else { 1 };
+    let number = fixed(span.0 as f64 / unit.0 as f64, decimals);
+    format!("{}\u{a0}{name}", number.trim_end_matches(".0"))
+}
+
+/// Formats a duration, rounding up to whole seconds from ten seconds on.
+pub fn duration_rounded_up(time: Tick) -> String {
+    let second = Tick::SECOND.0;
+    let rounded = if time.0 >= 10 * second { time.0.div_ceil(second) * second } else { time.0 };
+    Tick(rounded).to_string()
+}
+
+/// Appends a non-breaking space and `%` to a number that is already a percentage.
+pub fn with_percent_sign(percent: impl Display) -> String {
+    format!("{percent}\u{a0}%")
+}
+
 /// Formats a share from 0 to 1 as a percentage: `12.5 %`.
 pub fn percent(share: f64, decimals: u32) -> String {
-    format!("{}\u{a0}%", fixed(share * 100.0, decimals))
+    with_percent_sign(percent_number(share, decimals))
+}
+
+/// Formats a share as [`percent`] does, but with an ordinary space.
+pub fn plain_percent(share: f64, decimals: u32) -> String {
+    format!("{} %", percent_number(share, decimals))
+}
+
+/// Formats a share as a percentage with up to four decimals and no space: `0.09%`.
+pub fn compact_percent(share: f64) -> String {
+    format!("{}%", percent_number(share, 4).trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// Formats a share as a percentage without the sign, as at the start of a range: `12.5`.
+pub fn percent_number(share: f64, decimals: u32) -> String {
+    fixed(share * 100.0, decimals)
+}
+
+/// Formats a share as [`percent_number`] does, with enough decimals to show its side of `limit_percent`.
+pub fn percent_number_against(share: f64, limit_percent: f64, decimals: u32) -> String {
+    fixed_against(share * 100.0, limit_percent, decimals)
+}
+
+/// Formats a probability as a percentage, with extra decimals if it would otherwise be rounded up to 100 %.
+pub fn percent_below_all(probability: Probability, decimals: u32) -> String {
+    with_percent_sign(percent_number_against(probability.up, 100.0, decimals))
+}
+
+/// Formats thousandths as a percentage.
+pub fn percent_from_permille(permille: u64, decimals: u32) -> String {
+    with_percent_sign(fixed(permille as f64 / 10.0, decimals))
 }
 
 /// Formats parts per million as a percentage.
 pub fn percent_from_ppm(ppm: u32, decimals: u32) -> String {
-    format!("{}\u{a0}%", fixed(f64::from(ppm) / 10_000.0, decimals))
+    with_percent_sign(fixed(f64::from(ppm) / 10_000.0, decimals))
+}
+
+/// Formats parts per million as a percentage. Below 0.1 % it has at least three decimals, so as not to read as zero.
+pub fn nonzero_percent(ppm: u32, decimals: u32) -> String {
+    percent_from_ppm(ppm, if (1..1_000).contains(&ppm) { decimals.max(3) } else { decimals })
+}
+
+/// Formats parts per million as a percentage, without rounding: `0.05 %`.
+pub fn exact_percent(ppm: u32) -> String {
+    with_percent_sign(from_millionths(i64::from(ppm) * 100))
+}
+
+/// Formats `part / whole` as a whole percentage. Rounds down, so that 100 % always means all.
+pub fn percent_rounded_down(part: u32, whole: u32) -> String {
+    with_percent_sign(u64::from(part) * 100 / u64::from(whole.max(1)))
 }
 
 /// Formats `part / whole` as a percentage with one decimal. An exact half rounds up.
@@ -76,12 +187,66 @@ pub fn percent_of(part: u64, whole: u64) -> String {
 
 /// Formats a probability as a percentage, with enough digits to show its distance from 100 %.
 pub fn probability(probability: Probability) -> String {
-    format!("{}\u{a0}%", probability.percent())
+    with_percent_sign(probability.percent())
 }
 
 /// Formats a time in whole seconds, rounded down: `45 s`.
 pub fn whole_seconds(time: Tick) -> String {
-    format!("{}\u{a0}s", time.0 / Tick::SECOND.0)
+    seconds_rounded_down(time, 0)
+}
+
+/// Formats a time in seconds with up to 6 decimals and an ordinary space: `6.2 s`. An exact half rounds up.
+pub fn seconds(time: Tick, decimals: u32) -> String {
+    let half = 10_u64.pow(6 - decimals.min(6)) / 2;
+    format!("{} s", truncated_seconds(Tick(time.0 + half), decimals))
+}
+
+/// Formats a time in seconds with up to 6 decimals, rounded down: `6.0 s`.
+pub fn seconds_rounded_down(time: Tick, decimals: u32) -> String {
+    format!("{}\u{a0}s", truncated_seconds(time, decimals))
+}
+
+/// Formats a time in seconds, rounded down to 0.1 s and without a trailing zero: `10 s`, `1.1 s`.
+pub fn short_seconds(time: Tick) -> String {
+    format!("{}\u{a0}s", truncated_seconds(time, 1).trim_end_matches(".0"))
+}
+
+fn truncated_seconds(time: Tick, decimals: u32) -> String {
+    let (whole, us) = (time.0 / Tick::SECOND.0, time.0 % Tick::SECOND.0);
+    match decimals.min(6) {
+        0 => whole.to_string(),
+        decimals => format!("{whole}.{:0width$}", us / 10_u64.pow(6 - decimals), width = decimals as usize),
+    }
+}
+
+/// Formats a time in whole milliseconds, rounded down: `250 ms`.
+pub fn milliseconds(time: Tick) -> String {
+    format!("{} ms", time.0 / Tick::MILLISECOND.0)
+}
+
+/// Formats a time given in microseconds as milliseconds, rounded to nearest.
+pub fn rounded_ms(us: f64, decimals: u32) -> String {
+    format!("{} ms", fixed(us / 1_000.0, decimals))
+}
+
+/// Formats a time given in microseconds as milliseconds with four significant digits.
+pub fn significant_ms(us: f64) -> String {
+    format!("{} ms", significant(us / 1_000.0))
+}
+
+/// Formats a time as [`significant_ms`] does.
+pub fn time_in_ms(time: Tick) -> String {
+    significant_ms(time.0 as f64)
+}
+
+/// Formats a latency given in milliseconds, with fewer decimals for larger values: `1.25 ms`, `12.5 ms`.
+pub fn latency(ms: f64) -> String {
+    format!("{}\u{a0}ms", fixed(ms, latency_decimals(ms)))
+}
+
+/// Returns the number of decimals that [`latency`] shows.
+pub fn latency_decimals(ms: f64) -> u32 {
+    if ms < 10.0 { 2 } else { u32::from(ms < 1_000.0) }
 }
 
 /// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
@@ -114,6 +279,11 @@ pub fn join_words(items: &[String], conjunction: &str) -> String {
 /// Formats a count with its noun: `1 card`, `2 cards`.
 pub fn pluralise(n: usize, noun: &str) -> String {
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
+}
+
+/// Formats a count with thousands separators and its noun: `1 key`, `2,000 keys`.
+pub fn pluralise_large(n: u64, noun: &str) -> String {
+    format!("{} {noun}{}", format_thousands(n), if n == 1 { "" } else { "s" })
 }
 
 /// Formats a positive number to four significant digits, without trailing zeros: `0.001999`, `2.5 × 10^-9`.
@@ -159,6 +329,21 @@ mod tests {
         assert_eq!(against(1_480_000, 1_260_000), "1.5 s");
         let exact = [200_350, 300_200_000, 5_400_000_000].map(|us| exact_duration(Tick(us)));
         assert_eq!(exact, ["200.35 ms", "5 min 0.2 s", "1 h 30 min"]);
+    }
+
+    #[test]
+    fn seconds_round_as_documented() {
+        assert_eq!([6_149_999, 6_150_000, 9_950_000].map(|us| seconds(Tick(us), 1)), ["6.1 s", "6.2 s", "10.0 s"]);
+        let time = Tick(10_059_000);
+        assert_eq!([0, 1, 2].map(|n| seconds_rounded_down(time, n)), ["10\u{a0}s", "10.0\u{a0}s", "10.05\u{a0}s"]);
+        assert_eq!([Tick::ZERO, time, Tick(1_190_000)].map(short_seconds), ["0\u{a0}s", "10\u{a0}s", "1.1\u{a0}s"]);
+    }
+
+    #[test]
+    fn small_and_large_percentages_keep_their_meaning() {
+        assert_eq!([0, 50, 1_000].map(|ppm| nonzero_percent(ppm, 1)), ["0.0\u{a0}%", "0.005\u{a0}%", "0.1\u{a0}%"]);
+        assert_eq!([exact_percent(500), percent_rounded_down(999, 1_000)], ["0.05\u{a0}%", "99\u{a0}%"]);
+        assert_eq!([0.0, 0.000_9, 1.0].map(compact_percent), ["0%", "0.09%", "100%"]);
     }
 
     proptest! {

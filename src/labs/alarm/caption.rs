@@ -4,7 +4,7 @@ use faultline_model::alerting::Settings;
 use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
-use super::strings::{share, span};
+use crate::ui::format::{exact_percent, short_duration};
 use crate::ui::format::{fixed_against, format_thousands, rounded};
 
 /// Explains the run at time `at`, without giving away later events. The text may link to the glossary.
@@ -21,20 +21,23 @@ pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String 
     };
     let detection = metrics.detection_time.filter(|after| from + *after <= at);
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
-        let (after, window) = (span(after), if settings.has_short { "short window" } else { "long window" });
+        let (after, window) = (short_duration(after), if settings.has_short { "short window" } else { "long window" });
         return match at < until + reset {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(
                 "Ana was paged after {after}. The alert reset {} after the errors, once they had left its {window}.",
-                span(reset)
+                short_duration(reset)
             ),
         };
     }
     let peak = peak_ppm(settings, at);
-    let burn =
-        format!("An error rate of {} is a [burn rate](term:burn-rate) of {}", share(peak), burn_rate(settings, peak));
+    let burn = format!(
+        "An error rate of {} is a [burn rate](term:burn-rate) of {}",
+        exact_percent(peak),
+        burn_rate(settings, peak)
+    );
     match detection {
-        Some(after) => format!("{burn}, so Ana is paged after {}.", span(after)),
+        Some(after) => format!("{burn}, so Ana is paged after {}.", short_duration(after)),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
         None if settings.has_rule[..2] == [false; 2] => {
             format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
@@ -46,7 +49,12 @@ pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String 
 /// Works out the highest burn rate of the run. Returns `None` if no request fails.
 pub fn working(settings: &Settings) -> Option<String> {
     let peak = Some(peak_ppm(settings, settings.end)).filter(|ppm| *ppm > 0)?;
-    Some(format!("Burn rate = {} ÷ {} = {}", share(peak), share(settings.allowed_ppm), burn_rate(settings, peak)))
+    Some(format!(
+        "Burn rate = {} ÷ {} = {}",
+        exact_percent(peak),
+        exact_percent(settings.allowed_ppm),
+        burn_rate(settings, peak)
+    ))
 }
 
 /// Returns the highest error rate up to time `at`, in parts per million.

@@ -8,9 +8,11 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::view_model::RuleStatus;
-use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, percent, threshold_ppm};
+use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{duration_against, fixed, format_thousands};
+use crate::ui::format::{
+    duration_against, exact_percent, fixed, format_thousands, percent_from_permille, short_duration, with_percent_sign,
+};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate: requests that fail";
@@ -81,25 +83,6 @@ pub fn length(length: Tick) -> &'static str {
     }
 }
 
-/// Formats a configured rate as a percentage: `0.05 %`.
-pub fn share(ppm: u32) -> String {
-    format!("{}\u{a0}%", percent(ppm))
-}
-
-/// Formats a duration to about two significant digits: `52 s`, `8.6 min`, `3.6 h`.
-pub fn span(span: Tick) -> String {
-    let (unit, name) = match span {
-        Tick::ZERO => return "0".to_owned(),
-        span if span.0 < 2 * Tick::MINUTE.0 => (Tick::SECOND, "s"),
-        span if span.0 < 2 * Tick::HOUR.0 => (Tick::MINUTE, "min"),
-        span if span.0 < 3 * Tick::DAY.0 => (Tick::HOUR, "h"),
-        _ => (Tick::DAY, "days"),
-    };
-    let decimals = if unit == Tick::SECOND { 0 } else { 1 };
-    let number = fixed(span.0 as f64 / unit.0 as f64, decimals);
-    format!("{}\u{a0}{name}", number.trim_end_matches(".0"))
-}
-
 fn window_name(window: Tick) -> &'static str {
     match window.0 / Tick::MINUTE.0 {
         5 => "5 minutes",
@@ -142,8 +125,8 @@ pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, 
     let left = budget_left(left_permille);
     let mut description = format!(
         "After {}, {} of requests are failing, and {left} of the error budget is left. {phone}.",
-        span(at),
-        share(failing_ppm)
+        short_duration(at),
+        exact_percent(failing_ppm)
     );
     for RuleStatus { label, .. } in rules.iter().filter(|rule| rule.is_firing) {
         description += &format!(" {}.", label.join(" "));
@@ -153,7 +136,7 @@ pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, 
 
 /// Formats the remaining error budget.
 pub fn budget_left(permille: u32) -> String {
-    format!("{}\u{a0}%", permille.div_ceil(10))
+    with_percent_sign(permille.div_ceil(10))
 }
 
 /// Formats the monthly error budget as a number of requests.
@@ -164,7 +147,7 @@ pub fn budget(settings: &Settings) -> String {
 /// Returns the chart label for the first page.
 pub fn page_label(metrics: &AlertMetrics) -> String {
     match (metrics.n_false_alerts, metrics.detection_time) {
-        (0, after) => format!("paged after {}", span(after.unwrap_or_default())),
+        (0, after) => format!("paged after {}", short_duration(after.unwrap_or_default())),
         (1, _) => "a false alarm".to_owned(),
         (n, _) => format!("{n} false alarms"),
     }
@@ -173,7 +156,7 @@ pub fn page_label(metrics: &AlertMetrics) -> String {
 // --- Events
 
 pub fn error_rate_changed(ppm: u32) -> String {
-    format!("the error rate changes to {}", share(ppm))
+    format!("the error rate changes to {}", exact_percent(ppm))
 }
 
 /// Names a rule by its long window and burn rate.
@@ -208,10 +191,10 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
         show_at: show_at.filter(|_| status == VerdictStatus::Violated),
     };
     let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
-    let used = permille(metrics.used_permille);
+    let used = percent_from_permille(metrics.used_permille, 1);
     let (detection, finding) = match (metrics.incident, metrics.detection_time) {
         (None, _) => (VerdictStatus::NotTested, "The error rate stayed within the SLO.".to_owned()),
-        (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", span(after))),
+        (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", short_duration(after))),
         (_, None) => (
             status_of(metrics.used_permille <= USED_MAX),
             format!("Nobody was paged, and the errors spent {used} of the error budget."),
@@ -228,7 +211,7 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
         line(
             "The alert resets soon after the errors stop",
             reset,
-            format!("Reset time: {}.", metrics.reset_time.map_or_else(|| "none".to_owned(), span)),
+            format!("Reset time: {}.", metrics.reset_time.map_or_else(|| "none".to_owned(), short_duration)),
             metrics.incident.map(|[_, until]| until),
         ),
         line(
@@ -242,12 +225,8 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     lines
 }
 
-fn permille(permille: u64) -> String {
-    format!("{}\u{a0}%", fixed(permille as f64 / 10.0, 1))
-}
-
 fn reset_time(metrics: &AlertMetrics) -> String {
-    metrics.reset_time.map_or_else(|| "not at all".to_owned(), span)
+    metrics.reset_time.map_or_else(|| "not at all".to_owned(), short_duration)
 }
 
 /// Returns the rows of the results table as (name, value).
@@ -255,13 +234,13 @@ pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> 
     let detection = match (metrics.incident, metrics.detection_time) {
         (None, _) => "there is no trouble".to_owned(),
         (_, None) => "nobody".to_owned(),
-        (_, Some(after)) => format!("after {}", span(after)),
+        (_, Some(after)) => format!("after {}", short_duration(after)),
     };
     let all = [
         ("Paged (detection time)", detection),
         ("Keeps firing after the errors (reset time)", reset_time(metrics)),
         ("False alarms", metrics.n_false_alerts.to_string()),
-        ("Error budget spent", permille(metrics.used_permille)),
+        ("Error budget spent", percent_from_permille(metrics.used_permille, 1)),
         ("Error budget: failed requests in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
     ];
     all.map(|(name, result)| [name.to_owned(), result]).into()
@@ -284,11 +263,11 @@ pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
             let (closed_form, silent) = match settings.closed_form(rule) {
                 None => ("no formula".to_owned(), NOT_YET),
                 Some(ClosedForm::Never) => (NEVER.to_owned(), NEVER),
-                Some(ClosedForm::After(after)) => (span(after), NOT_YET),
+                Some(ClosedForm::After(after)) => (short_duration(after), NOT_YET),
             };
             let simulated = match metrics.incident {
                 None => format!("{} false alarms", firings.len()),
-                Some(_) => after(firings).map_or_else(|| silent.to_owned(), span),
+                Some(_) => after(firings).map_or_else(|| silent.to_owned(), short_duration),
             };
             [rule_name(rule), simulated, closed_form]
         })
@@ -366,13 +345,15 @@ const NO_RULE: &str = "Enable a paging rule under Settings.";
 // --- Challenge conditions
 
 pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> String {
-    let now =
-        now.map_or_else(|| "no page".to_owned(), |after| format!("after {}", duration_against(after, limit, span)));
+    let now = now.map_or_else(
+        || "no page".to_owned(),
+        |after| format!("after {}", duration_against(after, limit, short_duration)),
+    );
     format!("Ana is paged within {max} minutes (now: {now})")
 }
 
 pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
-    let now = now.reset_time.map_or_else(|| reset_time(now), |after| duration_against(after, limit, span));
+    let now = now.reset_time.map_or_else(|| reset_time(now), |after| duration_against(after, limit, short_duration));
     format!("The alert keeps firing for at most {max} minutes after the errors (now: {now})")
 }
 
@@ -385,7 +366,7 @@ pub fn goal_pages(max: &str, now: usize) -> String {
 }
 
 pub fn goal_used(min: &str, now: u64) -> String {
-    format!("The errors spend at least {min} % of the error budget (now {})", permille(now))
+    format!("The errors spend at least {min} % of the error budget (now {})", percent_from_permille(now, 1))
 }
 
 pub fn goal_load(max: &str) -> String {

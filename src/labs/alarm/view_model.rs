@@ -6,6 +6,7 @@ use faultline_model::tick::Tick;
 use super::run::AlertMetrics;
 use super::settings::dedup_segments;
 use super::strings;
+use crate::ui::format::{exact_percent, short_duration};
 use crate::viz::avatar::Expression;
 use crate::viz::chart::axis::log2;
 use crate::viz::playback::reveal::x_of;
@@ -162,7 +163,7 @@ pub fn curves(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetric
         errors,
         pages: spans(&metrics.pages, 0),
         tickets: spans(&outcome.rings[2], 1),
-        levels: [1_000_000, 100_000, 10_000, 1_000].map(|ppm| (strings::share(ppm), y(ppm))).into(),
+        levels: [1_000_000, 100_000, 10_000, 1_000].map(|ppm| (exact_percent(ppm), y(ppm))).into(),
         times: time_ticks(settings, metrics, layout),
         allowed_y: y(settings.allowed_ppm),
         page_markers,
@@ -200,7 +201,7 @@ fn time_ticks(settings: &Settings, metrics: &AlertMetrics, layout: &Layout) -> V
     for at in [settings.end, Tick::ZERO].into_iter().chain(incident) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
-            times.push((strings::span(at), x));
+            times.push((short_duration(at), x));
         }
     }
     times

@@ -75,7 +75,7 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
 /// Formats a component's availability in full.
 pub fn spec_long(spec: &Spec) -> String {
     match spec {
-        Spec::Percent { up, .. } => format!("{up}\u{a0}%"),
+        Spec::Percent { up, .. } => format::with_percent_sign(up),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
         Spec::Down { down, per, .. } => format!("down {down} a {}", per.word()),
         Spec::Mtbf { mtbf, mttr } => format!("MTBF {mtbf}, MTTR {mttr}"),
@@ -85,7 +85,7 @@ pub fn spec_long(spec: &Spec) -> String {
 /// Formats a component's availability to fit its box.
 pub fn spec_short(spec: &Spec) -> String {
     match spec {
-        Spec::Percent { up, .. } => format!("{up}\u{a0}%"),
+        Spec::Percent { up, .. } => format::with_percent_sign(up),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
         Spec::Down { down, per, .. } => format!("↓ {}/{}", down.compact(), per.word()),
         Spec::Mtbf { mtbf, mttr } => format!("{} / {}", mtbf.compact(), mttr.compact()),

@@ -6,7 +6,9 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::ui::format::{self, duration_against, exact_duration, fixed, fixed_against, format_thousands};
+use crate::ui::format::{
+    self, duration_against, exact_duration, fixed, fixed_against, format_thousands, percent_number_against,
+};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -73,11 +75,6 @@ pub fn work(work: ServiceTimeDist) -> &'static str {
     }
 }
 
-/// Formats a time given in microseconds as whole milliseconds, for tables and reports.
-fn ms(us: f64) -> String {
-    format!("{} ms", fixed(us / 1_000.0, 0))
-}
-
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(result: &PolicyResult) -> (String, &'static str) {
     match result.is_stable() {
@@ -114,14 +111,14 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
         true if !result.has_successes() => (no_successes.to_owned(), "–".to_owned()),
         true => {
             let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
-            (format!("{mean} ± {half} ms"), ms(result.p99().0 as f64))
+            (format!("{mean} ± {half} ms"), format::rounded_ms(result.p99().0 as f64, 0))
         }
         false => (unstable.to_owned(), "–".to_owned()),
     };
     [
         mean,
         p99,
-        result.closed_form_mean().map_or_else(|| "–".to_owned(), ms),
+        result.closed_form_mean().map_or_else(|| "–".to_owned(), |us| format::rounded_ms(us, 0)),
         format::percent(result.first_server_share(), 1),
     ]
 }
@@ -144,7 +141,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
     let mut lines = vec![
         line(STABLE, result.is_stable(), outcome(result)),
-        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", fixed_against(failed * 100.0, 0.0, 1))),
+        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
         let sentence = format!("Compare random assignment. {}", outcome(random));
@@ -293,6 +290,6 @@ pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
 pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
     format!(
         "At most {limit} % of the requests fail (now {} %)",
-        fixed_against(result.first_server_share() * 100.0, limit.into(), 1)
+        percent_number_against(result.first_server_share(), limit.into(), 1)
     )
 }

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use super::run::{CacheRun, N_REQUESTS, outage, second_at};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{self, fixed, fixed_against, format_thousands};
+use crate::ui::format::{self, fixed, fixed_against, format_thousands, percent_number, percent_rounded_down};
 
 // --- Settings
 
@@ -95,13 +95,6 @@ pub fn access_pattern(access_pattern: AccessPattern) -> &'static str {
     }
 }
 
-// --- Numbers
-
-/// Formats a ratio as a whole percentage. Rounds down, so that 100 % always means all.
-pub fn whole_percent(part: u32, all: u32) -> String {
-    format!("{}\u{a0}%", u64::from(part) * 100 / u64::from(all.max(1)))
-}
-
 // --- Cold start
 
 pub const CLIENTS: &str = "Users";
@@ -148,8 +141,8 @@ pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
     format!(
         "After {}, {} of requests succeed, and the hit ratio is {}. Database: {}.",
         format::whole_seconds(at),
-        whole_percent(second.in_time, second.asked),
-        whole_percent(second.hits, second.asked),
+        percent_rounded_down(second.in_time, second.asked),
+        percent_rounded_down(second.hits, second.asked),
         waiting(second),
     )
 }
@@ -201,7 +194,7 @@ pub fn recovers(run: &ColdStartOutcome) -> String {
         None => "There was no outage.".to_owned(),
         Some((_, Some(end))) => format!("The site recovered {}\u{a0}s after the restart.", since_emptied(end)),
         Some((_, None)) => {
-            format!("Four minutes later, only {} of requests succeed.", whole_percent(last.in_time, last.asked))
+            format!("Four minutes later, only {} of requests succeed.", percent_rounded_down(last.in_time, last.asked))
         }
     }
 }
@@ -231,7 +224,7 @@ pub fn hit_ratios(counts: &[HitCounts]) -> String {
 pub fn policy_cells(config: &CacheConfig, counts: &HitCounts) -> Vec<String> {
     let mean = measured_hit_ratio(counts);
     let formula = closed_form(config, counts.rule).map_or_else(|| "–".to_owned(), |value| format::percent(value, 1));
-    let half = fixed(mean.half * 100.0, 1);
+    let half = percent_number(mean.half, 1);
     vec![format!("{} ± {half}", format::percent(mean.value, 1)), formula, misses_per_thousand(counts)]
 }
 
@@ -313,7 +306,7 @@ pub fn expiry(config: &CacheConfig) -> String {
          over 100,000 simulated reads.",
         format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
         format::percent(sampled.value, 1),
-        fixed(sampled.half * 100.0, 1)
+        percent_number(sampled.half, 1)
     )
 }
 
@@ -382,7 +375,7 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
             "{}: {} hits ± {}{}; of 1,000 requests, the database gets {}",
             report_policy_name(counts.rule),
             format::percent(mean.value, 1),
-            fixed(mean.half * 100.0, 1),
+            percent_number(mean.half, 1),
             closed_form.unwrap_or_default(),
             misses_per_thousand(counts)
         )
@@ -421,8 +414,8 @@ fn report_describe(run: &ColdStartOutcome, at: Tick) -> String {
     format!(
         "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
         format::whole_seconds(at),
-        whole_percent(second.in_time, second.asked),
-        whole_percent(second.hits, second.asked),
+        percent_rounded_down(second.in_time, second.asked),
+        percent_rounded_down(second.hits, second.asked),
         report_waiting(second),
     )
 }
@@ -452,7 +445,7 @@ fn report_recovers(run: &ColdStartOutcome) -> String {
         Some((_, Some(end))) => format!("All is well again {}\u{a0}s after the cache was emptied.", since_emptied(end)),
         Some((_, None)) => format!(
             "Four minutes later, only {} of the readers are answered in time.",
-            whole_percent(last.in_time, last.asked)
+            percent_rounded_down(last.in_time, last.asked)
         ),
     }
 }
@@ -477,7 +470,7 @@ fn report_expiry(config: &CacheConfig) -> String {
         "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
         format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
         format::percent(sampled.value, 1),
-        fixed(sampled.half * 100.0, 1)
+        percent_number(sampled.half, 1)
     )
 }
 

@@ -6,7 +6,7 @@ use faultline_model::two_phase_commit::{
 };
 
 use super::settings::CommitConfig;
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, plain_percent};
 
 pub const VISUALISATION: &str = "Outcome at each crash point";
 pub const CONTROLS: &str = "Story and controls";
@@ -130,7 +130,7 @@ pub fn policy_table(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>
 /// Formats the closed forms for a crash: the mean number of in-doubt transactions, and the probability of at least one.
 pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
     let span = span(config.latency, config.force_time);
-    [fixed(in_doubt(config.rate, span), 2), format!("{} %", fixed(any_in_doubt(config.rate, span) * 100.0, 1))]
+    [fixed(in_doubt(config.rate, span), 2), plain_percent(any_in_doubt(config.rate, span), 1)]
 }
 
 /// Describes the challenge condition that limits the number of blocking runs.

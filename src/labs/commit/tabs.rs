@@ -12,7 +12,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, percent_number, plain_percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};
 use crate::viz::primitives::guarantee_list;
@@ -88,7 +88,7 @@ fn in_doubt_table(config: &CommitConfig) -> Html {
         format!("{} to {}", fixed((mean.value - mean.half).max(0.0), 2), fixed(mean.value + mean.half, 2))
     });
     let (low, high) = sampled.any.interval95();
-    let any = format!("{} to {} %", fixed(low.up * 100.0, 1), fixed(high.up * 100.0, 1));
+    let any = format!("{} to {}", percent_number(low.up, 1), plain_percent(high.up, 1));
     let [exact_mean, exact_any] = strings::in_doubt_closed_forms(config);
     let rows = vec![row(strings::IN_DOUBT, vec![exact_mean, mean]), row(strings::ANY_IN_DOUBT, vec![exact_any, any])];
     table(strings::BLOCKING, &head(&strings::BLOCKING_HEAD), rows)

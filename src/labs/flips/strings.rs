@@ -5,7 +5,7 @@ use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{fixed, format_thousands, percent_number, plain_percent, pluralise_large};
 
 pub const VISUALISATION: &str = "The message and the five codes";
 pub const CONTROLS: &str = "Story and controls";
@@ -81,20 +81,19 @@ pub fn arriving(config: &FlipsConfig) -> String {
 
 /// Formats a share of all error patterns: `76.0 %` if exact, or a confidence interval if sampled.
 pub fn rate(rate: Fraction) -> String {
-    let percent = |share: f64, decimals| fixed(share * 100.0, decimals);
     match rate {
-        Fraction::Exact(share) if share == 0.0 || share == 1.0 => format!("{} %", percent(share, 0)),
-        Fraction::Exact(share) => format!("{} %", percent(share, 1)),
+        Fraction::Exact(share) if share == 0.0 || share == 1.0 => plain_percent(share, 0),
+        Fraction::Exact(share) => plain_percent(share, 1),
         Fraction::Sampled(sample) => {
             let (low, high) = sample.interval95();
-            format!("{}–{} %", percent(low.up, 2), percent(high.up, 2))
+            format!("{}–{}", percent_number(low.up, 2), plain_percent(high.up, 2))
         }
     }
 }
 
 /// Formats a number of bits: `1 bit`, `2 bits`.
 pub fn bits(n: u32) -> String {
-    format!("{} bit{}", format_thousands(n.into()), if n == 1 { "" } else { "s" })
+    pluralise_large(n.into(), "bit")
 }
 
 /// Returns the caption of the rates beside the verdicts.

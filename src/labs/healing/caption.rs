@@ -5,6 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::strings::{ONLY_NODE_DOWN, no_recovery_reason, pods};
 use super::view_model::{Activity, activity_in};
+use crate::ui::format::percent_from_permille;
 
 /// Explains the run at time `at`. The text may link to the glossary.
 pub fn caption(settings: &Settings, outcome: &KubernetesOutcome, at: Tick) -> String {
@@ -54,7 +55,7 @@ fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
     let failing = match snapshot.failed_permille() {
         0 if snapshot.failed == 0 => "no request fails".to_owned(),
         0..=9 => "a few requests fail".to_owned(),
-        permille => format!("{}\u{a0}% of requests fail", (permille + 5) / 10),
+        permille => format!("{} of requests fail", percent_from_permille(permille.into(), 0)),
     };
     match activity {
         Some(Activity::Tolerating) if load > 0 => format!("{cause} The others run at {load}\u{a0}%, so {failing}."),

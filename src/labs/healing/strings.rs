@@ -9,7 +9,8 @@ use faultline_model::tick::Tick;
 
 use super::settings::seconds;
 use super::view_model::Activity;
-use crate::ui::format::duration_against;
+use crate::lab_kit::service_inputs::from_ms;
+use crate::ui::format::{duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const BUSY: &str = "Utilisation of each pod (%)";
@@ -107,7 +108,7 @@ pub fn failure_rate(permille: u32) -> String {
         1_000 => "All fail".to_owned(),
         _ => match [2, 3, 4, 5, 6].into_iter().find(|n| 1_000 / n == permille) {
             Some(n) => format!("1 in {n} fails"),
-            None => format!("{}\u{a0}% fail", (permille + 5) / 10),
+            None => format!("{} fail", percent_from_permille(permille.into(), 0)),
         },
     }
 }
@@ -164,14 +165,9 @@ pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
 
 // --- Verdicts and results
 
-/// Formats milliseconds as seconds with one decimal, rounded down.
-fn format_seconds(ms: u32) -> String {
-    format!("{}.{}\u{a0}s", ms / 1_000, ms / 100 % 10)
-}
-
 /// Formats a downtime that a verdict compares with a limit.
 fn downtime_against(ms: u32, limit_s: u32) -> String {
-    duration_against(Tick(u64::from(ms) * 1_000), seconds(limit_s), |time| format_seconds((time.0 / 1_000) as u32))
+    duration_against(from_ms(ms), seconds(limit_s), |time| seconds_rounded_down(time, 1))
 }
 
 fn after(after_s: Option<u32>) -> String {
@@ -261,7 +257,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
         outcome.moments.iter().flat_map(|snapshot| &snapshot.pods).filter(|pod| pod.stage == PodPhase::Working);
     let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
     let all = [
-        ("Equivalent full downtime", format_seconds(outcome.equivalent_downtime_ms()), String::new()),
+        ("Equivalent full downtime", seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1), String::new()),
         ("No request fails", after(outcome.errors_end_after_s()), answered),
         ("Desired number of pods restored", after(outcome.converged_after_s()), restored),
         ("Recovered by", recovered_by(settings, outcome).to_owned(), String::new()),
@@ -272,12 +268,9 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
         ),
         (
             "Peak load on a pod",
-            format!("{load}\u{a0}%"),
+            with_percent_sign(load),
             if is_update && settings.version != Version::Slow {
-                format!(
-                    "{}\u{a0}%",
-                    n * u32::from(settings.busy_permille) / left.max(1) / u32::from(settings.limit) / 10
-                )
+                with_percent_sign(n * u32::from(settings.busy_permille) / left.max(1) / u32::from(settings.limit) / 10)
             } else {
                 String::new()
             },
@@ -316,7 +309,7 @@ pub fn event(kind: &EventKind) -> String {
 
 /// Formats a number of pods: `1 pod`, `3 pods`.
 pub fn pods(n: usize) -> String {
-    format!("{n} pod{}", if n == 1 { "" } else { "s" })
+    pluralise(n, "pod")
 }
 
 // --- Challenge conditions

@@ -4,10 +4,11 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::settings::{DetectorKind, MembershipConfig};
-use super::strings::{self, milliseconds, per_cent};
+use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::{fields, wrapper_classes};
 use crate::lab_kit::session::Session;
+use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;
@@ -81,7 +82,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
                 </tbody>
             </table>
             <p class="working">
-                <b>{ per_cent(loss) }<sup>{ n_losses }</sup>{ format!(" = {}", per_cent(loss.powi(n_losses as i32))) }</b>
+                <b>{ compact_percent(loss) }<sup>{ n_losses }</sup>{ format!(" = {}", compact_percent(loss.powi(n_losses as i32))) }</b>
                 <span>{ reason }</span>
             </p>
         </>

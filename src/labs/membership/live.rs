@@ -17,11 +17,11 @@ use super::monitor_picture::{self, monitor_layout};
 use super::observations::{LATE, ROWS, downtime_bands, last_transition};
 use super::ring::{self, ring_layout};
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
-use super::strings::milliseconds;
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
     Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
+use crate::ui::format::milliseconds;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;

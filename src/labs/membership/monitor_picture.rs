@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::monitor::{MONITOR, Monitor, Verdict, overdue_after};
 use super::ring::omit_fault_labels;
-use super::strings::{milliseconds, per_cent};
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
+use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
@@ -141,7 +141,7 @@ fn histogram(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Ht
         // The fifth root keeps rare gaps visible.
         let (x, top, half) = (geometry.x(gap, interval), base - tallest * share.powf(0.2), font_size * 0.75);
         let is_false_positive = gap > timeout && share > 0.0;
-        let label = if share >= 0.000_5 { per_cent(share) } else { String::new() };
+        let label = if share >= 0.000_5 { compact_percent(share) } else { String::new() };
         html! {
             <g class={classes!("gap", is_false_positive.then_some("wrong"))}>
                 { rect("", (x - half, x + half), (top, base)) }
@@ -160,7 +160,7 @@ fn histogram(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Ht
     let about = [
         "Gaps between a healthy".to_owned(),
         "server’s heartbeats, with".to_owned(),
-        format!("{} lost (not to scale)", per_cent(loss)),
+        format!("{} lost (not to scale)", compact_percent(loss)),
     ];
     let (place, class) =
         if is_narrow { ((left - 8.0, top + 56.0), "end wrong") } else { ((bars.1 + 16.0, top), "start wrong") };

@@ -16,7 +16,7 @@ use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use super::view_matrix::Snapshot;
 use crate::lab_kit::sim::{scenario, strings as labels};
 use crate::platform::jobs::ProgressStrings;
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{self, fixed, format_thousands};
 use crate::viz::strings::display_name;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -98,22 +98,6 @@ pub fn intervals(intervals: Intervals) -> &'static str {
 
 fn node_name(server: usize) -> String {
     display_name(Endpoint::Replica(server as u8))
-}
-
-/// Formats a duration in seconds with one decimal: `6.2 s`.
-pub fn seconds(time: Tick) -> String {
-    let tenths = (time.0 + 50_000) / 100_000;
-    format!("{}.{} s", tenths / 10, tenths % 10)
-}
-
-/// Formats a duration in whole milliseconds: `250 ms`.
-pub fn milliseconds(time: Tick) -> String {
-    format!("{} ms", time.0 / 1_000)
-}
-
-/// Formats a probability as a percentage with up to four decimals: `0.09%`.
-pub fn per_cent(probability: f64) -> String {
-    format!("{}%", fixed(100.0 * probability, 4).trim_end_matches('0').trim_end_matches('.'))
 }
 
 pub fn watcher(watcher: Watcher) -> &'static str {
@@ -244,7 +228,7 @@ pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
 /// 6.2 s`.
 fn describe_crash(crash: &CrashDetection) -> String {
     let after = |stage: Option<Tick>, name: &str| match stage {
-        Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(crash.at.0)))),
+        Some(at) => format!("{name} after {}", format::seconds(Tick(at.0.saturating_sub(crash.at.0)), 1)),
         None => format!("not {name}"),
     };
     format!(
@@ -279,7 +263,7 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
         config.interval,
     );
     let healthy = match every.is_finite() {
-        true => format!("some healthy server is accused every {}", format_duration(every)),
+        true => format!("some healthy server is accused every {}", format::rough_duration(every)),
         false => "no healthy server is accused, because no message is lost".to_owned(),
     };
     format!(
@@ -287,18 +271,6 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
         format_thousands(config.large_cluster_size.into()),
         fixed(rounds_until_probed(config.large_cluster_size), 2)
     )
-}
-
-/// Formats a duration: `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
-fn format_duration(seconds: f64) -> String {
-    let whole = (seconds + 0.5) as u64;
-    match whole {
-        0..10 => format!("{} s", fixed(seconds, 1)),
-        10..120 => format!("{whole} s"),
-        120..7_200 => format!("{} min", (whole + 30) / 60),
-        7_200..172_800 => format!("{} h {} min", (whole + 30) / 3_600, (whole + 30) % 3_600 / 60),
-        _ => format!("{} days", format_thousands(whole / 86_400)),
-    }
 }
 
 /// Describes the message load per interval in the absence of faults.

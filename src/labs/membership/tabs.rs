@@ -22,6 +22,7 @@ use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::ui::format::seconds;
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;
@@ -92,7 +93,7 @@ fn detection_times(views: &MembershipViews, at: Tick) -> Html {
         (strings::ALL_KNOW, after(|crash| crash.known)),
     ];
     let stage = |(name, after): (&'static str, Option<Tick>)| {
-        let label = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);
+        let label = after.map_or_else(|| strings::NOT_YET.to_owned(), |after| seconds(after, 1));
         html! { <div key={name} class={after.map(|_| "reached")}><dt>{ name }</dt><dd>{ dynamic_text(label) }</dd></div> }
     };
     html! {

@@ -3,7 +3,7 @@
 use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, Event, Plan, Step};
 
 use super::settings::{OnceConfig, STEPS};
-use super::strings::{format_time, guarantees, n_safe_orders, paid, server};
+use super::strings::{guarantees, n_safe_orders, paid, server};
 use crate::platform::query_values::choice_name;
 
 const GUARANTEES: [&str; 2] = ["Nobody pays twice", "No payment is lost"];
@@ -23,7 +23,7 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     lines.push(format!("Orders of separate steps that always charge once: {n_safe} of 6"));
     if let Some(run) = config.selected_run(runs) {
         lines.push(format!("{}, step by step:", crash_point(plan, run)));
-        lines.extend(run.events.iter().map(|it| format!("{}: {}", format_time(it.at), event(plan, it))));
+        lines.extend(run.events.iter().map(|it| format!("{}: {}", it.at, event(plan, it))));
     }
     lines.join("\n").replace('\u{a0}', " ")
 }

@@ -206,12 +206,7 @@ pub fn event_code(kind: DeliveryEventKind) -> u64 {
 
 /// Returns a run's event log as (time, sentence).
 pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
-    run.events.iter().map(|it| (format_time(it.at), event(plan, it))).collect()
-}
-
-/// Formats an event's time.
-pub fn format_time(at: Tick) -> String {
-    if at == Tick::ZERO { "0 s".to_owned() } else { at.to_string() }
+    run.events.iter().map(|it| (it.at.to_string(), event(plan, it))).collect()
 }
 
 /// Formats the worst outcome of a crash under the given step order and transaction.

@@ -16,7 +16,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 use crate::viz::primitives::guarantee_list;
@@ -127,13 +127,12 @@ fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
     let mean = sample_deliveries(loss, N_MESSAGES, 1).map_or_else(String::new, |mean| {
         format!("{} to {}", fixed(mean.value - mean.half, 3), fixed(mean.value + mean.half, 3))
     });
-    let percent = |share: f64| format!("{}\u{a0}%", fixed(share * 100.0, 2));
     // Mean processing times of a sixth, a third and two thirds of the visibility timeout.
     let slow = [1, 2, 4].map(|sixths| {
         let work = Tick(plan.hidden.0 * sixths / 6);
         let (low, high) = sample_redeliveries(plan.hidden, work, N_MESSAGES, 1).interval95();
-        let exact = percent(redelivery_probability(plan.hidden, work));
-        row(strings::redelivery_label(work), vec![exact, format!("{} to {}", percent(low.up), percent(high.up))])
+        let exact = percent(redelivery_probability(plan.hidden, work), 2);
+        row(strings::redelivery_label(work), vec![exact, format!("{} to {}", percent(low.up, 2), percent(high.up, 2))])
     });
     let rows = std::iter::once(row(strings::DELIVERIES, vec![fixed(deliveries(loss), 3), mean])).chain(slow);
     table(strings::REDELIVERY, &head(&strings::REDELIVERY_HEAD), rows.collect())

@@ -7,7 +7,8 @@ use faultline_model::placement::strategy::Strategy;
 use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::server_load::HOT;
 use super::settings::PlacementConfig;
-use super::strings::{self, busiest_node, pluralise};
+use super::strings::{self, busiest_node};
+use crate::ui::format::pluralise_large;
 use crate::ui::format::{self, fixed};
 
 /// Total load, in thousandths of the demand, above which requests count as amplified.
@@ -64,7 +65,7 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
             );
         }
         _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) => {
-            return format!("{n_nodes} servers cannot share {} equally", pluralise(n_shards.into(), "shard"));
+            return format!("{n_nodes} servers cannot share {} equally", pluralise_large(n_shards.into(), "shard"));
         }
         Strategy::RangeFixed | Strategy::RangeAdapted
             if has_hot_key && config.salt_position == SaltPosition::Behind =>

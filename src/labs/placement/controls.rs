@@ -7,6 +7,7 @@ use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf
 use super::strings;
 use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
+use crate::ui::format::with_percent_sign;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::widgets::{panel, placeholder};
 
@@ -35,7 +36,7 @@ fn skew_slider(session: &PlacementSession) -> Html {
     let (id, label, max, value, value_label) = match access {
         AccessKind::Uniform => return placeholder(),
         AccessKind::Zipf => ("zipf", strings::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, format_zipf(&zipf)),
-        AccessKind::Celebrity => ("percent", strings::CELEBRITY, 100, percent.into(), format!("{percent}\u{a0}%")),
+        AccessKind::Celebrity => ("percent", strings::CELEBRITY, 100, percent.into(), with_percent_sign(percent)),
     };
     let on_slide = {
         let session = session.clone();

@@ -12,7 +12,7 @@ use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
-use crate::ui::format::{self, fixed_against, format_thousands};
+use crate::ui::format::{self, fixed_against, format_thousands, pluralise_large};
 use crate::viz::strings::display_name;
 
 pub const VISUALISATION: &str = "The load on each server";
@@ -183,14 +183,6 @@ pub fn access(access: AccessKind) -> &'static str {
     }
 }
 
-/// Formats a count with its noun: `1 node`, `2 nodes`.
-pub fn pluralise(n: u64, noun: &str) -> String {
-    match n {
-        1 => format!("1 {noun}"),
-        n => format!("{} {noun}s", format_thousands(n)),
-    }
-}
-
 /// Formats thousandths as a multiple: `4.31 ×`.
 pub fn times(thousandths: u32) -> String {
     let hundredths = (u64::from(thousandths) + 5) / 10;
@@ -227,7 +219,7 @@ pub fn salted_read_bubble(n: u16) -> [String; 2] {
 
 /// Returns Ana's speech bubble for a range query that goes to `n_servers`.
 pub fn scan_bubble(n_servers: usize) -> [String; 2] {
-    ["My range query".to_owned(), format!("asks {}", pluralise(n_servers.max(1) as u64, "server"))]
+    ["My range query".to_owned(), format!("asks {}", pluralise_large(n_servers.max(1) as u64, "server"))]
 }
 
 /// Returns the main visualisation's accessible description, from each server's load in thousandths of its fair share.
@@ -315,7 +307,7 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
         if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", format_thousands(n_empty as u64)) };
     format!(
         "The fullest of {} is number {fullest}, with {share} of the data. An even share is {mean}.{empty}",
-        pluralise(shards.len() as u64, "shard")
+        pluralise_large(shards.len() as u64, "shard")
     )
 }
 
@@ -379,9 +371,9 @@ pub fn request_name(run: &PlacementRun, kind: QueryKind) -> &'static str {
 /// Returns a fan-out cell: the nodes queried, and then the shards and keys read.
 pub fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) -> (String, String) {
     let fan_out = run.fan_out(outcome, kind);
-    let shards = pluralise(u64::from(fan_out.asked.end - fan_out.asked.start), "shard");
-    let nodes = pluralise(run.n_nodes_queried(outcome, kind) as u64, "server");
-    (nodes, format!("{shards}, {} read", pluralise(fan_out.n_read(), "key")))
+    let shards = pluralise_large(u64::from(fan_out.asked.end - fan_out.asked.start), "shard");
+    let nodes = pluralise_large(run.n_nodes_queried(outcome, kind) as u64, "server");
+    (nodes, format!("{shards}, {} read", pluralise_large(fan_out.n_read(), "key")))
 }
 
 /// Describes the three example requests.
@@ -391,7 +383,7 @@ pub fn fan_out_sentence(run: &PlacementRun) -> String {
     let middle = super::key_import::display_key(run.placed.middle());
     format!(
         "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
-        pluralise(n_returned.into(), "key")
+        pluralise_large(n_returned.into(), "key")
     )
 }
 
@@ -402,9 +394,9 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
         "{} – {}: asks {} ({}), reads {}, gives {}",
         request_name(run, kind),
         strategy(outcome.strategy),
-        pluralise(run.n_nodes_queried(outcome, kind) as u64, "server"),
-        pluralise(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
-        pluralise(fan_out.n_read(), "key"),
+        pluralise_large(run.n_nodes_queried(outcome, kind) as u64, "server"),
+        pluralise_large(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
+        pluralise_large(fan_out.n_read(), "key"),
         format_thousands(fan_out.n_returned.into())
     )
 }
@@ -412,7 +404,8 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
 /// Describes the shards and nodes, with the weights if they differ.
 fn cluster_line(run: &PlacementRun) -> String {
     let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
-    let mut text = format!("{} on {}", pluralise(n_shards.into(), "shard"), pluralise(weights.len() as u64, "server"));
+    let mut text =
+        format!("{} on {}", pluralise_large(n_shards.into(), "shard"), pluralise_large(weights.len() as u64, "server"));
     if weights.iter().any(|weight| *weight != weights[0]) {
         text.push_str(&format!(", weights {}", format_weights(weights)));
     }
@@ -458,7 +451,7 @@ pub fn salting_summary(run: &PlacementRun, config: &PlacementConfig) -> String {
         n => format!(
             "Salting splits {} into {} sub-keys each. A read must fetch them all, so the servers handle {} the reads \
              that clients send. Fair shares are based on what clients send.",
-            pluralise(n, "hot key"),
+            pluralise_large(n, "hot key"),
             config.salts,
             times(run.amplification(run.outcome(Strategy::Hash), Measure::Reads))
         ),
@@ -477,7 +470,7 @@ fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
             names.join(", "),
             config.salts,
             config.salts,
-            pluralise(n as u64, "name")
+            pluralise_large(n as u64, "name")
         ) + &salted_reads(run)
     })
 }
@@ -565,7 +558,7 @@ pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
 pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> String {
-    let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise(limit.into(), "server"));
+    let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise_large(limit.into(), "server"));
     format!("A query for {request} needs at most {nodes} (now {now})")
 }
 
@@ -597,13 +590,6 @@ pub fn size(bytes: u64) -> String {
     }
 }
 
-/// Formats a duration, rounding up to whole seconds from ten seconds on.
-fn duration(time: Tick) -> String {
-    let second = Tick::SECOND.0;
-    let rounded = if time.0 >= 10 * second { time.0.div_ceil(second) * second } else { time.0 };
-    Tick(rounded).to_string()
-}
-
 /// Returns the label of a sizing row: its policy and data size.
 pub fn sizing_name(sizing: &SizingRow) -> String {
     let when = if sizing.is_grown { "× 100" } else { "now" };
@@ -619,8 +605,8 @@ pub fn sizing_cells(sizing: &SizingRow) -> Vec<String> {
     vec![
         format_thousands(sizes.n_shards),
         size(sizes.shard_bytes),
-        duration(sizes.move_time),
-        duration(sizes.recovery_time),
+        format::duration_rounded_up(sizes.move_time),
+        format::duration_rounded_up(sizes.recovery_time),
         size(sizes.node_memory),
     ]
 }
@@ -643,7 +629,7 @@ pub mod routing {
     use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
 
     use super::super::routing::RoutingRun;
-    use crate::ui::format::{fixed, format_thousands};
+    use crate::ui::format::{fixed, format_thousands, percent, percent_from_ppm};
 
     pub const TITLE: &str = "Request routing";
     pub const INTRO: &str = "A routing table says which server owns each shard. It can live on every \
@@ -692,12 +678,8 @@ pub mod routing {
         fixed(f64::from(milli) / 1_000.0, 2)
     }
 
-    fn percent(milli_percent: u32) -> String {
-        format!("{}\u{a0}%", fixed(f64::from(milli_percent) / 1_000.0, 1))
-    }
-
     fn stale(run: &RoutingRun) -> Option<String> {
-        run.predicted_stale_share().map(|share| format!("{}\u{a0}%", fixed(share * 100.0, 1)))
+        run.predicted_stale_share().map(|share| percent(share, 1))
     }
 
     /// Returns a table row's cells for the columns of [`HEAD`].
@@ -707,7 +689,7 @@ pub mod routing {
             hops(before.hops_milli()),
             fixed(run.predicted_hops(), 2),
             hops(moving.hops_milli()),
-            percent(moving.wrong_milli_percent()),
+            percent_from_ppm(10 * moving.wrong_milli_percent(), 1),
             stale(run).unwrap_or_else(|| "–".to_owned()),
             format_thousands(run.outcome.total.n_failed.into()),
             format!("{}, {}", run.settings.n_tables(), format_thousands(run.outcome.n_table_reads.into())),
@@ -720,9 +702,9 @@ pub mod routing {
         format!(
             "{} shards move. Meanwhile, some requests are misrouted: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
             format_thousands(client.outcome.n_moves.into()),
-            percent(client.during_moves().wrong_milli_percent()),
-            percent(tier.during_moves().wrong_milli_percent()),
-            percent(any.during_moves().wrong_milli_percent())
+            percent_from_ppm(10 * client.during_moves().wrong_milli_percent(), 1),
+            percent_from_ppm(10 * tier.during_moves().wrong_milli_percent(), 1),
+            percent_from_ppm(10 * any.during_moves().wrong_milli_percent(), 1)
         )
     }
 
@@ -738,7 +720,7 @@ pub mod routing {
             hops(before.hops_milli()),
             fixed(run.predicted_hops(), 2),
             hops(moving.hops_milli()),
-            percent(moving.wrong_milli_percent()),
+            percent_from_ppm(10 * moving.wrong_milli_percent(), 1),
             format_thousands(total.n_failed.into()),
             format_thousands(total.n_requests.into()),
             run.settings.n_tables(),

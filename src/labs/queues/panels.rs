@@ -13,6 +13,7 @@ use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::ui::format;
+use crate::ui::format::time_in_ms;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
@@ -66,7 +67,7 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
     let (times, closed) = (&run.outcome.times, run.closed_form.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
-        row(name, vec![strings::tick_ms(times.quantile(ppm)), exact.map_or_else(strings::no_formula, strings::tick_ms)])
+        row(name, vec![time_in_ms(times.quantile(ppm)), exact.map_or_else(strings::no_formula, time_in_ms)])
     };
     let last = times.quantile(999_000).0.max(1);
     let at = |nth: u32| Tick(last * u64::from(nth) / u64::from(N_POINTS));

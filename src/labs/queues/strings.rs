@@ -10,7 +10,9 @@ use faultline_model::tick::Tick;
 
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
-use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant};
+use crate::ui::format::{
+    self, duration_against, exact_duration, fixed, format_thousands, significant, significant_ms, time_in_ms,
+};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -83,18 +85,9 @@ pub fn work(work: ServiceTimeDist) -> &'static str {
     }
 }
 
-/// Formats a time given in microseconds as milliseconds with four significant digits, for reports.
-fn ms(us: f64) -> String {
-    format!("{} ms", significant(us / 1_000.0))
-}
-
 /// Formats a time that a verdict compares with a limit.
 fn time_against(now: Tick, limit: Tick) -> String {
     duration_against(now, limit, |now| format::response_time(now.0 as f64))
-}
-
-pub fn tick_ms(time: Tick) -> String {
-    ms(time.0 as f64)
 }
 
 fn servers(n: u16) -> String {
@@ -143,7 +136,7 @@ pub const PERCENTILES: [(u32, &str); 4] =
 
 /// Formats the confidence interval of a mean.
 fn interval(mean: Mean) -> String {
-    format!("{} to {}", ms((mean.value - mean.half).max(0.0)), ms(mean.value + mean.half))
+    format!("{} to {}", significant_ms((mean.value - mean.half).max(0.0)), significant_ms(mean.value + mean.half))
 }
 
 pub fn arrangement_names(n: u16) -> [String; 3] {
@@ -182,7 +175,7 @@ pub fn fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
         "With a fan-out of {}, {} % of pages include a request that is slower than the p99. The median page takes {}.",
         format_thousands(calls.into()),
         slowest_of(Probability::from_up(0.01), calls).percent(),
-        tick_ms(run.outcome.times.quantile(median_of_slowest_ppm(calls))),
+        time_in_ms(run.outcome.times.quantile(median_of_slowest_ppm(calls))),
     )
 }
 
@@ -247,8 +240,8 @@ fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
     };
     let sentence = format!(
         "The formula gives a mean of {}, and the simulation {}. Its 95 % confidence interval is {}, so the formula lies {position}.",
-        ms(closed),
-        ms(value),
+        significant_ms(closed),
+        significant_ms(value),
         interval(run.mean),
     );
     (if difference <= 2.0 * half { VerdictStatus::Holds } else { VerdictStatus::Violated }, sentence)
@@ -267,11 +260,12 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     lines.extend(formula_lines(run));
     lines.push(format!("The queue {}", if run.is_stable() { "settles" } else { "grows without end" }));
     let verdict = if meets_slo(config, run) { "kept" } else { "broken" };
-    lines.push(format!("Promise, 99 of 100 requests within {}: {verdict}", tick_ms(config.slo)));
+    lines.push(format!("Promise, 99 of 100 requests within {}: {verdict}", time_in_ms(config.slo)));
     lines.push(report_fan_out_summary(config, run));
     let n = config.n;
     if n > 1 {
-        let arrangement = |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, ms));
+        let arrangement =
+            |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, significant_ms));
         let arrangements: Vec<String> =
             arrangement_names(n).into_iter().zip(arrangement_means(&run.paced())).map(arrangement).collect();
         lines.push(format!("The same power. {}", arrangements.join("; ")));
@@ -294,20 +288,20 @@ fn setup_line(run: &QueuesRun) -> String {
         servers(n),
         utilisation(run),
         report_work(setup.work),
-        tick_ms(setup.service),
+        time_in_ms(setup.service),
     )
 }
 
 fn simulated_lines(run: &QueuesRun, slo: Tick) -> Vec<String> {
     let outcome = &run.outcome;
     let percentile = |(ppm, name): (u32, &str)| {
-        format!("{name} within {}", duration_against(outcome.times.quantile(ppm), slo, tick_ms))
+        format!("{name} within {}", duration_against(outcome.times.quantile(ppm), slo, time_in_ms))
     };
     let waited = f64::from(outcome.n_waited) / f64::from(outcome.n_counted().max(1));
     vec![
         format!(
             "Simulated: {} on average (95 % interval {}), {} requests",
-            ms(run.mean.value),
+            significant_ms(run.mean.value),
             interval(run.mean),
             format_thousands(run.setup.n_requests.into())
         ),
@@ -321,9 +315,9 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
         Ok(closed) => closed,
         Err(reason) => return vec![format!("Formula: none, {reason}")],
     };
-    let percentile = |(ppm, name): (u32, &str)| Some(format!("{name} within {}", tick_ms(closed.quantile(ppm)?)));
+    let percentile = |(ppm, name): (u32, &str)| Some(format!("{name} within {}", time_in_ms(closed.quantile(ppm)?)));
     let percentiles: Option<Vec<String>> = REPORT_PERCENTILES.into_iter().map(percentile).collect();
-    let mut lines = vec![format!("Formula: {} on average", ms(closed.mean_us()))];
+    let mut lines = vec![format!("Formula: {} on average", significant_ms(closed.mean_us()))];
     lines.extend(percentiles.map(|all| format!("Formula: {}", all.join(", "))));
     lines.push(format!(
         "Formula: {} have to wait, {} requests are there",
@@ -364,7 +358,7 @@ fn report_fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
     format!(
         "A page that needs {requests} meets one of the slowest 1 % in {} % of the cases. Half of the pages take more than {}.",
         hit.percent(),
-        tick_ms(half),
+        time_in_ms(half),
     )
 }
 

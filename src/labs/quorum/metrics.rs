@@ -9,6 +9,7 @@ use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
 use crate::ui::format;
+use crate::ui::format::latency;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
@@ -89,7 +90,7 @@ pub fn latencies(sampled: Option<&Evaluated>) -> Html {
         return panel("latencies", strings::LATENCIES, vec![paragraph(strings::SAMPLING)]);
     };
     let line = |name, quantile: &dyn Fn(u16) -> Quantile| {
-        row(name, strings::QUANTILES.map(|(per_mille, _)| strings::ms(quantile(per_mille).value_ms)).to_vec())
+        row(name, strings::QUANTILES.map(|(per_mille, _)| latency(quantile(per_mille).value_ms)).to_vec())
     };
     let columns: Vec<&'static str> =
         std::iter::once(strings::OPERATIONS).chain(strings::QUANTILES.map(|(_, name)| name)).collect();

@@ -9,7 +9,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::ui::format::{self, fixed, fixed_against, format_thousands, rounded};
+use crate::ui::format::{self, fixed, fixed_against, format_thousands, latency, rounded};
 
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
@@ -113,11 +113,6 @@ pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> String {
     }
 }
 
-/// Formats a percentage with two decimals. A probability below 1 never reads as 100 %.
-fn share_below_all(probability: Probability) -> String {
-    format!("{}\u{a0}%", fixed_against(probability.up * 100.0, 100.0, 2))
-}
-
 /// Formats a sampled share with its confidence interval and sample size.
 pub fn sampled_share(sampled: Share) -> String {
     let (low, high) = sampled.interval95();
@@ -125,25 +120,16 @@ pub fn sampled_share(sampled: Share) -> String {
     if sampled.hits == sampled.trials {
         return format!("100\u{a0}% (at least {}, {n} trials)", format::probability(low));
     }
-    let ends = format!("{} to {}", fixed(low.up * 100.0, 2), format::percent(high.up, 2));
-    format!("{} ({ends}, {n} trials)", share_below_all(sampled.value()))
+    let ends = format!("{} to {}", format::percent_number(low.up, 2), format::percent(high.up, 2));
+    format!("{} ({ends}, {n} trials)", format::percent_below_all(sampled.value(), 2))
 }
 
-/// Formats milliseconds, with fewer decimals for larger values.
-pub fn ms(ms: f64) -> String {
-    format!("{}\u{a0}ms", fixed(ms, decimals(ms)))
-}
-
-fn decimals(ms: f64) -> u32 {
-    if ms < 10.0 { 2 } else { u32::from(ms < 1000.0) }
-}
-
-/// Rounds as [`ms`] does, so that challenges are checked against the displayed value.
+/// Rounds as [`latency`] does, so that challenges are checked against the displayed value.
 pub fn displayed_ms(ms: f64) -> f64 {
-    rounded(ms, decimals(ms))
+    rounded(ms, format::latency_decimals(ms))
 }
 
-/// Returns the percentage that [`share`] displays.
+/// Returns the percentage that [`format::percent_below_all`] displays with two decimals.
 pub fn displayed_percent(probability: Probability) -> f64 {
     let percent = probability.up * 100.0;
     if rounded(percent, 2) < 100.0 { rounded(percent, 2) } else { percent }
@@ -166,7 +152,12 @@ fn within(exact: &ClosedForm) -> String {
 /// Formats the time after which 99.9 % of reads are consistent, with its interval.
 pub fn visible(quantile: Quantile) -> String {
     match quantile.value_ms > 0.0 {
-        true => format!("after {} ({} to {})", ms(quantile.value_ms), ms(quantile.low_ms), ms(quantile.high_ms)),
+        true => format!(
+            "after {} ({} to {})",
+            latency(quantile.value_ms),
+            latency(quantile.low_ms),
+            latency(quantile.high_ms)
+        ),
         false => "at once".to_owned(),
     }
 }
@@ -205,10 +196,10 @@ pub fn latency_remark(latency: Latency) -> &'static str {
 pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, String)> {
     let after_ms = config.after.0 as f64 / 1000.0;
     let anywhere = consistent_anywhere(config, sampled);
-    let anywhere = anywhere.map(|share| (WAN_ANYWHERE.to_owned(), format!("{}\u{a0}%", fixed(100.0 * share, 2))));
+    let anywhere = anywhere.map(|share| (WAN_ANYWHERE.to_owned(), format::percent(share, 2)));
     let lines = [
         ("Current right after the write".to_owned(), sampled_share(sampled.consistent_at(0.0))),
-        (format!("Current {} after the write", ms(after_ms)), sampled_share(sampled.consistent_at(after_ms))),
+        (format!("Current {} after the write", latency(after_ms)), sampled_share(sampled.consistent_at(after_ms))),
         ("Current for 99.9\u{a0}% of reads".to_owned(), visible(sampled.t_visible(999))),
     ];
     lines.into_iter().chain(anywhere).collect()
@@ -217,7 +208,7 @@ pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, Str
 /// Formats the sampled results as report lines.
 pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> {
     let quantiles = |quantile: &dyn Fn(u16) -> Quantile| {
-        QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(quantile(per_mille).value_ms))).join(", ")
+        QUANTILES.map(|(per_mille, name)| format!("{name} {}", latency(quantile(per_mille).value_ms))).join(", ")
     };
     let mut lines =
         freshness(config, sampled).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>();
@@ -269,16 +260,19 @@ pub fn goal_writes_survive(n: &str) -> String {
 }
 
 pub fn goal_read_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", current_suffix(now.map(ms)))
+    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", current_suffix(now.map(latency)))
 }
 
 pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", current_suffix(now.map(ms)))
+    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", current_suffix(now.map(latency)))
 }
 
 pub fn goal_current(min: &str, now: Option<Probability>) -> String {
     let share_of_reads = if min == "100" { "All".to_owned() } else { format!("At least {min}\u{a0}% of") };
-    format!("{share_of_reads} reads see the last completed write{}", current_suffix(now.map(share_below_all)))
+    format!(
+        "{share_of_reads} reads see the last completed write{}",
+        current_suffix(now.map(|now| format::percent_below_all(now, 2)))
+    )
 }
 
 pub fn goal_latency(latency: &str) -> String {

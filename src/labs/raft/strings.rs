@@ -9,7 +9,7 @@ use super::run::ElectionStats;
 use super::settings::RaftConfig;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::platform::jobs::ProgressStrings;
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, percent_number};
 
 pub const RULES: &str = "Raft’s rules";
 pub const RULE_MAJORITY: &str = "Votes and commits need a majority";
@@ -66,14 +66,10 @@ pub fn lost_runs(share: Share) -> String {
         return "No acknowledged write was lost in 1,000 runs".to_owned();
     }
     let (low, high) = share.interval95();
-    let [value, low, high] = [share.value(), low, high].map(|probability| percent(probability.up));
+    // Whole numbers would hide the distance from 0 % and from 100 %.
+    let decimals = |share: f64| u32::from(!(0.1..0.99).contains(&share));
+    let [value, low, high] = [share.value(), low, high].map(|it| percent_number(it.up, decimals(it.up)));
     format!("Acknowledged writes were lost in {value} % of 1,000 runs ({low} to {high} %)")
-}
-
-/// Formats a fraction as a percentage, with one decimal below 10% and from 99%.
-fn percent(share: f64) -> String {
-    let needs_decimal = !(0.1..0.99).contains(&share);
-    fixed(share * 100.0, needs_decimal.into())
 }
 
 /// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
@@ -99,7 +95,7 @@ pub fn split_vote_hint(config: &RaftConfig) -> String {
     let probability = uncontested_probability(one_way.0 as f64, config.election_jitter.0 as f64, config.servers - 1);
     format!(
         "If the leader crashes, the first candidate has no rival in about {} % of cases. Otherwise there may be a split vote.",
-        fixed(probability * 100.0, 0)
+        percent_number(probability, 0)
     )
 }
 

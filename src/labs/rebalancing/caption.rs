@@ -4,8 +4,9 @@ use faultline_model::placement::rebalance::{Change, State};
 
 use super::run::{SchemeResult, min_moved_ppm};
 use super::settings::{RebalancingConfig, SchemeKind};
-use super::strings::{self, percent};
+use super::strings;
 use crate::ui::format::fixed;
+use crate::ui::format::nonzero_percent;
 
 /// Explains the selected change, or describes the cluster if it has not changed.
 pub fn caption(config: &RebalancingConfig, result: &SchemeResult) -> String {
@@ -31,7 +32,7 @@ pub fn caption(config: &RebalancingConfig, result: &SchemeResult) -> String {
     };
     let yardstick = match result.kind {
         SchemeKind::ModN if !is_resizing => {
-            format!("Ideally, {} would move.", percent(min_moved_ppm(before, after), 1))
+            format!("Ideally, {} would move.", nonzero_percent(min_moved_ppm(before, after), 1))
         }
         _ => balance(after),
     };

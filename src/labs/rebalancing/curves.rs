@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::sampling::Curves;
 use super::settings::RebalancingConfig;
 use super::strings;
+use crate::ui::format::nonzero_percent;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel};
 use crate::viz::chart::{Axis, Chart, Series, chart};
@@ -96,7 +97,7 @@ pub fn tokens_table(config: &RebalancingConfig, curves: Option<&Curves>) -> Html
     let rows = curves.map(|curves| curves.tokens.as_slice()).unwrap_or_default().iter().filter_map(|(v, outcome)| {
         let (stage, after) = (outcome.stages.get(config.at)?, outcome.states.get(config.at + 1)?);
         let cells = vec![
-            strings::percent(stage.moved_ppm(), 1),
+            nonzero_percent(stage.moved_ppm(), 1),
             strings::format_factor(after.evenness.max_permille),
             strings::cv(after.evenness.cv_ppm),
             strings::senders_and_receivers(stage),

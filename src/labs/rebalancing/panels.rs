@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KINDS, RebalancingConfig, SchemeKind};
 use super::strings;
+use crate::ui::format::nonzero_percent;
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, status};
@@ -18,7 +19,7 @@ pub fn metrics(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
         let none = || strings::NONE.to_owned();
         let moved = closed_form
             .and_then(|closed_form| closed_form.moved)
-            .map_or_else(none, |share| strings::percent(strings::ppm(share), 2));
+            .map_or_else(none, |share| nonzero_percent(strings::ppm(share), 2));
         let cv = result.stage(config.at).map_or_else(none, |(_, _, after)| strings::cv(after.evenness.cv_ppm));
         let closed_cv = closed_form.and_then(|closed_form| closed_form.cv_after).map_or_else(none, |cv| fixed(cv, 3));
         let lookup_cost = result.end().map_or_else(none, |state| strings::lookup_cost(config, *kind, state));
@@ -116,12 +117,12 @@ fn moved_bar(result: &SchemeResult, at: usize) -> Html {
     let (moved, minimum) = result
         .stage(at)
         .map_or((0, 0), |(before, stage, after)| (stage.moved_ppm(), run::min_moved_ppm(before, after)));
-    let percent = |ppm: u32| fixed(f64::from(ppm) / 10_000.0, 1);
+    let coordinate = |ppm: u32| fixed(f64::from(ppm) / 10_000.0, 1);
     html! {
         <svg class="share" viewBox="-1 0 102 12" preserveAspectRatio="none" aria-hidden="true">
             <rect class="room" x="0" y="1" width="100" height="10" />
-            <rect class="part" x="0" y="1" width={percent(moved)} height="10" />
-            <rect class="least" x={percent(minimum)} y="0" width="1.6" height="12" />
+            <rect class="part" x="0" y="1" width={coordinate(moved)} height="10" />
+            <rect class="least" x={coordinate(minimum)} y="0" width="1.6" height="12" />
         </svg>
     }
 }

@@ -10,7 +10,7 @@ use super::overload::OverloadRuns;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::view_model::Detail;
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{fixed, format_thousands, nonzero_percent, two_unit_duration};
 use crate::viz::shard_grid::GridCaption;
 
 pub const VISUALISATION: &str = "The keys that move";
@@ -175,13 +175,6 @@ pub fn no_setting(kind: SchemeKind) -> &'static str {
     }
 }
 
-/// Formats millionths as a percentage. Small values get extra decimals, so that they are not shown as zero.
-pub fn percent(ppm: u32, decimals: u32) -> String {
-    let exact = f64::from(ppm) / 10_000.0;
-    let decimals = if ppm > 0 && ppm < 1_000 { decimals.max(3) } else { decimals };
-    format!("{}\u{a0}%", fixed(exact, decimals))
-}
-
 /// Converts a fraction to millionths.
 pub fn ppm(share: f64) -> u32 {
     (share * 1e6 + 0.5) as u32
@@ -209,7 +202,7 @@ pub fn cv(ppm: u32) -> String {
 /// Formats the share of keys that a scheme moves, or says that it does not support the change.
 pub fn moved_short(result: &SchemeResult, at: usize) -> String {
     match (result.stage(at), &result.outcome) {
-        (Some((_, stage, _)), _) => percent(stage.moved_ppm(), 1),
+        (Some((_, stage, _)), _) => nonzero_percent(stage.moved_ppm(), 1),
         (None, Err(_)) => "not possible".to_owned(),
         (None, Ok(_)) => NONE.to_owned(),
     }
@@ -236,29 +229,13 @@ pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<St
 }
 
 pub fn time_short(result: &SchemeResult, at: usize) -> String {
-    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| format_duration(stage.duration))
-}
-
-/// Formats a duration with at most two units.
-fn format_duration(span: Tick) -> String {
-    let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
-    match units.iter().position(|(unit, _)| span >= *unit) {
-        None => span.to_string(),
-        Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
-        Some(at) => {
-            let ((large, name), (small, rest)) = (units[at], units[at + 1]);
-            // Round to the smaller unit first, so that the remainder is never 60.
-            let n = (span.0 + small.0 / 2) / small.0;
-            let each = large.0 / small.0;
-            format!("{} {name} {} {rest}", n / each, n % each)
-        }
-    }
+    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| two_unit_duration(stage.duration))
 }
 
 /// Formats the share of keys that move between nodes that exist both before and after the change.
 pub fn between_old(result: &SchemeResult, at: usize) -> String {
     let share = |stage: &Stage| u64::from(stage.n_between_old) * 1_000_000 / u64::from(stage.n_kept.max(1));
-    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| percent(share(stage) as u32, 1))
+    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| nonzero_percent(share(stage) as u32, 1))
 }
 
 /// Returns the caption that explains the visualisation.
@@ -293,14 +270,14 @@ pub fn ring_centre(result: &SchemeResult, at: usize) -> Vec<String> {
         let n = result.end().map(|state| state.nodes.len());
         return n.map(|n| vec![servers(n as u64), "on the ring".to_owned()]).unwrap_or_default();
     };
-    let minimum = percent(run::min_moved_ppm(before, after), 1);
+    let minimum = nonzero_percent(run::min_moved_ppm(before, after), 1);
     vec![moved_short(result, at), "of the keys move".to_owned(), format!("ideal: {minimum}")]
 }
 
 /// Returns the caption below the cell grid, for static renderings that have no other explanation.
 pub fn grid_caption(result: &SchemeResult, at: usize, detail: Detail) -> Option<GridCaption> {
     let (before, stage, after) = result.stage(at)?;
-    let minimum = percent(run::min_moved_ppm(before, after), 1);
+    let minimum = nonzero_percent(run::min_moved_ppm(before, after), 1);
     let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(result, at) };
     let unit = if matches!(detail, Detail::Keys { .. }) { "key" } else { "shard" };
     Some(GridCaption {
@@ -357,7 +334,7 @@ pub fn change_heading(at: usize, change: Change) -> String {
 pub fn outcome(result: &SchemeResult, at: usize) -> String {
     match (result.stage(at), &result.outcome) {
         (Some((_, stage, _)), _) => {
-            let (moved, all) = (percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
+            let (moved, all) = (nonzero_percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
             format!("{}: {moved} of {all} keys move.", describe_change(stage.change))
         }
         (None, Err(error)) => format!("{} cannot do this: {error}.", scheme(result.kind)),
@@ -556,9 +533,10 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
 /// Formats the moved share: `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
 fn moved_sentence(closed_form: Option<ClosedForm>, stage: &Stage, before: &State, after: &State) -> String {
     let closed_form = closed_form.and_then(|closed_form| closed_form.moved);
-    let closed_form = closed_form.map(|share| format!("formula {}, ", percent(ppm(share), 2))).unwrap_or_default();
-    let minimum = percent(run::min_moved_ppm(before, after), 2);
-    format!("{} of the keys move ({closed_form}even spread {minimum})", percent(stage.moved_ppm(), 1))
+    let closed_form =
+        closed_form.map(|share| format!("formula {}, ", nonzero_percent(ppm(share), 2))).unwrap_or_default();
+    let minimum = nonzero_percent(run::min_moved_ppm(before, after), 2);
+    format!("{} of the keys move ({closed_form}even spread {minimum})", nonzero_percent(stage.moved_ppm(), 1))
 }
 
 fn transfer_sentence(result: &SchemeResult, stage: &Stage) -> String {
@@ -647,7 +625,7 @@ pub mod overload {
     use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
     use super::super::overload::{DECIDERS, OverloadRuns};
-    use crate::ui::format::{fixed, format_thousands};
+    use crate::ui::format::{fixed, format_thousands, percent_from_permille};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
     pub const INTRO: &str = "A failure detector declares a server dead if it replies too late, so it \
@@ -705,16 +683,11 @@ pub mod overload {
         }
     }
 
-    /// Formats thousandths as a percentage.
-    fn percent(permille: u32) -> String {
-        format!("{}\u{a0}%", fixed(f64::from(permille) / 10.0, 1))
-    }
-
     /// Returns a row of [`TOTALS_HEAD`] without its first cell.
     pub fn totals(outcome: &OverloadOutcome) -> Vec<String> {
         vec![
-            percent(outcome.failed_permille()),
-            percent(outcome.late_permille()),
+            percent_from_permille(outcome.failed_permille().into(), 1),
+            percent_from_permille(outcome.late_permille().into(), 1),
             outcome.n_suspected_max.to_string(),
             outcome.n_false_alarms.to_string(),
             outcome.n_transfers.to_string(),
@@ -731,8 +704,8 @@ pub mod overload {
         };
         format!(
             "With automatic rebalancing, {} of the requests fail. With an operator, {} fail. {better}",
-            percent(cluster.failed_permille()),
-            percent(human.failed_permille())
+            percent_from_permille(cluster.failed_permille().into(), 1),
+            percent_from_permille(human.failed_permille().into(), 1)
         )
     }
 
@@ -764,9 +737,9 @@ pub mod overload {
             format!(
                 "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {} transfers; longest wait {}\u{a0}s; {last}",
                 if *decider == Decider::Cluster { "the cluster decides" } else { "a human decides" },
-                percent(outcome.failed_permille()),
+                percent_from_permille(outcome.failed_permille().into(), 1),
                 format_thousands(outcome.n_asked),
-                percent(outcome.late_permille()),
+                percent_from_permille(outcome.late_permille().into(), 1),
                 outcome.n_suspected_max,
                 outcome.n_false_alarms,
                 outcome.n_transfers,

@@ -6,9 +6,10 @@ use faultline_model::maths::storm::load_in_storm;
 use faultline_model::retry_storm::{EventKind, Incident, QueueDiscipline, Recovery, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
-use super::strings::{self, time};
+use super::strings;
 use super::view_model::{ServerState, server_state};
 use crate::ui::format::format_thousands;
+use crate::ui::format::short_seconds;
 
 /// Explains the state of the service at `at`.
 pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> String {
@@ -66,7 +67,7 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
     };
     format!(
         "Requests wait longer than the {} [timeout](term:time-out), so replies come too late. {outlook}",
-        time(settings.timeout)
+        short_seconds(settings.timeout)
     )
 }
 

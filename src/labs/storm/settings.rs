@@ -12,6 +12,7 @@ use crate::lab_kit::setting::{
     SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query_values::{Choices, parse_duration_in};
+use crate::ui::format::from_millionths;
 
 /// Maximum arrival rate in requests per second. It also limits the capacity, unless that is derived from the service
 /// time.
@@ -279,7 +280,7 @@ impl SettingValue<StormConfig> for Seconds {
     }
 
     fn write(&self, config: &StormConfig) -> String {
-        strings::seconds((self.lens.get)(config))
+        format!("{}s", from_millionths((self.lens.get)(config).0 as i64))
     }
 
     fn control(&self, _: &StormConfig) -> Control {

@@ -12,7 +12,7 @@ use faultline_model::tick::Tick;
 use super::mitigations::TrialResult;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
-use crate::ui::format::{duration_against, fixed, format_thousands};
+use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, short_seconds};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const LOAD: &str = "Load: new requests per second";
@@ -138,24 +138,6 @@ pub fn incident(incident: Incident) -> &'static str {
     }
 }
 
-/// Formats a duration for URLs and sliders: `10s`, `1.1s`.
-pub fn seconds(at: Tick) -> String {
-    let (whole, rest) = (at.0 / Tick::SECOND.0, at.0 % Tick::SECOND.0);
-    match rest {
-        0 => format!("{whole}s"),
-        _ => format!("{whole}.{}s", format!("{rest:06}").trim_end_matches('0')),
-    }
-}
-
-/// Formats a duration for display, rounded down to 0.1 s: `10 s`.
-pub fn time(at: Tick) -> String {
-    seconds(Tick(at.0 / 100_000 * 100_000)).replace('s', "\u{a0}s")
-}
-
-fn percent(permille: u32) -> String {
-    format!("{}\u{a0}%", permille / 10)
-}
-
 fn times(permille: u32) -> String {
     fixed(f64::from(permille) / 1_000.0, 2)
 }
@@ -249,7 +231,7 @@ pub fn recovered(recovery: Recovery) -> String {
     match recovery {
         Recovery::NeverDown => "no lasting outage".to_owned(),
         Recovery::After(Tick::ZERO) => "as soon as the incident ended".to_owned(),
-        Recovery::After(after) => format!("{} after the incident ended", time(after)),
+        Recovery::After(after) => format!("{} after the incident ended", short_seconds(after)),
         Recovery::StillDown => "not within the run".to_owned(),
     }
 }
@@ -279,7 +261,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "Little work is wasted",
             wasted <= WASTE_MAX,
-            format!("{} of the work went on requests that had already timed out.", percent(wasted)),
+            format!("{} of the work went on requests that had already timed out.", percent_rounded_down(wasted, 1_000)),
         ),
         line(
             "Retries add little load",
@@ -294,7 +276,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         lines.push(line(
             "The circuit breaker blocks only requests that would fail",
             blocked <= WASTE_MAX,
-            format!("It blocked {} of all requests while the service was up.", percent(blocked)),
+            format!("It blocked {} of all requests while the service was up.", percent_rounded_down(blocked, 1_000)),
         ));
     }
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
@@ -329,14 +311,14 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         (None, _) => "there is none".to_owned(),
         (Some(_), None) => "never opened".to_owned(),
         (Some(_), Some(first)) => {
-            format!("first opened at {}; opened {} times in all", time(first), opened.count() + 1)
+            format!("first opened at {}; opened {} times in all", short_seconds(first), opened.count() + 1)
         }
     };
     [
         ("New requests", "People who asked", sum(|slot| slot.n_asked)),
         ("Replies in time (goodput)", "Requests answered in time", sum(|slot| slot.n_answered)),
         ("Failed requests", "People who got no answer", sum(|slot| slot.n_failed)),
-        ("Wasted work", "Work for nobody", percent(outcome.wasted_permille())),
+        ("Wasted work", "Work for nobody", percent_rounded_down(outcome.wasted_permille(), 1_000)),
         ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
@@ -364,7 +346,7 @@ pub fn closed_form(settings: &Settings) -> String {
 pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
     let measures = measures(settings, outcome).map(|(_, name, value)| format!("{name}: {value}"));
     let results = std::iter::once(format!("Recovered: {}", report_recovered(outcome.recovery))).chain(measures);
-    let events = outcome.events.iter().map(|event| format!("{}: {}", time(event.at), event.what));
+    let events = outcome.events.iter().map(|event| format!("{}: {}", short_seconds(event.at), event.what));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
@@ -376,7 +358,7 @@ pub fn trial_result(trial: &TrialResult) -> [String; 2] {
     let (formula, n_recovered) = (storm::closed_form(&trial.settings), trial.n_recovered);
     let [headline, margin] = match trial.recovery_time {
         _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
-        _ if n_recovered == 0 => [format!("not within {}", time(observed)), String::new()],
+        _ if n_recovered == 0 => [format!("not within {}", short_seconds(observed)), String::new()],
         Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
         Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
         None => ["recovered".to_owned(), String::new()],
@@ -408,7 +390,7 @@ fn report_recovered(recovery: Recovery) -> String {
     match recovery {
         Recovery::NeverDown => "it was never down for long".to_owned(),
         Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
-        Recovery::After(after) => format!("{} after the trouble", time(after)),
+        Recovery::After(after) => format!("{} after the trouble", short_seconds(after)),
         Recovery::StillDown => "not within the run".to_owned(),
     }
 }
@@ -418,7 +400,7 @@ fn report_recovered(recovery: Recovery) -> String {
 pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
     let now = match actual {
         Recovery::After(after) if after > limit => {
-            format!("{} after the incident ended", duration_against(after, limit, time))
+            format!("{} after the incident ended", duration_against(after, limit, short_seconds))
         }
         _ => recovered(actual),
     };
@@ -438,7 +420,7 @@ pub fn goal_tries(min: &str) -> String {
 }
 
 pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> String {
-    format!("The incident lasts at most {max} s (now {})", duration_against(actual, limit, time))
+    format!("The incident lasts at most {max} s (now {})", duration_against(actual, limit, short_seconds))
 }
 
 pub const GOAL_DOWN: &str = "The service is still down at the end";

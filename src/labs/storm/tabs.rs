@@ -16,6 +16,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
+use crate::ui::format::short_seconds;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel};
 use crate::viz::verdicts::verdicts;
@@ -50,7 +51,7 @@ static TABS: TabSet<StormTabProps> = TabSet {
         challenges_section(render_challenges),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, RESULTS, results_tab),
-        section(Tab::Run, LOG, |props| props.page.log(strings::time)),
+        section(Tab::Run, LOG, |props| props.page.log(short_seconds)),
         section(Tab::Settings, "Clients · Incident", |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
     ],

@@ -9,6 +9,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::strings;
+use crate::ui::format::short_seconds;
 use crate::viz::avatar::Expression;
 use crate::viz::playback::reveal::x_of;
 
@@ -258,7 +259,7 @@ fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     for at in all.into_iter().filter(|at| *at <= settings.end) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
-            times.push((strings::time(at), x));
+            times.push((short_seconds(at), x));
         }
     }
     times

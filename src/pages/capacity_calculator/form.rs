@@ -7,9 +7,9 @@ use yew::prelude::*;
 use crate::platform::number::Quantity;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_choice, take_choice};
+use crate::ui::format::from_millionths;
 use crate::ui::inline_input::InlineInput;
 use crate::ui::widgets::select;
-use crate::viz::chart::axis::label;
 
 /// Default inputs. A link without `workers` or `balancing` has always meant one worker and a shared queue.
 pub const EXAMPLE: Fleet = Fleet::new(Service {
@@ -135,7 +135,7 @@ impl Field {
     }
 
     fn format(&self, number: u32) -> String {
-        if self.has_decimals() { label(i64::from(number) * 1_000) } else { number.to_string() }
+        if self.has_decimals() { from_millionths(i64::from(number) * 1_000) } else { number.to_string() }
     }
 
     /// Parses a value from a URL, where the decimal separator is always a point and commas separate thousands.

@@ -2,8 +2,7 @@
 
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::prometheus_rules;
-use crate::ui::format::{exact_duration, fixed, format_thousands};
+use crate::ui::format::{exact_duration, exact_percent, fixed, format_thousands};
 
 /// Rounds up to two significant digits, but not past `limit`.
 fn round_up(value: u64, limit: u64) -> u64 {
@@ -25,11 +24,6 @@ pub fn duration(time: Tick) -> String {
 /// Formats an estimated duration, rounded up but on the same side of `limit`.
 pub fn duration_against(time: Tick, limit: Tick) -> String {
     exact_duration(Tick(round_up(time.0, limit.0)))
-}
-
-/// Formats parts per million as a percentage, without rounding.
-pub fn exact_percent(ppm: u32) -> String {
-    format!("{}\u{a0}%", prometheus_rules::percent(ppm))
 }
 
 /// Formats an estimated share as a percentage, rounded up but on the same side of `limit_ppm`.

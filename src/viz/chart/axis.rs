@@ -1,4 +1,4 @@
-//! Axis ticks and their labels.
+//! Axis ticks.
 //!
 //! The algorithm is `ticks` from Mike Bostock's d3-array: steps of 1, 2 or 5 times a power of ten, chosen to give about
 //! the requested count. Ticks are computed in integer millionths, so each equals its label exactly. Results differ from
@@ -61,13 +61,6 @@ pub fn log_ticks(from: i64, to: i64, count: u32) -> Vec<i64> {
     }
 }
 
-/// Formats millionths as a decimal: `0.05`, `-2`, `1500`.
-pub fn label(millionths: i64) -> String {
-    let (sign, size) = (if millionths < 0 { "-" } else { "" }, millionths.unsigned_abs());
-    let text = format!("{sign}{}.{:06}", size / 1_000_000, size % 1_000_000);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
 /// Approximates the base-2 logarithm to within 0.001, which is enough for plotting and needs no maths library.
 pub fn log2(value: f64) -> f64 {
     if value <= 0.0 {
@@ -85,9 +78,11 @@ pub fn log2(value: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::format::from_millionths;
 
     fn check(from: f64, to: f64, count: u32, expected: &str) {
-        let labels: Vec<String> = ticks(millionths(from), millionths(to), count).into_iter().map(label).collect();
+        let labels: Vec<String> =
+            ticks(millionths(from), millionths(to), count).into_iter().map(from_millionths).collect();
         assert_eq!(labels.join(" "), expected, "{from} to {to}, about {count}");
     }
 
@@ -109,7 +104,8 @@ mod tests {
 
     #[test]
     fn a_logarithmic_axis_has_round_ticks_and_not_too_many() {
-        let labels = |from, to, count| log_ticks(from, to, count).into_iter().map(label).collect::<Vec<_>>().join(" ");
+        let labels =
+            |from, to, count| log_ticks(from, to, count).into_iter().map(from_millionths).collect::<Vec<_>>().join(" ");
         assert_eq!(labels(500_000, 20_000_000, 8), "0.5 1 2 5 10 20");
         assert_eq!(labels(100_000, 1_000_000_000, 8), "0.1 1 10 100 1000");
     }

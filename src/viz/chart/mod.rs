@@ -7,9 +7,10 @@ pub mod review_forecast;
 
 use yew::prelude::*;
 
-use super::chart::axis::{label, log_ticks, log2, millionths, ticks};
+use super::chart::axis::{log_ticks, log2, millionths, ticks};
 use super::strings;
 use crate::ui::format::fixed;
+use crate::ui::format::from_millionths;
 use crate::ui::table::{row, table, text};
 
 /// A chart axis.
@@ -188,13 +189,13 @@ fn axes(plot: &Plot) -> Html {
         let x = tenths(plot.x(tick as f64 / 1e6));
         grid.push_str(&format!("M{x} {TOP}V{bottom}"));
         let y = (bottom + 16).to_string();
-        labels.push(html! { <text key={format!("x{tick}")} class="x" {x} {y}>{ label(tick) }</text> });
+        labels.push(html! { <text key={format!("x{tick}")} class="x" {x} {y}>{ from_millionths(tick) }</text> });
     }
     for tick in y_ticks {
         let y = plot.y(tick as f64 / 1e6);
         grid.push_str(&format!("M{LEFT} {}H{right}", tenths(y)));
         let (x, y) = ((LEFT - 7).to_string(), tenths(y + 40));
-        labels.push(html! { <text key={format!("y{tick}")} class="y" {x} {y}>{ label(tick) }</text> });
+        labels.push(html! { <text key={format!("y{tick}")} class="y" {x} {y}>{ from_millionths(tick) }</text> });
     }
     html! {
         <g class="axes" aria-hidden="true">

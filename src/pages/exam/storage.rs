@@ -6,13 +6,13 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::platform::browser::{self, storage};
 use crate::study::exam::{Attempt, ExamConfig, QuestionSet};
 use crate::study::progress::storage::{EXAM, LoadReport, LocalStorage, Storage};
+use crate::study::progress::storage_events::use_storage_refresh;
 
 /// Timer interval in milliseconds.
 const TICK_MS: u32 = 1_000;
@@ -142,24 +142,16 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
         AttemptState { is_persisted: attempt.is_none(), attempt }
     });
     let limit_ms = config.limit_ms();
-    {
-        let dispatcher = state.dispatcher();
-        use_effect_with((), move |()| {
-            let refresh = move || {
-                dispatcher.dispatch(Box::new(|state| match load(&LocalStorage) {
-                    // Another tab may be ahead. But if this tab has unsaved answers, keep them.
-                    Some((Some(attempt), _)) if state.is_persisted => {
-                        Rc::new(AttemptState { attempt: Some(attempt), ..*state })
-                    }
-                    _ => state,
-                }));
-            };
-            refresh();
-            let window = web_sys::window().expect("effects run in a browser");
-            let listener = EventListener::new(&window, "storage", move |_| refresh());
-            move || drop(listener)
-        });
-    }
+    let dispatcher = state.dispatcher();
+    use_storage_refresh(move || {
+        dispatcher.dispatch(Box::new(|state| match load(&LocalStorage) {
+            // Another tab may be ahead. But if this tab has unsaved answers, keep them.
+            Some((Some(attempt), _)) if state.is_persisted => {
+                Rc::new(AttemptState { attempt: Some(attempt), ..*state })
+            }
+            _ => state,
+        }));
+    });
     let query = config.to_query();
     let is_current = |attempt: &&Attempt| attempt.query == query;
     let current = state.attempt.as_ref().filter(is_current).zip(questions.as_ref().as_ref());

@@ -8,7 +8,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -17,6 +16,7 @@ use super::edit::{Edit, EditResult};
 use super::{UserDeck, deck_to_topic};
 use crate::content::{self, Topic};
 use crate::study::progress::storage::{DECKS, LocalStorage, Storage, StorageStatus, StoredTexts};
+use crate::study::progress::storage_events::use_storage_refresh;
 
 /// Handle for reading and changing the user's decks.
 #[derive(Clone, PartialEq)]
@@ -181,18 +181,8 @@ impl DecksState {
 #[hook]
 pub fn use_decks() -> DecksHandle {
     let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(DecksState::unloaded));
-    {
-        let state = state.dispatcher();
-        use_effect_with((), move |()| {
-            state.dispatch(Action::Refresh);
-            let window = web_sys::window().expect("effects run in a browser");
-            let listeners = ["storage", "pageshow"].map(|name| {
-                let state = state.clone();
-                EventListener::new(&window, name, move |_| state.dispatch(Action::Refresh))
-            });
-            move || drop(listeners)
-        });
-    }
+    let dispatcher = state.dispatcher();
+    use_storage_refresh(move || dispatcher.dispatch(Action::Refresh));
     let DecksState { collection, status, topics, .. } = (*state).clone();
     DecksHandle { collection, status, topics, state }
 }

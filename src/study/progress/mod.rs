@@ -17,9 +17,9 @@
 //!
 //! `review` defines one log entry, and `review_log` the text format and the merge. `settings` and `selected_topics`
 //! hold the study preferences. `storage` has the keys, and the rules for corrupt and newer data that decks and exams
-//! share. `tab_sync` reconciles a tab with storage, `provider` shares the result with components, and `backup_reminder`
-//! guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a file in every
-//! released format, and all of them must keep loading.
+//! share. `storage_events` notices other tabs' writes, `tab_sync` reconciles a tab with storage, `provider` shares the
+//! result with components, and `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage
+//! failures. `tests/saved/` has a file in every released format, and all of them must keep loading.
 //!
 //! Progress in labs and lessons is a separate document: see [`activity`].
 
@@ -33,6 +33,7 @@ mod review_log;
 mod selected_topics;
 mod settings;
 pub mod storage;
+pub mod storage_events;
 mod tab_sync;
 
 pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};

@@ -7,7 +7,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -17,6 +16,7 @@ use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
 use super::settings::StudySettings;
 use super::storage::{LocalStorage, StorageStatus, StoredDocument};
+use super::storage_events::use_storage_refresh;
 use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
 use crate::platform::browser::{self, storage};
@@ -232,19 +232,8 @@ pub struct ProgressProviderProps {
 pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
     let initial = || State { tab: TabState::unloaded(), is_backup_due: None, selected_topics: Rc::default() };
     let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(initial));
-    {
-        let state = state.dispatcher();
-        use_effect_with((), move |()| {
-            state.dispatch(Action::Refresh);
-            let window = web_sys::window().expect("effects run in a browser");
-            // A page restored from the back/forward cache has missed other tabs' `storage` events.
-            let listeners = ["storage", "pageshow"].map(|name| {
-                let state = state.clone();
-                EventListener::new(&window, name, move |_| state.dispatch(Action::Refresh))
-            });
-            move || drop(listeners)
-        });
-    }
+    let dispatcher = state.dispatcher();
+    use_storage_refresh(move || dispatcher.dispatch(Action::Refresh));
     use_backup_reminder(&state, props.banner.is_some());
     let State { tab: TabState { progress, status, quarantined, .. }, is_backup_due, selected_topics: selected_ids } =
         (*state).clone();

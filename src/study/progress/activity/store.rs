@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use yew::prelude::*;
 
 use super::log::{Activity, from_backup};
@@ -11,6 +10,7 @@ use super::recorder::RECORDED;
 use super::sync::{ActivityState, Trigger};
 use crate::platform::browser::{self, storage};
 use crate::study::progress::storage::{ACTIVITY, LocalStorage, StorageStatus};
+use crate::study::progress::storage_events::use_storage_listener;
 
 thread_local! {
     static STATE: RefCell<ActivityState> = RefCell::default();
@@ -31,17 +31,9 @@ fn current() -> Rc<Activity> {
 pub fn use_activity() -> Rc<Activity> {
     let update = use_force_update();
     use_state(|| browser::IS_BROWSER.then(|| sync(Trigger::ThisTab)));
-    use_effect_with((), move |()| {
-        let window = web_sys::window().expect("effects run in a browser");
-        // A page restored from the back/forward cache has missed other tabs' `storage` events.
-        let listeners = ["storage", "pageshow"].map(|name| {
-            let update = update.clone();
-            EventListener::new(&window, name, move |_| {
-                sync(Trigger::OtherTab);
-                update.force_update();
-            })
-        });
-        move || drop(listeners)
+    use_storage_listener(move || {
+        sync(Trigger::OtherTab);
+        update.force_update();
     });
     current()
 }

@@ -12,6 +12,7 @@
 //! - [`drag_surface`], [`editor_controls`], [`exam_question`]: for labs whose picture is an editor
 //! - [`history_link`]: opens a run in the consistency models lab
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
+//! - [`queue_settings`]: the rows that the queueing labs share
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod challenges;
@@ -31,6 +32,7 @@ pub(crate) mod live;
 pub mod presenter;
 pub mod prometheus_rules;
 pub mod queue_page;
+pub mod queue_settings;
 pub mod real_system;
 pub mod service_inputs;
 pub mod session;

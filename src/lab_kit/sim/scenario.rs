@@ -47,6 +47,21 @@ pub trait SimConfig: Config + Default {
     }
 }
 
+/// Implements the scenario accessors of [`SimConfig`] for a field: `scenario_field!(scenario);`.
+macro_rules! scenario_field {
+    ($field:ident) => {
+        fn scenario(&self) -> &$crate::lab_kit::sim::scenario::Scenario {
+            &self.$field
+        }
+
+        fn scenario_mut(&mut self) -> &mut $crate::lab_kit::sim::scenario::Scenario {
+            &mut self.$field
+        }
+    };
+}
+
+pub(crate) use scenario_field;
+
 impl Scenario {
     /// Creates a lab's default scenario from its default steps.
     pub fn from_steps(steps: &str) -> Scenario {

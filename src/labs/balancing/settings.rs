@@ -4,10 +4,8 @@ use faultline_model::queueing::{BalancingPolicy, Paced, ServiceTimeDist, Setup};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{
-    self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
-    from_ms,
-};
+use crate::lab_kit::queue_settings::{self, QueueConfig};
+use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms};
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, fingerprint_field, lens, row,
 };
@@ -37,8 +35,6 @@ pub enum ServerFault {
 
 const FAULTS: Choices<ServerFault> =
     &[("none", ServerFault::Healthy), ("slow", ServerFault::Slow), ("fails", ServerFault::Fails)];
-const SERVICE_TIME_DISTS: Choices<ServiceTimeDist> =
-    &[("even", ServiceTimeDist::Even), ("random", ServiceTimeDist::Random), ("uneven", ServiceTimeDist::Uneven)];
 /// Service-time multiplier of a slow server.
 const SLOWNESS: u16 = 3;
 const BUSY_DEFAULT: u16 = 90;
@@ -129,17 +125,17 @@ impl BalancingConfig {
 
 const BUSY_LENS: Lens<BalancingConfig, u16> =
     Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
-const PER_S: Lens<BalancingConfig, Option<u32>> =
-    Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+
+impl QueueConfig for BalancingConfig {
+    const PER_S: Lens<Self, Option<u32>> =
+        Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+    const SERVICE: Lens<Self, Tick> = lens!(service);
+    const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
+}
 
 const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
     sentence: &[
-        SentencePart::Input(NumberInput {
-            key: "load",
-            range: LOAD_RANGE,
-            get: |config| config.per_s.unwrap_or_default(),
-            set: |config, load| (PER_S.set)(config, Some(load)),
-        }),
+        queue_settings::load_input(),
         SentencePart::Text(" requests a second reach "),
         SentencePart::Input(NumberInput {
             key: "n",
@@ -148,11 +144,7 @@ const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
             set: |config, n| config.n = n as u16,
         }),
         SentencePart::Text(" servers. Each request takes "),
-        SentencePart::Duration {
-            key: "s",
-            range_ms: SERVICE_TIME_RANGE_MS,
-            lens: Lens { get: |config| config.service, set: |config, time| config.service = time },
-        },
+        queue_settings::service_time_input(),
         SentencePart::Text(" ms of work, and clients time out after "),
         SentencePart::Duration {
             key: "timeout",
@@ -163,7 +155,10 @@ const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
     ],
     is_active: |config| config.per_s.is_some(),
     activate: |config| {
-        (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n_workers(), config.service)))
+        (BalancingConfig::PER_S.set)(
+            config,
+            Some(service_inputs::load_for_utilisation(config.busy, config.n_workers(), config.service)),
+        )
     },
     result: |config| {
         service_inputs::utilisation(
@@ -194,12 +189,8 @@ impl Config for BalancingConfig {
             &IntegerSetting { lens: lens!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
         ),
         row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 10, max: 98, stops: BUSY }),
-        row("load", strings::LOAD, &PerSecond { lens: PER_S }),
-        row(
-            "s",
-            strings::SERVICE,
-            &DurationSetting { lens: lens!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
-        ),
+        queue_settings::load(),
+        queue_settings::service_time(),
         row(
             "timeout",
             strings::TIMEOUT,
@@ -216,11 +207,7 @@ impl Config for BalancingConfig {
         ),
         row("trouble", strings::FAULT, &ChoiceSetting { lens: lens!(fault), choices: FAULTS, name: strings::fault }),
         row("workers", strings::WORKERS, &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS }),
-        row(
-            "work",
-            strings::WORK,
-            &ChoiceSetting { lens: lens!(work), choices: SERVICE_TIME_DISTS, name: strings::work },
-        ),
+        queue_settings::distribution(),
         row("limit", strings::LIMIT, &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] }),
         row(
             "requests",

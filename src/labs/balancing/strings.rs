@@ -16,14 +16,11 @@ pub const VISUALISATION: &str = "The servers and their queues";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
-pub const LOAD: &str = "Arrival rate: requests per second";
-pub const SERVICE: &str = "Mean service time";
 pub const TIMEOUT: &str = "Client timeout";
 pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
 pub const STALENESS: &str = "Maximum age of the load data";
 pub const FAULT: &str = "Server 1";
 pub const WORKERS: &str = "Concurrent requests per server";
-pub const WORK: &str = "Service time distribution";
 pub const LIMIT: &str = "Limit: requests per client per minute";
 pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
@@ -64,14 +61,6 @@ pub fn fault(fault: ServerFault) -> &'static str {
         ServerFault::Healthy => "Healthy",
         ServerFault::Slow => "Three times slower",
         ServerFault::Fails => "Fails every request instantly",
-    }
-}
-
-pub fn work(work: ServiceTimeDist) -> &'static str {
-    match work {
-        ServiceTimeDist::Even => "Constant",
-        ServiceTimeDist::Random => "Random (exponential)",
-        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
     }
 }
 

@@ -15,7 +15,7 @@ use crate::lab_kit::setting::{
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
 use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
 /// Minimum number of replicas. With two, a majority would be both.
@@ -267,13 +267,7 @@ impl CapConfig {
 impl SimConfig for CapConfig {
     const LIVE_QUERY: &'static str = "live=48ms&workload=value&lat=3ms&timeout=14ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.nodes

@@ -16,7 +16,7 @@ use crate::lab_kit::setting::{
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
 use crate::platform::query_values::{Choices, n_clients, parse_builtin, parse_latency};
 
 /// Number of data centres, each with one replica and one client.
@@ -149,13 +149,7 @@ impl FamiliesConfig {
 impl SimConfig for FamiliesConfig {
     const LIVE_QUERY: &'static str = "live=190ms&between=20ms&acks=0&clients=turns&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         SITES

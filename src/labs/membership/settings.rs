@@ -16,7 +16,7 @@ use crate::lab_kit::setting::{
     SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, parse_latency, steps_param};
 
 /// The default scenario: one node crashes.
@@ -156,13 +156,7 @@ impl SimConfig for MembershipConfig {
     const LIVE_QUERY: &'static str =
         "live=300ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers

@@ -17,7 +17,7 @@ use crate::lab_kit::setting::{
     fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query::truncate;
 use crate::platform::query_values::{
     Choices, millionths, n_clients, parse_count, parse_duration_in, parse_latency, steps_param,
@@ -223,13 +223,7 @@ impl MultiConfig {
 impl SimConfig for MultiConfig {
     const LIVE_QUERY: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.sites * (1 + self.followers)

@@ -5,9 +5,8 @@ use faultline_model::queueing::{BalancingPolicy, Paced, SERVERS_MAX, ServiceTime
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{
-    self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
-};
+use crate::lab_kit::queue_settings::{self, QueueConfig};
+use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
     fingerprint_field, lens, row,
@@ -28,8 +27,6 @@ pub enum Queueing {
 
 const QUEUEINGS: Choices<Queueing> =
     &[("one", Queueing::Shared), ("turns", Queueing::RoundRobin), ("chance", Queueing::Random)];
-const SERVICE_TIME_DISTS: Choices<ServiceTimeDist> =
-    &[("even", ServiceTimeDist::Even), ("random", ServiceTimeDist::Random), ("uneven", ServiceTimeDist::Uneven)];
 
 /// Slider stops.
 const BUSY: &[u32] = &[
@@ -122,17 +119,17 @@ impl QueuesConfig {
 
 const BUSY_LENS: Lens<QueuesConfig, u16> =
     Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
-const PER_S: Lens<QueuesConfig, Option<u32>> =
-    Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+
+impl QueueConfig for QueuesConfig {
+    const PER_S: Lens<Self, Option<u32>> =
+        Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+    const SERVICE: Lens<Self, Tick> = lens!(service);
+    const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
+}
 
 const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
     sentence: &[
-        SentencePart::Input(NumberInput {
-            key: "load",
-            range: LOAD_RANGE,
-            get: |config| config.per_s.unwrap_or_default(),
-            set: |config, load| (PER_S.set)(config, Some(load)),
-        }),
+        queue_settings::load_input(),
         SentencePart::Text(" requests a second reach "),
         SentencePart::Input(NumberInput {
             key: "n",
@@ -141,11 +138,7 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
             set: |config, n| config.n = n as u16,
         }),
         SentencePart::Text(" servers. Each request takes "),
-        SentencePart::Duration {
-            key: "s",
-            range_ms: SERVICE_TIME_RANGE_MS,
-            lens: Lens { get: |config| config.service, set: |config, time| config.service = time },
-        },
+        queue_settings::service_time_input(),
         SentencePart::Text(" ms of work. The p99 target is "),
         SentencePart::Duration {
             key: "promise",
@@ -156,7 +149,10 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
     ],
     is_active: |config| config.per_s.is_some(),
     activate: |config| {
-        (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n.into(), config.service)))
+        (QueuesConfig::PER_S.set)(
+            config,
+            Some(service_inputs::load_for_utilisation(config.busy, config.n.into(), config.service)),
+        )
     },
     result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n.into(), 1, config.service),
     replaces: &["busy", "n"],
@@ -167,23 +163,15 @@ impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
-        row("load", strings::LOAD, &PerSecond { lens: PER_S }),
+        queue_settings::load(),
         row("n", strings::SERVERS, &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
         row(
             "line",
             strings::QUEUEING,
             &ChoiceSetting { lens: lens!(queueing), choices: QUEUEINGS, name: strings::queueing },
         ),
-        row(
-            "work",
-            strings::WORK,
-            &ChoiceSetting { lens: lens!(work), choices: SERVICE_TIME_DISTS, name: strings::work },
-        ),
-        row(
-            "s",
-            strings::SERVICE,
-            &DurationSetting { lens: lens!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
-        ),
+        queue_settings::distribution(),
+        queue_settings::service_time(),
         row("slow", strings::SLOWNESS, &IntegerSetting { lens: lens!(slowness), min: 1, max: 10, stops: SLOWNESS }),
         row(
             "promise",

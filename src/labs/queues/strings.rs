@@ -19,11 +19,8 @@ use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 pub const VISUALISATION: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
 pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
-pub const LOAD: &str = "Arrival rate: requests per second";
 pub const SERVERS: &str = "Servers";
 pub const QUEUEING: &str = "Queues";
-pub const WORK: &str = "Service time distribution";
-pub const SERVICE: &str = "Mean service time";
 pub const SLOWNESS: &str = "Slowdown of one server (×)";
 pub const SLO: &str = "Target for the p99 response time";
 pub const FAN_OUT: &str = "Fan-out: requests per page";
@@ -74,14 +71,6 @@ pub fn queueing(queueing: Queueing) -> &'static str {
         Queueing::Shared => "One shared queue",
         Queueing::RoundRobin => "One per server, round robin",
         Queueing::Random => "One per server, chosen at random",
-    }
-}
-
-pub fn work(work: ServiceTimeDist) -> &'static str {
-    match work {
-        ServiceTimeDist::Even => "Constant",
-        ServiceTimeDist::Random => "Random (exponential)",
-        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
     }
 }
 

@@ -13,7 +13,7 @@ use crate::lab_kit::setting::{
     Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{
     Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
@@ -173,13 +173,7 @@ impl QuorumConfig {
 impl SimConfig for QuorumConfig {
     const LIVE_QUERY: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.n + self.spares

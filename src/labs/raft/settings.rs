@@ -15,7 +15,7 @@ use crate::lab_kit::setting::{
     SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
 const SERVERS_MAX: u8 = 7;
@@ -165,13 +165,7 @@ impl RaftConfig {
 impl SimConfig for RaftConfig {
     const LIVE_QUERY: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers

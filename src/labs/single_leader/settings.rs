@@ -13,7 +13,7 @@ use crate::lab_kit::setting::{
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
@@ -143,13 +143,7 @@ impl LeaderConfig {
 impl SimConfig for LeaderConfig {
     const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.followers + 1

@@ -26,6 +26,8 @@ pub mod replication_log;
 pub mod saved;
 pub mod single_leader;
 pub mod storm;
+#[cfg(test)]
+mod tests;
 
 use crate::content;
 pub use crate::lab_kit::descriptor::{

@@ -215,7 +215,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
@@ -270,15 +269,6 @@ mod tests {
     fn every_example_curve_round_trips() {
         for (text, name) in strings::CURVES {
             assert_eq!(parse_curve(text).map(|curve| format_curve(&curve)), Ok((*text).to_owned()), "{name}");
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((errors|load|objective|hour|short|least|run|at|trace)=[a-z0-9%;./ ]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<AlarmConfig>(&query)?;
         }
     }
 }

@@ -213,7 +213,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use crate::platform::query;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -246,12 +245,5 @@ mod tests {
         let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
         let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(query in "((d|beta|mttr|target|part|need|seed|down|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
-            testing::assert_query_round_trip::<AvailabilityConfig>(&query)?;
-        }
     }
 }

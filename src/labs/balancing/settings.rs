@@ -232,7 +232,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -269,14 +268,5 @@ mod tests {
                 trouble: expected none, slow, fails, not `fire`; used none instead
                 limit: expected a whole number from 10 to 1000, not `5`; used 100 instead"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((rule|n|servers|load|s|timeout|busy|news|trouble|workers|work|limit|requests|seed|at|trace)=[a-z0-9%. ]{0,9}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<BalancingConfig>(&query)?;
-        }
     }
 }

@@ -363,7 +363,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -402,14 +401,5 @@ mod tests {
                 ttl: expected a time such as 10ms or 2s, not `x`; used 1m instead
                 at: expected a duration from 0s to 4m30s, not `9m`; used 4m30s instead"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((show|rule|keys|zipf|asks|room|hits|load|db|busy|queue|typed|places|every|ttl|at)=[a-z0-9%+. ,]{0,12}&?){0,6}"
-        ) {
-            testing::assert_query_round_trip::<CacheConfig>(&query)?;
-        }
     }
 }

@@ -375,7 +375,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -430,15 +429,6 @@ mod tests {
                 let partitions = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
                 assert_eq!(partitions.count(), 1, "{story:?} with {nodes}");
             }
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((side|nodes|lat|story|merge|timeout|sync|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<CapConfig>(&query)?;
         }
     }
 }

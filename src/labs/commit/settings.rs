@@ -87,7 +87,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
@@ -108,14 +107,5 @@ mod tests {
             journey: expected a duration from 0s to 1s, not `2s`; used 1ms instead"#]],
         );
         assert_eq!(CommitConfig::default().to_query(), "");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((crash|keeper|silence|refuse|rate|journey|force|trace)=[a-z0-9]{0,9}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<CommitConfig>(&query)?;
-        }
     }
 }

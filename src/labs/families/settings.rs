@@ -215,7 +215,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -240,14 +239,5 @@ mod tests {
                 writes: expected a percentage from 0 to 100, such as 99.9, not `101`; used 10 instead
                 speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, clients, seed, do, at, set, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((between|lat|acks|failover|r|w|conflicts|writes|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<FamiliesConfig>(&query)?;
-        }
     }
 }

@@ -125,7 +125,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
@@ -145,14 +144,5 @@ mod tests {
             length: expected a whole number from 64 to 12000, not `1`; used 64 instead"#]],
         );
         assert_eq!(FlipsConfig::default().to_query(), "");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((message|flips|lost|length|trace)=[a-zA-Z0-9 $-]{0,9}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<FlipsConfig>(&query)?;
-        }
     }
 }

@@ -134,7 +134,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -160,14 +159,5 @@ mod tests {
             scale: expected off, 50, 60, 70, 80, 90, not `55`; used off instead
             colour: this page has no such setting and ignored it; it knows busy, trouble, times, version, slow, nodes, pods, limit, start, grace, luck, tolerate, ready, asks, probe, failures, surge, missing, scale, run, at, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((busy|trouble|times|version|slow|nodes|pods|limit|start|scale|run|at|trace)=[a-z0-9%;. ]{0,9}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<HealingConfig>(&query)?;
-        }
     }
 }

@@ -270,7 +270,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -296,14 +295,5 @@ mod tests {
             crowd: expected a whole number from 3 to 1000, not `2`; used 100 instead
             do: step 1, `1 bury r0`: expected an action such as `crash r2`, not `bury`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((servers|way|helpers|patience|every|answer|silence|phi|assume|lat|loss|crowd|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<MembershipConfig>(&query)?;
-        }
     }
 }

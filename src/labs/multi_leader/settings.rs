@@ -355,7 +355,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::version::CausalOrder;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -418,14 +417,5 @@ mod tests {
             a.vector(sites, 2).compare(&b.vector(sites, 2))
         };
         assert_eq!((compare(2), compare(3)), (CausalOrder::After, CausalOrder::Concurrent));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((story|sites|followers|topology|conflicts|between|ask|lat|loss|dup|a|b|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}",
-        ) {
-            testing::assert_query_round_trip::<MultiConfig>(&query)?;
-        }
     }
 }

@@ -157,7 +157,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -185,14 +184,5 @@ mod tests {
             row: expected a number from 0 to 3, not `9`; used 0 instead
             lag: this page has no such setting and ignored it; it knows order, tie, number, error, wait, work, keep, tries, crashes, loss, row, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((order|tie|number|error|wait|work|keep|tries|crashes|loss|row|trace)=[a-z0-9,-]{0,14}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<OnceConfig>(&query)?;
-        }
     }
 }

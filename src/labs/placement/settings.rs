@@ -374,7 +374,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use crate::platform::query;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -413,14 +412,5 @@ mod tests {
         let long = query::write(&[("own", "x".repeat(IMPORT_BYTES_MAX + 1))]);
         let (config, warnings) = PlacementConfig::from_query(&long);
         assert_eq!((config.import_text.as_str(), warnings.len()), ("", 1));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((data|own|keys|n|access|zipf|percent|nodes|weights|shards|hot|m|show|gb)=[a-z0-9%|>+. ,]{0,12}&?){0,6}"
-        ) {
-            testing::assert_query_round_trip::<PlacementConfig>(&query)?;
-        }
     }
 }

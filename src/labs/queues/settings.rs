@@ -204,7 +204,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -258,14 +257,5 @@ mod tests {
                 requests: expected a whole number from 10000 to 1000000, not `5`; used 100000 instead
                 at: expected a time such as 10ms or 2s, not `never`; used 6s instead"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((busy|load|n|servers|line|work|s|slow|promise|calls|serial|talk|requests|seed|at|trace)=[a-z0-9%. ]{0,9}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<QueuesConfig>(&query)?;
-        }
     }
 }

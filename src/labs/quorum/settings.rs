@@ -255,7 +255,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::checks::Property;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -308,14 +307,5 @@ mod tests {
     fn reducing_n_clamps_the_quorums() {
         let config = QuorumConfig { n: 5, r: 4, w: 5, ..QuorumConfig::default() }.with_n(3);
         assert_eq!((config.n, config.r, config.w), (3, 3, 3));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((n|r|w|lat|repair|conflicts|hints|spares|sync|timeout|loss|dup|fifo|node|t|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<QuorumConfig>(&query)?;
-        }
     }
 }

@@ -278,7 +278,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -316,14 +315,5 @@ mod tests {
         assert_eq!(config("logs=1;1;1&servers=5"), config("logs=1;1;1;-;-"));
         let queries = ["", "live=0ms&logs=1;1;1", "logs=1;1;1&do=0 stand r1", "live=0ms&logs=2 1;1;1"];
         assert_eq!(queries.map(|query| RaftConfig::from_query(query).0.is_setting_up()), [false, false, false, true]);
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((newest|first|log|vote|match|majority|own|logs|servers|prevote|sticky|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<RaftConfig>(&query)?;
-        }
     }
 }

@@ -433,7 +433,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -470,14 +469,5 @@ mod tests {
         assert_eq!(Weights.read(&mut config, "n4=2 n1=3"), Ok(()));
         config.set_n(4);
         assert_eq!(Weights.write(&config), "n1=3");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((scheme|n|w|v|shards|do|at|key|node|seed|o|ol|oo|trace)=[a-z0-9%;. =]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<RebalancingConfig>(&query)?;
-        }
     }
 }

@@ -129,7 +129,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -154,14 +153,5 @@ mod tests {
             seed: expected a whole number such as 7, not `x`; used 1 instead
             lag: this page has no such setting and ignored it; it knows followers, log, script, seed, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((followers|log|script|seed|trace)=[a-z0-9 .;:=-]{0,20}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<LogConfig>(&query)?;
-        }
     }
 }

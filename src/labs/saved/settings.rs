@@ -133,7 +133,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
@@ -158,15 +157,5 @@ mod tests {
                 row: expected a number from 0 to 5, not `6`; used 0 instead"#]],
         );
         assert_eq!(SavedConfig::default().to_query(), "");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((order|cut|pages|checksum|force|together|takes|rate|every|checkpoint|failure|row|trace)=\
-                ((log|pages|clear|end|saved|forcelog)-?){0,4}[a-z0-9]{0,5}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<SavedConfig>(&query)?;
-        }
     }
 }

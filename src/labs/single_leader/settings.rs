@@ -291,7 +291,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -332,14 +331,5 @@ mod tests {
     fn reducing_followers_caps_acks() {
         let config = LeaderConfig { followers: 4, acks: 4, ..LeaderConfig::default() }.with_followers(2);
         assert_eq!((config.followers, config.acks), (2, 2));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((followers|acks|lag|apply|reads|visible|ask|failover|ping|timeout|majority|fencing|rivals|standby|service|lat|loss|dup|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<LeaderConfig>(&query)?;
-        }
     }
 }

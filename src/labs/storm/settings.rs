@@ -296,7 +296,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -336,14 +335,5 @@ mod tests {
             for: expected a duration from 0s to 1m, not `2min`; used 10s instead
             colour: this page has no such setting and ignored it; it knows load, random, timeout, tries, pause, budget, queue, order, forget, breaker, capacity, servers, work, vary, trouble, for, from, run, seed, at, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((load|servers|work|capacity|timeout|tries|pause|budget|queue|breaker|for|from|run|at|seed|trace)=[a-z0-9%;. ]{0,9}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<StormConfig>(&query)?;
-        }
     }
 }

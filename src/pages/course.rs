@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::progress_marks::{done_mark, lab_done_mark};
 use super::thumbnail::thumbnail;
-use crate::content::{self, Lab, Pillar, Topic};
-use crate::platform::course_path::{self, PART_HEADINGS, PARTS};
+use crate::content::{self, Lab, PARTS, Part, Pillar, Topic};
+use crate::platform::course_path;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::study::progress::activity::{Activity, use_activity};
@@ -63,9 +63,9 @@ struct Path<'a> {
 
 impl Path<'_> {
     fn part(&self, at: usize) -> Html {
-        let (title, tagline) = PART_HEADINGS[at];
-        let first = 1 + PARTS[..at].iter().copied().flat_map(course_path::topics_in).count();
-        let topics = (first..).zip(course_path::topics_in(PARTS[at]));
+        let Part { title, tagline, .. } = PARTS[at];
+        let first = 1 + PARTS[..at].iter().flat_map(course_path::topics_in).count();
+        let topics = (first..).zip(course_path::topics_in(&PARTS[at]));
         html! {
             <section class="course-part">
                 <header><h2>{ title }</h2><p>{ tagline }</p></header>

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::lab_tile::lab_tile;
-use crate::content::{LABS, Lab};
-use crate::platform::course_path::{PART_HEADINGS, PARTS, labs_of, topics_in};
+use crate::content::{LABS, Lab, PARTS, Part};
+use crate::platform::course_path::{labs_of, topics_in};
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::use_progress;
 
@@ -19,15 +19,15 @@ pub fn LabGallery() -> Html {
     };
     let tile = |lab: &'static Lab| lab_tile(lab, &activity, current == Some(lab));
     let part = |at: usize| {
-        let (title, tagline) = PART_HEADINGS[at];
+        let Part { title, tagline, .. } = PARTS[at];
         html! {
             <section class="gallery-part" id={part_id(at)}>
                 <header><small>{ format!("Part {}", at + 1) }</small><h2>{ title }</h2><p>{ tagline }</p></header>
-                <div class="tiles">{ for topics_in(PARTS[at]).flat_map(labs_of).map(tile) }</div>
+                <div class="tiles">{ for topics_in(&PARTS[at]).flat_map(labs_of).map(tile) }</div>
             </section>
         }
     };
-    let part_link = |at: usize| html! { <a href={format!("#{}", part_id(at))}>{ PART_HEADINGS[at].0 }</a> };
+    let part_link = |at: usize| html! { <a href={format!("#{}", part_id(at))}>{ PARTS[at].title }</a> };
     html! {
         <div class="page">
             <header class="page-intro">

@@ -1,34 +1,19 @@
 //! The course as one path: each topic's lesson, then its labs, then its cards.
 //!
-//! The order of `content/topics.toml` is not used here, because exam links and the order of new cards depend on it.
+//! The parts in `content/topics.toml` give the order. That of its topic rows differs, because exam links and the order
+//! of new cards depend on it.
 
-use crate::content::{self, Lab, Topic};
+use crate::content::{self, Lab, PARTS, Part, Topic};
 use crate::platform::route::Route;
 
-/// The ids of the topics in course order, grouped into the parts of the course.
-pub const PARTS: [&[&str]; 4] = [
-    &["reliability", "fault-tolerance", "membership"],
-    &["single-leader", "multi-leader", "quorums", "cap", "clocks", "consistency", "consensus"],
-    &["sharding", "rebalancing", "traffic", "scaling"],
-    &["messaging", "durability", "operations"],
-];
-
-/// The title and tagline of each of [`PARTS`]. They are separate so that only the pages that show them link them in.
-pub const PART_HEADINGS: [(&str, &str); PARTS.len()] = [
-    ("Reliability", "Parts fail. What does a spare buy you?"),
-    ("Replication and consistency", "Keep copies, and keep them honest."),
-    ("Sharding and scaling", "Spread the work when one server is too small."),
-    ("Running in production", "Keep it running, on a bad day too."),
-];
-
-/// Returns the published topics among `ids`.
-pub fn topics_in(ids: &'static [&'static str]) -> impl Iterator<Item = &'static Topic> {
-    ids.iter().filter_map(|id| content::topic(id)).filter(|topic| topic.is_published)
+/// Returns a part's published topics in course order.
+pub fn topics_in(part: &'static Part) -> impl Iterator<Item = &'static Topic> {
+    part.topics.iter().filter_map(|id| content::topic(id)).filter(|topic| topic.is_published)
 }
 
 /// Returns the published topics in course order.
 pub fn topics() -> impl Iterator<Item = &'static Topic> {
-    PARTS.into_iter().flat_map(topics_in)
+    PARTS.iter().flat_map(topics_in)
 }
 
 /// Returns a topic's labs in course order.
@@ -83,9 +68,15 @@ mod tests {
 
     #[test]
     fn a_topic_runs_from_its_lesson_through_its_labs_to_its_cards() {
-        let path = std::iter::successors(Some(Route::parse("topics/quorums/")), next);
-        let paths: Vec<String> = path.take(5).map(|route| route.path()).collect();
-        assert_eq!(paths, ["topics/quorums/", "labs/quorum/", "labs/families/", "cards/quorums/", "topics/cap/"]);
+        let mut expected = Vec::new();
+        for topic in PARTS.iter().flat_map(|part| part.topics).filter_map(|id| content::topic(id)) {
+            if topic.is_published {
+                expected.push(format!("topics/{}/", topic.id));
+                expected.extend(topic.labs.iter().map(|lab| format!("labs/{lab}/")));
+                expected.push(format!("cards/{}/", topic.id));
+            }
+        }
+        assert_eq!(steps().map(|route| route.path()).collect::<Vec<_>>(), expected);
         assert_eq!(next(&Route::Glossary), None);
     }
 }

@@ -17,6 +17,11 @@ question = "How often?"
 summary = "A summary."
 state = "open"
 pillars = ["availability"]
+
+[[part]]
+title = "Basics"
+tagline = "Parts fail."
+topics = ["reliability"]
 "#,
     ),
     ("pillars.toml", "[[pillar]]\nid = \"availability\"\ntitle = \"Availability\"\nline = \"It answers.\"\n"),
@@ -531,13 +536,33 @@ fn a_preset_without_a_valid_answer_or_assertions() {
 #[test]
 fn a_published_topic_without_a_folder() {
     let (_, topics) = VALID[0];
-    let second = topics.replace("id = \"reliability\"", "id = \"quorums\"");
+    let second = topics.replace("reliability", "quorums");
     check(
         "topics.toml",
         &format!("{topics}\n{second}"),
         expect![[r#"
             content/quorums/cards.toml:0: cannot be read: No such file or directory (os error 2)
             content/quorums/concept.md:0: cannot be read: No such file or directory (os error 2)
+        "#]],
+    );
+}
+
+#[test]
+fn a_published_topic_needs_one_place_in_the_course() {
+    let (_, topics) = VALID[0];
+    check(
+        "topics.toml",
+        &topics.replace(r#"["reliability"]"#, r#"["reliabilty"]"#),
+        expect![[r#"
+            content/topics.toml:2: `reliability` has no place in the course; add it to the `topics` of a part
+            content/topics.toml:10: `Basics` names the topic `reliabilty`, which does not exist; the nearest is `reliability`
+        "#]],
+    );
+    check(
+        "topics.toml",
+        &topics.replace(r#"["reliability"]"#, r#"["reliability", "reliability"]"#),
+        expect![[r#"
+            content/topics.toml:10: `Basics` names the topic `reliability`, which already has a place in the course
         "#]],
     );
 }

@@ -18,6 +18,7 @@ use crate::types::{Block, Evidence, Inline, Target};
 pub(crate) fn check(root: &Path, content: &Content, diagnostics: &mut Diagnostics) {
     let mut checker = Checker { root, known: KnownIds::new(content), sources: BTreeMap::new(), diagnostics };
     checker.lists(content);
+    checker.parts(content);
     checker.labs(&content.labs);
     for topic in &content.topics {
         checker.topic(topic);
@@ -112,6 +113,26 @@ impl<'a> Checker<'a, '_> {
             self.reference(&at, "topic", &myth.topic, |known| &known.topics);
             self.reference(&at, "source note", &myth.source, |known| &known.notes);
             self.evidence(&at, myth.evidence.as_ref());
+        }
+    }
+
+    /// Checks that the parts give each published topic one place in the course.
+    fn parts(&mut self, content: &Content) {
+        let mut placed = BTreeSet::new();
+        for part in &content.parts {
+            let at = SourceSpan::new("topics.toml", &part.title);
+            self.references(&at, "topic", &part.topics, |known| &known.topics);
+            for id in &part.topics {
+                if !placed.insert(id) {
+                    self.error(&at, format!("names the topic `{id}`, which already has a place in the course"));
+                }
+            }
+        }
+        for TopicContent { topic, .. } in &content.topics {
+            if topic.state == TopicState::Open && !placed.contains(topic.id.get_ref()) {
+                let at = SourceSpan::new("topics.toml", &topic.id);
+                self.error(&at, "has no place in the course; add it to the `topics` of a part");
+            }
         }
     }
 

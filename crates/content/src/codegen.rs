@@ -20,6 +20,7 @@ pub fn generate_index(content: &Content) -> String {
     };
     let topics = &content.topics;
     table("TOPICS", "Topic", list(topics, topic));
+    table("PARTS", "Part", list(&content.parts, part));
     table("OUTLINES", "Outline", list(topics, outline));
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
@@ -80,6 +81,10 @@ fn topic(entry: &TopicContent) -> String {
         strings(&topic.labs),
         entry.cards.len(),
     )
+}
+
+fn part(Part { title, tagline, topics }: &Part) -> String {
+    format!("Part {{ title: {:?}, tagline: {tagline:?}, topics: {} }}", title.get_ref(), strings(topics))
 }
 
 fn outline(entry: &TopicContent) -> String {

@@ -17,6 +17,8 @@ use crate::types::{self, Block, CardKind, Catalog, Evidence, Inline, TopicText};
 pub struct Content {
     /// The topics, in teaching order. Planned topics have no cards.
     pub topics: Vec<TopicContent>,
+    /// The parts of the course, in order.
+    pub parts: Vec<Part>,
     /// The labs, in teaching order.
     pub labs: Vec<Lab>,
     /// The ten pillars, in the order of the notes.
@@ -207,7 +209,9 @@ impl TopicContent {
 /// Returns all errors of all files, sorted by file and line.
 pub fn load(root: &Path) -> Result<Content, Vec<Diagnostic>> {
     let mut loader = Loader { root, diagnostics: Diagnostics::default() };
+    let Topics { part: parts, topic: topics } = loader.toml("topics.toml");
     let mut content = Content {
+        parts,
         labs: loader.toml::<Labs>("labs.toml").lab,
         pillars: loader.toml::<Pillars>("pillars.toml").pillar,
         terms: loader.toml::<Glossary>("glossary.toml").term,
@@ -218,7 +222,7 @@ pub fn load(root: &Path) -> Result<Content, Vec<Diagnostic>> {
         interview: loader.toml::<InterviewQuestions>("tonight.toml").question,
         topics: Vec::new(),
     };
-    for topic in loader.toml::<Topics>("topics.toml").topic {
+    for topic in topics {
         let labs = content.labs.iter().filter(|lab| lab.topic == *topic.id.get_ref());
         let labs = labs.map(|lab| lab.id.get_ref().clone()).collect();
         let topic = loader.topic(Topic { labs, ..topic });

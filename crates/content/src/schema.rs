@@ -22,8 +22,6 @@ macro_rules! entries {
 }
 
 entries! {
-    /// `topics.toml`
-    Topics.topic: Topic,
     /// `labs.toml`
     Labs.lab: Lab,
     /// `pillars.toml`
@@ -42,6 +40,30 @@ entries! {
     InterviewQuestions.question: InterviewQuestion,
     /// `<topic>/cards.toml`
     Cards.cards: Card,
+}
+
+/// `topics.toml`
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Topics {
+    /// The parts of the course, in order.
+    #[serde(default)]
+    pub part: Vec<Part>,
+    /// The topics, in file order.
+    #[serde(default)]
+    pub topic: Vec<Topic>,
+}
+
+/// A group of topics in the course.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Part {
+    /// The heading.
+    pub title: Spanned<String>,
+    /// A short line below the heading.
+    pub tagline: String,
+    /// The ids of its topics, in course order.
+    pub topics: Vec<String>,
 }
 
 /// A lab.

@@ -3,6 +3,7 @@ import { availabilityLab } from "../pages/availability.js";
 import { LAB_IDS, labPage, openLab } from "../pages/lab.js";
 import { NUMBER_FIELDS, numberField } from "../pages/number-field.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
+import { labChecks } from "../support/lab-checks.js";
 
 test.use(STILL);
 
@@ -75,7 +76,6 @@ async function checkFields(page, seen = new Set()) {
   return seen;
 }
 
-const WITHOUT_FIELDS = ["flips", "healing"];
 const LABS_PER_TEST = 3;
 
 for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
@@ -92,7 +92,7 @@ for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
           await checkFields(page, seen);
         });
       }
-      expect(seen.size > 0, `${id} has numeric fields`).toBe(!WITHOUT_FIELDS.includes(id));
+      expect(seen.size > 0, `${id} has numeric fields`).toBe(labChecks(id).hasNumberFields);
     }
   });
 }

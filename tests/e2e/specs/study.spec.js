@@ -1,6 +1,6 @@
 // Studying day by day: what is due comes, what is done rests until its day, and the next visit knows.
 import { cardPage } from "../pages/cards.js";
-import { expect, open, seedStorage, test } from "../support/faultline.js";
+import { expect, open, ROUTES, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\n";
@@ -184,7 +184,8 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "study/");
   await expect(card(page)).toBeVisible();
   await open(page, "progress/");
-  await expect(page.getByText("New cards come from 2 of 17 topics")).toBeVisible();
+  const nTopics = ROUTES.filter((route) => /^topics\/./.test(route)).length;
+  await expect(page.getByText(`New cards come from 2 of ${nTopics} topics`)).toBeVisible();
 });
 
 test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {

@@ -4,6 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 const DEFAULTS = {
   /** Whether to check saving pictures and printing. */
   checksExport: true,
+  /** Whether the lab has a field for a typed number. */
+  hasNumberFields: true,
   /** The sections whose pictures the lab must offer besides its stage, by their `hide=` names. */
   pictures: [],
   /** Queries that draw something the default state does not. They get their own accessibility and layout check. */

@@ -155,13 +155,18 @@ mod tests {
         activity(entries).resume_point(&progress).map(|point| format!("{}?{}", point.route.path(), point.query))
     }
 
+    /// Returns the URL of the page that follows `path` in the course.
+    fn after(path: &str) -> String {
+        format!("{}?", course_path::next(&Route::parse(path)).expect("a later page").path())
+    }
+
     #[test]
     fn continue_opens_the_latest_place_or_the_next_unfinished_one() {
         for (entries, expected) in [
             ("step,quorum,3,2 step,cap,2,1", "labs/quorum/?step=3"),
             ("step,quorum,3,1 reading,cap,,2", "topics/cap/?"),
             ("step,cap,2,1 lesson,cap,,2", "labs/cap/?step=2"),
-            ("story,quorum,,1 step,quorum,2,2", "labs/families/?"),
+            ("story,quorum,,1 step,quorum,2,2", after("labs/quorum/").as_str()),
             ("step,cap,2,1 step,removed,2,2", "labs/cap/?step=2"),
         ] {
             assert_eq!(resumes_at(entries, &[]).as_deref(), Some(expected), "{entries}");
@@ -171,8 +176,10 @@ mod tests {
     #[test]
     fn continue_leads_through_a_topics_cards_to_the_next_lesson() {
         let cards = content::card_ids("cap");
-        assert_eq!(resumes_at("story,cap,,1", &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
-        assert_eq!(resumes_at("story,cap,,1", cards).as_deref(), Some("topics/clocks/?"));
+        let labs = content::topic("cap").expect("a topic").labs;
+        let finished = labs.iter().map(|lab| format!("story,{lab},,1")).collect::<Vec<_>>().join(" ");
+        assert_eq!(resumes_at(&finished, &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
+        assert_eq!(resumes_at(&finished, cards), Some(after("cards/cap/")));
     }
 
     #[test]

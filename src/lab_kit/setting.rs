@@ -28,8 +28,7 @@ use crate::ui::presenter_link;
 pub struct Setting<C: 'static> {
     /// The query key. It must never change.
     pub key: &'static str,
-    /// The control's label, also shown to teachers who lock the setting. A row without a label is view state, such as
-    /// the playhead, and cannot be locked.
+    /// The control's label, also shown to teachers who lock the setting. Empty for a [`state_row`].
     pub label: &'static str,
     /// Help text below the control.
     pub hint: &'static str,
@@ -37,8 +36,17 @@ pub struct Setting<C: 'static> {
 }
 
 /// Creates a setting from its query key, control label and value kind.
+///
+/// # Panics
+/// If the label is empty. In a settings table, that is a compile error.
 pub const fn row<C>(key: &'static str, label: &'static str, value: &'static dyn SettingValue<C>) -> Setting<C> {
+    assert!(!label.is_empty(), "a setting needs a label; use `state_row` for a key that embeds cannot lock");
     Setting { key, label, hint: "", value }
+}
+
+/// Creates a row for page state that is in the URL but is not a setting, such as the playhead. It cannot be locked.
+pub const fn state_row<C>(key: &'static str, value: &'static dyn SettingValue<C>) -> Setting<C> {
+    Setting { key, label: "", hint: "", value }
 }
 
 impl<C> Setting<C> {

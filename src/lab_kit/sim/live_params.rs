@@ -9,7 +9,7 @@
 use faultline_model::tick::Tick;
 
 use super::scenario::SimConfig;
-use crate::lab_kit::setting::{Control, Setting, SettingValue, row};
+use crate::lab_kit::setting::{Control, Setting, SettingValue, state_row};
 use crate::platform::query::truncate;
 use crate::platform::query_values::parse_duration_in;
 use crate::viz::time_order::sort_by_time;
@@ -39,12 +39,12 @@ pub struct SettingChange {
 
 /// Returns the `live` setting, which must be the first of the lab's settings.
 pub const fn live_setting<C: SimConfig>() -> Setting<C> {
-    row("live", "", &Until)
+    state_row("live", &Until)
 }
 
 /// Returns the `set` setting, which holds the timed changes.
 pub const fn changes_setting<C: SimConfig>() -> Setting<C> {
-    row("set", "", &Changes)
+    state_row("set", &Changes)
 }
 
 struct Until;

@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::live_params::LiveParams;
 use super::strings;
-use crate::lab_kit::setting::{Config, Control, Setting, SettingValue, row};
+use crate::lab_kit::setting::{Config, Control, Setting, SettingValue, row, state_row};
 use crate::platform::query_values::{parse_duration_in, parse_seed, step_error_message};
 
 /// The part of the configuration that all simulator labs share.
@@ -83,7 +83,7 @@ pub const fn steps<C: SimConfig>() -> Setting<C> {
 
 /// Returns the `at` setting, the playhead position. It only affects the view, so it cannot be locked.
 pub const fn at<C: SimConfig>() -> Setting<C> {
-    row("at", "", &PlayheadValue)
+    state_row("at", &PlayheadValue)
 }
 
 struct SeedValue;

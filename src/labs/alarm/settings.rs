@@ -10,7 +10,7 @@ use crate::lab_kit::service_inputs::{
 };
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, SeedSetting, Setting, SettingValue,
-    SliderSetting, fingerprint_field, lens, row,
+    SliderSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, millionths, parse_duration_in, parse_integer, parse_percent};
@@ -133,7 +133,7 @@ impl Config for AlarmConfig {
         row("least", strings::MIN_FAILURES, &SliderSetting { lens: MIN_FAILURES, min: 1, max: |_| 10 }),
         row("run", strings::LENGTH, &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: strings::length }),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
-        row("at", "", &DurationSetting { lens: AT, min: Tick::ZERO, max: LONGEST }),
+        state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: LONGEST }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

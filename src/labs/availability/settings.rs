@@ -7,6 +7,7 @@ use faultline_model::tick::{Tick, parse_duration};
 use super::strings;
 use crate::lab_kit::setting::{
     Config, Control, DURATION_FIELD, SeedSetting, Setting, SettingValue, TextSetting, fingerprint_field, lens, row,
+    state_row,
 };
 use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
@@ -123,7 +124,7 @@ impl Config for AvailabilityConfig {
         row("part", strings::COMPONENT, &ComponentValue),
         row("need", strings::NEEDED, &NeededValue),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
-        row("down", "", &CrashedValue),
+        state_row("down", &CrashedValue),
     ];
 
     fingerprint_field!(trace);

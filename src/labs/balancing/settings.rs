@@ -8,6 +8,7 @@ use crate::lab_kit::queue_settings::{self, QueueConfig};
 use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms};
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, fingerprint_field, lens, row,
+    state_row,
 };
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::Choices;
@@ -215,7 +216,7 @@ impl Config for BalancingConfig {
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
         ),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
-        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: Tick::MINUTE }),
+        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: Tick::MINUTE }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

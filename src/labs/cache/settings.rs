@@ -11,7 +11,7 @@ use super::strings;
 use crate::lab_kit::service_inputs::{LOAD_RANGE, NumberInput, PerSecond, SentencePart, ServiceInputs};
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting,
-    SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_count};
@@ -314,7 +314,7 @@ impl Config for CacheConfig {
             &DurationSetting { lens: lens!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
-        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
+        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

@@ -12,7 +12,7 @@ use faultline_model::world::Setup;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
-    TextSetting, fingerprint_field, lens, row,
+    TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
@@ -323,7 +323,7 @@ impl SettingValue<CapConfig> for NodesValue {
 impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("live", "", &LiveValue),
+        state_row("live", &LiveValue),
         row("side", strings::SHOW, &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: strings::show }),
         row("nodes", strings::NODES, &NodesValue),
         row(

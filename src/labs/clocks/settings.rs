@@ -8,6 +8,7 @@ use super::strings;
 use crate::lab_kit::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
+    state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_builtin};
@@ -186,9 +187,8 @@ impl Config for ClocksConfig {
             },
         ),
         row("markers", strings::MARKERS_LABEL, &BoolSetting { lens: lens!(has_markers), is_inverted: false }),
-        row(
+        state_row(
             "pick",
-            "",
             &TextSetting { lens: lens!(pick), parse: parse_pick, format: String::clone, control: Control::Hidden },
         ),
         row("results", strings::RESULTS_LABEL, &BoolSetting { lens: lens!(shows_results), is_inverted: false }),

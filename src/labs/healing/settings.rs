@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, SliderSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::Choices;
 
@@ -110,7 +110,7 @@ impl Config for HealingConfig {
             &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: strings::target },
         ),
         row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: 60, stops: LENGTHS }),
-        row("at", "", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
+        state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
     ];
 
     fingerprint_field!(trace);

@@ -10,6 +10,7 @@ use crate::lab_kit::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
 use crate::lab_kit::history_link::LINK_OPS_MAX;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
+    state_row,
 };
 use crate::platform::query::{self, QUERY_MAX, truncate};
 use crate::platform::query_values::{Choices, parse_builtin};
@@ -81,9 +82,8 @@ pub fn parse_history(text: &str) -> Result<History, String> {
 impl Config for HistoryConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row(
+        state_row(
             "from",
-            "",
             &TextSetting {
                 lens: lens!(from),
                 parse: |id| match content::lab(id) {

@@ -13,7 +13,7 @@ use faultline_model::world::Setup;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, PercentSetting, Setting,
-    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
@@ -195,7 +195,7 @@ impl SettingValue<MembershipConfig> for LiveValue {
 impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("live", "", &LiveValue),
+        state_row("live", &LiveValue),
         row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
         row(
             "way",

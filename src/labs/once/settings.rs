@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
@@ -117,7 +117,7 @@ impl Config for OnceConfig {
         row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
         row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
         row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }),
-        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
+        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 
     fingerprint_field!(trace);

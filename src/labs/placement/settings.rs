@@ -10,7 +10,7 @@ use faultline_model::placement::strategy::{Nodes, Strategy};
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
@@ -220,9 +220,8 @@ impl Config for PlacementConfig {
                 control: Control::Hidden,
             },
         ),
-        row(
+        state_row(
             "keys",
-            "",
             &TextSetting {
                 lens: lens!(import_fingerprint),
                 parse: parse_import_fingerprint,

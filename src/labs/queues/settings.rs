@@ -9,7 +9,7 @@ use crate::lab_kit::queue_settings::{self, QueueConfig};
 use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::{Choices, parse_builtin};
@@ -187,7 +187,7 @@ impl Config for QueuesConfig {
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
         ),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
-        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
+        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

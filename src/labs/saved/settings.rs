@@ -7,7 +7,7 @@ use super::step_order::StepOrder;
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::Choices;
 
@@ -122,7 +122,7 @@ impl Config for SavedConfig {
             &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
         row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
-        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
+        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
     ];
 
     fingerprint_field!(trace);

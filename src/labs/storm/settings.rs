@@ -9,7 +9,7 @@ use crate::lab_kit::service_inputs::{
 };
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, IntegerSetting, Lens, SeedSetting, Setting,
-    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::{Choices, parse_duration_in};
 use crate::ui::format::from_millionths;
@@ -243,7 +243,7 @@ impl Config for StormConfig {
         ),
         row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false }),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
-        row("at", "", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
+        state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

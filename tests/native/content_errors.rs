@@ -568,6 +568,19 @@ fn a_published_topic_needs_one_place_in_the_course() {
 }
 
 #[test]
+fn search_keywords_are_only_for_cards() {
+    let entry = |id: &str| format!("[[entry]]\nid = \"{id}\"\nfinds = [\"uptime\"]\n");
+    check(
+        "finds.toml",
+        &["nines", "availability", "ninez"].map(entry).concat(),
+        expect![[r#"
+            content/finds.toml:5: `availability` is a lab; put its keywords in `finds` in its row of labs.toml
+            content/finds.toml:8: `ninez` names the card `ninez`, which does not exist; the nearest is `nines`
+        "#]],
+    );
+}
+
+#[test]
 fn a_lab_needs_a_known_topic_and_a_valid_module_name() {
     let other = LAB.replace("availability", "two-banks").replace("reliability", "reliabilty");
     check(

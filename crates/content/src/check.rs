@@ -92,7 +92,11 @@ impl<'a> Checker<'a, '_> {
         for entry in &content.keywords {
             let (at, id) = (SourceSpan::new("finds.toml", &entry.id), entry.id.get_ref().as_str());
             if !ids.contains(id) {
-                self.lab(&at, id);
+                let message = match self.known.labs.contains(id) {
+                    true => "is a lab; put its keywords in `finds` in its row of labs.toml".to_owned(),
+                    false => unknown_id_message("card", id, &ids),
+                };
+                self.error(&at, message);
             }
             if !found.insert(id) {
                 self.error(&at, "is defined twice in this file");

@@ -264,13 +264,13 @@ pub struct Term {
     pub source: Option<String>,
 }
 
-/// Search keywords for a lab or card.
+/// Search keywords for a card.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SearchKeywords {
-    /// The id of the lab or the card.
+    /// The card's id.
     pub id: Spanned<String>,
-    /// Words and phrases that are not already in its title or question.
+    /// Words and phrases that are not already in its question.
     pub finds: Vec<String>,
 }
 

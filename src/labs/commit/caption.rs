@@ -38,9 +38,9 @@ pub fn caption(plan: &Plan, runs: &[CommitRun]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::super::{runs, settings::CommitConfig};
     use super::*;
     use crate::lab_kit::setting::Config;
-    use crate::labs::commit::{runs, settings::CommitConfig};
 
     #[test]
     fn caption_names_the_cause() {

@@ -6,9 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::ui::format::{
-    self, duration_against, exact_duration, fixed, fixed_against, format_thousands, percent_number_against,
-};
+use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use super::run::{CacheRun, N_REQUESTS, outage, second_at};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{self, fixed, fixed_against, format_thousands, percent_number, percent_rounded_down};
+use crate::ui::format::{self, fixed_against, format_thousands, percent_number, percent_rounded_down};
 
 // --- Settings
 

@@ -5,7 +5,7 @@ use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
-use crate::ui::format::{fixed, format_thousands, percent_number, plain_percent, pluralise_large};
+use crate::ui::format::{format_thousands, percent_number, plain_percent, pluralise_large};
 
 pub const VISUALISATION: &str = "The message and the five codes";
 pub const CONTROLS: &str = "Story and controls";

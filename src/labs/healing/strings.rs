@@ -5,7 +5,6 @@ use faultline_model::kubernetes::{
     EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version,
 };
 use faultline_model::placement::ring::node_label;
-use faultline_model::tick::Tick;
 
 use super::settings::seconds;
 use super::view_model::Activity;

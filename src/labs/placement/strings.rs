@@ -6,7 +6,6 @@ use faultline_model::placement::key_import::ImportedKeys;
 use faultline_model::placement::ring::node_label;
 use faultline_model::placement::salt::SaltPosition;
 use faultline_model::placement::strategy::Strategy;
-use faultline_model::tick::Tick;
 
 use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};

@@ -10,9 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
-use crate::ui::format::{
-    self, duration_against, exact_duration, fixed, format_thousands, significant, significant_ms, time_in_ms,
-};
+use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 

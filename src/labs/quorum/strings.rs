@@ -9,7 +9,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::ui::format::{self, fixed, fixed_against, format_thousands, latency, rounded};
+use crate::ui::format::{self, format_thousands, latency, rounded};
 
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";

@@ -4,7 +4,6 @@ use faultline_model::maths::placement::ClosedForm;
 use faultline_model::placement::hash;
 use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
 use faultline_model::placement::ring::node_label;
-use faultline_model::tick::Tick;
 
 use super::overload::OverloadRuns;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
@@ -625,7 +624,7 @@ pub mod overload {
     use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
     use super::super::overload::{DECIDERS, OverloadRuns};
-    use crate::ui::format::{fixed, format_thousands, percent_from_permille};
+    use crate::ui::format::{format_thousands, percent_from_permille};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
     pub const INTRO: &str = "A failure detector declares a server dead if it replies too late, so it \

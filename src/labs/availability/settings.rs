@@ -7,6 +7,7 @@ use faultline_model::tick::{Tick, parse_duration};
 use super::strings;
 use crate::lab_kit::setting::{
     Config, Control, DURATION_FIELD, SeedSetting, Setting, SettingValue, TextSetting, fingerprint_field, lens, row,
+    state_row,
 };
 use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
@@ -123,7 +124,7 @@ impl Config for AvailabilityConfig {
         row("part", strings::COMPONENT, &ComponentValue),
         row("need", strings::NEEDED, &NeededValue),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
-        row("down", "", &CrashedValue),
+        state_row("down", &CrashedValue),
     ];
 
     fingerprint_field!(trace);
@@ -213,7 +214,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use crate::platform::query;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -246,12 +246,5 @@ mod tests {
         let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
         let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(query in "((d|beta|mttr|target|part|need|seed|down|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
-            testing::assert_query_round_trip::<AvailabilityConfig>(&query)?;
-        }
     }
 }

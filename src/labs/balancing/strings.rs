@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::ui::format::{self, duration_against, exact_duration, fixed, fixed_against, format_thousands};
+use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -14,14 +14,11 @@ pub const VISUALISATION: &str = "The servers and their queues";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
-pub const LOAD: &str = "Arrival rate: requests per second";
-pub const SERVICE: &str = "Mean service time";
 pub const TIMEOUT: &str = "Client timeout";
 pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
 pub const STALENESS: &str = "Maximum age of the load data";
 pub const FAULT: &str = "Server 1";
 pub const WORKERS: &str = "Concurrent requests per server";
-pub const WORK: &str = "Service time distribution";
 pub const LIMIT: &str = "Limit: requests per client per minute";
 pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
@@ -65,19 +62,6 @@ pub fn fault(fault: ServerFault) -> &'static str {
     }
 }
 
-pub fn work(work: ServiceTimeDist) -> &'static str {
-    match work {
-        ServiceTimeDist::Even => "Constant",
-        ServiceTimeDist::Random => "Random (exponential)",
-        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
-    }
-}
-
-/// Formats a time given in microseconds as whole milliseconds, for tables and reports.
-fn ms(us: f64) -> String {
-    format!("{} ms", fixed(us / 1_000.0, 0))
-}
-
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(result: &PolicyResult) -> (String, &'static str) {
     match result.is_stable() {
@@ -114,14 +98,14 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
         true if !result.has_successes() => (no_successes.to_owned(), "–".to_owned()),
         true => {
             let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
-            (format!("{mean} ± {half} ms"), ms(result.p99().0 as f64))
+            (format!("{mean} ± {half} ms"), format::rounded_ms(result.p99().0 as f64, 0))
         }
         false => (unstable.to_owned(), "–".to_owned()),
     };
     [
         mean,
         p99,
-        result.closed_form_mean().map_or_else(|| "–".to_owned(), ms),
+        result.closed_form_mean().map_or_else(|| "–".to_owned(), |us| format::rounded_ms(us, 0)),
         format::percent(result.first_server_share(), 1),
     ]
 }
@@ -144,7 +128,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
     let mut lines = vec![
         line(STABLE, result.is_stable(), outcome(result)),
-        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", fixed_against(failed * 100.0, 0.0, 1))),
+        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
         let sentence = format!("Compare random assignment. {}", outcome(random));
@@ -293,6 +277,6 @@ pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
 pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
     format!(
         "At most {limit} % of the requests fail (now {} %)",
-        fixed_against(result.first_server_share() * 100.0, limit.into(), 1)
+        percent_number_against(result.first_server_share(), limit.into(), 1)
     )
 }

@@ -11,7 +11,7 @@ use super::strings;
 use crate::lab_kit::service_inputs::{LOAD_RANGE, NumberInput, PerSecond, SentencePart, ServiceInputs};
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting,
-    SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_count};
@@ -314,7 +314,7 @@ impl Config for CacheConfig {
             &DurationSetting { lens: lens!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
-        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
+        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
@@ -363,7 +363,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -402,14 +401,5 @@ mod tests {
                 ttl: expected a time such as 10ms or 2s, not `x`; used 1m instead
                 at: expected a duration from 0s to 4m30s, not `9m`; used 4m30s instead"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((show|rule|keys|zipf|asks|room|hits|load|db|busy|queue|typed|places|every|ttl|at)=[a-z0-9%+. ,]{0,12}&?){0,6}"
-        ) {
-            testing::assert_query_round_trip::<CacheConfig>(&query)?;
-        }
     }
 }

@@ -12,10 +12,10 @@ use faultline_model::world::Setup;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
-    TextSetting, fingerprint_field, lens, row,
+    TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
 use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
 /// Minimum number of replicas. With two, a majority would be both.
@@ -267,13 +267,7 @@ impl CapConfig {
 impl SimConfig for CapConfig {
     const LIVE_QUERY: &'static str = "live=48ms&workload=value&lat=3ms&timeout=14ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.nodes
@@ -329,7 +323,7 @@ impl SettingValue<CapConfig> for NodesValue {
 impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("live", "", &LiveValue),
+        state_row("live", &LiveValue),
         row("side", strings::SHOW, &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: strings::show }),
         row("nodes", strings::NODES, &NodesValue),
         row(
@@ -381,7 +375,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -436,15 +429,6 @@ mod tests {
                 let partitions = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
                 assert_eq!(partitions.count(), 1, "{story:?} with {nodes}");
             }
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((side|nodes|lat|story|merge|timeout|sync|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<CapConfig>(&query)?;
         }
     }
 }

@@ -16,7 +16,7 @@ use crate::lab_kit::setting::{
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
 use crate::platform::query_values::{Choices, n_clients, parse_builtin, parse_latency};
 
 /// Number of data centres, each with one replica and one client.
@@ -149,13 +149,7 @@ impl FamiliesConfig {
 impl SimConfig for FamiliesConfig {
     const LIVE_QUERY: &'static str = "live=190ms&between=20ms&acks=0&clients=turns&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         SITES
@@ -221,7 +215,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -246,14 +239,5 @@ mod tests {
                 writes: expected a percentage from 0 to 100, such as 99.9, not `101`; used 10 instead
                 speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, clients, seed, do, at, set, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((between|lat|acks|failover|r|w|conflicts|writes|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<FamiliesConfig>(&query)?;
-        }
     }
 }

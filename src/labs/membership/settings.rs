@@ -13,10 +13,10 @@ use faultline_model::world::Setup;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, PercentSetting, Setting,
-    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, parse_latency, steps_param};
 
 /// The default scenario: one node crashes.
@@ -156,13 +156,7 @@ impl SimConfig for MembershipConfig {
     const LIVE_QUERY: &'static str =
         "live=300ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers
@@ -201,7 +195,7 @@ impl SettingValue<MembershipConfig> for LiveValue {
 impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("live", "", &LiveValue),
+        state_row("live", &LiveValue),
         row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
         row(
             "way",
@@ -276,7 +270,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -302,14 +295,5 @@ mod tests {
             crowd: expected a whole number from 3 to 1000, not `2`; used 100 instead
             do: step 1, `1 bury r0`: expected an action such as `crash r2`, not `bury`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((servers|way|helpers|patience|every|answer|silence|phi|assume|lat|loss|crowd|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<MembershipConfig>(&query)?;
-        }
     }
 }

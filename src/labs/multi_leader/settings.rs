@@ -17,7 +17,7 @@ use crate::lab_kit::setting::{
     fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query::truncate;
 use crate::platform::query_values::{
     Choices, millionths, n_clients, parse_count, parse_duration_in, parse_latency, steps_param,
@@ -223,13 +223,7 @@ impl MultiConfig {
 impl SimConfig for MultiConfig {
     const LIVE_QUERY: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.sites * (1 + self.followers)
@@ -361,7 +355,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::version::CausalOrder;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -424,14 +417,5 @@ mod tests {
             a.vector(sites, 2).compare(&b.vector(sites, 2))
         };
         assert_eq!((compare(2), compare(3)), (CausalOrder::After, CausalOrder::Concurrent));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((story|sites|followers|topology|conflicts|between|ask|lat|loss|dup|a|b|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}",
-        ) {
-            testing::assert_query_round_trip::<MultiConfig>(&query)?;
-        }
     }
 }

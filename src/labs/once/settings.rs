@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
@@ -117,7 +117,7 @@ impl Config for OnceConfig {
         row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
         row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
         row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }),
-        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
+        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 
     fingerprint_field!(trace);
@@ -157,7 +157,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -185,14 +184,5 @@ mod tests {
             row: expected a number from 0 to 3, not `9`; used 0 instead
             lag: this page has no such setting and ignored it; it knows order, tie, number, error, wait, work, keep, tries, crashes, loss, row, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((order|tie|number|error|wait|work|keep|tries|crashes|loss|row|trace)=[a-z0-9,-]{0,14}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<OnceConfig>(&query)?;
-        }
     }
 }

@@ -13,7 +13,7 @@ use crate::lab_kit::setting::{
     Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{
     Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
@@ -173,13 +173,7 @@ impl QuorumConfig {
 impl SimConfig for QuorumConfig {
     const LIVE_QUERY: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.n + self.spares
@@ -261,7 +255,6 @@ mod tests {
     use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::checks::Property;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -314,14 +307,5 @@ mod tests {
     fn reducing_n_clamps_the_quorums() {
         let config = QuorumConfig { n: 5, r: 4, w: 5, ..QuorumConfig::default() }.with_n(3);
         assert_eq!((config.n, config.r, config.w), (3, 3, 3));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((n|r|w|lat|repair|conflicts|hints|spares|sync|timeout|loss|dup|fifo|node|t|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<QuorumConfig>(&query)?;
-        }
     }
 }

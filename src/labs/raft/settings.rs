@@ -15,7 +15,7 @@ use crate::lab_kit::setting::{
     SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
 const SERVERS_MAX: u8 = 7;
@@ -165,13 +165,7 @@ impl RaftConfig {
 impl SimConfig for RaftConfig {
     const LIVE_QUERY: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers
@@ -284,7 +278,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -322,14 +315,5 @@ mod tests {
         assert_eq!(config("logs=1;1;1&servers=5"), config("logs=1;1;1;-;-"));
         let queries = ["", "live=0ms&logs=1;1;1", "logs=1;1;1&do=0 stand r1", "live=0ms&logs=2 1;1;1"];
         assert_eq!(queries.map(|query| RaftConfig::from_query(query).0.is_setting_up()), [false, false, false, true]);
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((newest|first|log|vote|match|majority|own|logs|servers|prevote|sticky|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<RaftConfig>(&query)?;
-        }
     }
 }

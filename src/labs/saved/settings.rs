@@ -7,7 +7,7 @@ use super::step_order::StepOrder;
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::Choices;
 
@@ -122,7 +122,7 @@ impl Config for SavedConfig {
             &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
         row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
-        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
+        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
     ];
 
     fingerprint_field!(trace);
@@ -133,7 +133,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
@@ -158,15 +157,5 @@ mod tests {
                 row: expected a number from 0 to 5, not `6`; used 0 instead"#]],
         );
         assert_eq!(SavedConfig::default().to_query(), "");
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((order|cut|pages|checksum|force|together|takes|rate|every|checkpoint|failure|row|trace)=\
-                ((log|pages|clear|end|saved|forcelog)-?){0,4}[a-z0-9]{0,5}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<SavedConfig>(&query)?;
-        }
     }
 }

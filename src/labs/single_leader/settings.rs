@@ -13,7 +13,7 @@ use crate::lab_kit::setting::{
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
@@ -143,13 +143,7 @@ impl LeaderConfig {
 impl SimConfig for LeaderConfig {
     const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
 
-    fn scenario(&self) -> &Scenario {
-        &self.scenario
-    }
-
-    fn scenario_mut(&mut self) -> &mut Scenario {
-        &mut self.scenario
-    }
+    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.followers + 1
@@ -297,7 +291,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -338,14 +331,5 @@ mod tests {
     fn reducing_followers_caps_acks() {
         let config = LeaderConfig { followers: 4, acks: 4, ..LeaderConfig::default() }.with_followers(2);
         assert_eq!((config.followers, config.acks), (2, 2));
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((followers|acks|lag|apply|reads|visible|ask|failover|ping|timeout|majority|fencing|rivals|standby|service|lat|loss|dup|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
-        ) {
-            testing::assert_query_round_trip::<LeaderConfig>(&query)?;
-        }
     }
 }

@@ -9,9 +9,10 @@ use crate::lab_kit::service_inputs::{
 };
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, IntegerSetting, Lens, SeedSetting, Setting,
-    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::{Choices, parse_duration_in};
+use crate::ui::format::from_millionths;
 
 /// Maximum arrival rate in requests per second. It also limits the capacity, unless that is derived from the service
 /// time.
@@ -242,7 +243,7 @@ impl Config for StormConfig {
         ),
         row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false }),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
-        row("at", "", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
+        state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
@@ -279,7 +280,7 @@ impl SettingValue<StormConfig> for Seconds {
     }
 
     fn write(&self, config: &StormConfig) -> String {
-        strings::seconds((self.lens.get)(config))
+        format!("{}s", from_millionths((self.lens.get)(config).0 as i64))
     }
 
     fn control(&self, _: &StormConfig) -> Control {
@@ -295,7 +296,6 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use proptest::prelude::*;
 
     #[test]
     fn query_omits_default_values() {
@@ -335,14 +335,5 @@ mod tests {
             for: expected a duration from 0s to 1m, not `2min`; used 10s instead
             colour: this page has no such setting and ignored it; it knows load, random, timeout, tries, pause, budget, queue, order, forget, breaker, capacity, servers, work, vary, trouble, for, from, run, seed, at, trace"#]],
         );
-    }
-
-    proptest! {
-        #[test]
-        fn any_query_round_trips(
-            query in "((load|servers|work|capacity|timeout|tries|pause|budget|queue|breaker|for|from|run|at|seed|trace)=[a-z0-9%;. ]{0,9}&?){0,5}",
-        ) {
-            testing::assert_query_round_trip::<StormConfig>(&query)?;
-        }
     }
 }

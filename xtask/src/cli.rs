@@ -3,7 +3,7 @@
 use crate::{
     bench,
     build::{self, Mode},
-    record, test,
+    chunks, record, screenshots, test,
 };
 use anyhow::{Context, Result, bail, ensure};
 use std::{ffi::OsString, path::PathBuf};
@@ -57,6 +57,15 @@ xflags::xflags! {
             /// Test the existing dist/, and the previous smoke build if there is one
             repeated --no-build
         }
+        /// Write contact sheets of the labs to target/screenshots/, and list overlapping, clipped and small text
+        cmd screenshots {
+            /// A lab's id, such as quorum (default: all)
+            repeated lab: String
+            /// Use the dark theme
+            repeated --dark
+            /// Use the previous smoke build if there is one
+            repeated --no-build
+        }
         /// Run benchmarks (default: all groups)
         cmd bench {
             /// bytes       First-load sizes
@@ -100,6 +109,7 @@ pub enum Command {
     Serve { port: u16 },
     Build(build::Options),
     Test(test::Options),
+    Screenshots(screenshots::Options),
     Bench(bench::Options),
     Record(record::Options),
     Setup,
@@ -129,6 +139,11 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
             groups: parse_groups(&flags.group, test::Group::parse)?,
             no_build: flags.no_build > 0,
             playwright_args: forwarded.to_vec(),
+        }),
+        XtaskCmd::Screenshots(flags) => Command::Screenshots(screenshots::Options {
+            labs: flags.lab.iter().map(|id| parse_lab(id)).collect::<Result<_>>()?,
+            dark: flags.dark > 0,
+            no_build: flags.no_build > 0,
         }),
         XtaskCmd::Bench(flags) => Command::Bench(bench::Options {
             groups: parse_groups(&flags.group, |name| bench::is_group(name).then(|| name.to_owned()))?,
@@ -168,6 +183,11 @@ fn last<T>(values: &[String], parse: fn(&str) -> Result<T>) -> Result<Option<T>>
 
 fn parse_groups<T>(names: &[String], parse: fn(&str) -> Option<T>) -> Result<Vec<T>> {
     names.iter().map(|name| parse(name).with_context(|| format!("unknown group `{name}`; {SEE_HELP}"))).collect()
+}
+
+fn parse_lab(id: &str) -> Result<String> {
+    ensure!(chunks::table::is_lab(id), "unknown lab `{id}`; use an id from content/labs.toml, such as `quorum`");
+    Ok(id.into())
 }
 
 fn parse_port(value: &str) -> Result<u16> {
@@ -247,6 +267,9 @@ mod tests {
         check("bench labs --no-build", Ok(Command::Bench(options)));
         let options = record::Options { check: true, prefixes: vec!["etcd".into()] };
         check("record etcd --check", Ok(Command::Record(options)));
+        check("screenshots", Ok(Command::Screenshots(screenshots::Options::default())));
+        let options = screenshots::Options { labs: vec!["quorum".into(), "commit".into()], dark: true, no_build: true };
+        check("screenshots quorum --dark commit --no-build", Ok(Command::Screenshots(options)));
         check(
             "test native e2e --no-build -- --grep lab",
             Ok(Command::Test(test::Options {
@@ -311,6 +334,8 @@ mod tests {
         {
             check(&format!("build --site-url {url}"), Err("`https://example.org/faultline/`"));
         }
+        check("screenshots quorum qourum", Err("unknown lab `qourum`; use an id from content/labs.toml"));
+        check("screenshots --light", Err("unexpected flag: `--light`; see `cargo xtask help`"));
         check("bench --fast", Err("unexpected flag: `--fast`; see `cargo xtask help`"));
         check("bench --beside", Err("`--beside ../other-page`"));
         check("bench --porcupine nowhere", Err("needs a checkout"));

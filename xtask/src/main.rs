@@ -25,6 +25,7 @@ mod native_tools;
 mod precache;
 mod record;
 mod references;
+mod screenshots;
 mod serve;
 mod setup;
 mod shell;
@@ -50,6 +51,7 @@ fn main() -> ExitCode {
         Command::Serve { port } => serve::run(port),
         Command::Build(options) => build::run(&options),
         Command::Test(options) => test::run(&options),
+        Command::Screenshots(options) => screenshots::run(&options),
         Command::Bench(options) => bench::run(&options),
         Command::Record(options) => record::run(&options),
         Command::Setup => setup::run(),

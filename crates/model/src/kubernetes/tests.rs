@@ -261,6 +261,9 @@ proptest! {
         // Start below the target, so that nothing scales before the incident.
         let busy_permille = settings.busy_permille.min(u16::from(target) * 10);
         let settings = Settings { target_percent: Some(target), busy_permille, ..settings };
+        // Slow pods can need more than an hour, and the run must outlast the errors.
+        let needed_s = scale_up_s(&settings).map_or(0, |after_s| INCIDENT_S + after_s + 60);
+        let settings = Settings { end_s: settings.end_s.max(u16::try_from(needed_s).expect("a few hours")), ..settings };
         let (predicted, run) = (scale_up_s(&settings), run(&settings).errors_end_after_s());
         if u16::from(settings.limit) * 100 <= 2 * u16::from(target) {
             prop_assert_eq!(predicted, run);

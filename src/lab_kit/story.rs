@@ -96,7 +96,9 @@ fn step_text(step: &Exercise, phase: Phase, question: Option<&Exercise>, playhea
     let has_played = has_played(step, playhead);
     let (above, is_shown) = match phase {
         Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),
-        Phase::Answered(Some(choice)) => (question.map(|question| verdict(question, choice, has_played)), has_played),
+        Phase::Answered(Some(choice)) => {
+            (question.map(|question| verdict(question, choice, has_played)), has_played && !step.is_goal())
+        }
         _ => (None, has_played),
     };
     let takeaway = if is_shown { step.takeaway.as_str() } else { "" };

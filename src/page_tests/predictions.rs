@@ -25,6 +25,7 @@ pub fn check<C: Config>() {
     for (index, question) in exercises.story.iter().enumerate().filter(|(_, step)| step.is_question()) {
         let asked = press(&previous, Move::OpenStep(index));
         let answered = press(&asked, Move::Answer(Some(0)));
+        assert!(Page::new(&answered).has_class("verdict"), "step {} does not mark the answer", index + 2);
         problems.extend(problem(question, &asked, &answered).map(|problem| format!("step {} {problem}", index + 1)));
         // Whoever builds the same scene in Play sees its outcome.
         let scene = asked.scene().clone();

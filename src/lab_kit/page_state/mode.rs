@@ -1,6 +1,7 @@
 //! What a lab page is showing, apart from its scene, and the presses that change that.
 
-use std::borrow::Cow;
+use std::ops::Deref;
+use std::rc::Rc;
 
 use crate::content::{Answer, Exercise};
 
@@ -20,9 +21,29 @@ pub enum Mode {
     ChallengeList,
     /// A goal, a prediction, or the question that a lecturer has typed in presenter mode.
     Challenge {
-        exercise: Cow<'static, Exercise>,
+        exercise: ExerciseRef,
         phase: Phase,
     },
+}
+
+/// The exercise of an open challenge, by where it comes from.
+#[derive(Debug, Clone, PartialEq)]
+pub enum ExerciseRef {
+    /// One of the lab's challenges.
+    Listed(&'static Exercise),
+    /// One that a lecturer has made.
+    Own(Rc<Exercise>),
+}
+
+impl Deref for ExerciseRef {
+    type Target = Exercise;
+
+    fn deref(&self) -> &Exercise {
+        match self {
+            ExerciseRef::Listed(exercise) => exercise,
+            ExerciseRef::Own(exercise) => exercise,
+        }
+    }
 }
 
 /// How far the student is with an exercise.
@@ -84,7 +105,7 @@ impl Phase {
 impl Mode {
     /// Creates the mode of a lecturer's own question, before its run is revealed.
     pub(super) fn own_question(prompt: String) -> Mode {
-        let exercise = Cow::Owned(Exercise { prompt, answer: Answer::Spoken, ..Exercise::default() });
+        let exercise = ExerciseRef::Own(Rc::new(Exercise { prompt, answer: Answer::Spoken, ..Exercise::default() }));
         Mode::Challenge { exercise, phase: Phase::Open }
     }
 

@@ -1,9 +1,8 @@
 //! The transitions between the modes of a lab page, and between the phases of an exercise.
 
-use std::borrow::Cow;
-
 use faultline_model::tick::Tick;
 
+use super::mode::ExerciseRef;
 use super::{Cause, Help, Mode, Move, PageState, Phase, Screen, scene};
 use crate::content::Exercise;
 use crate::lab_kit::setting::Config;
@@ -41,10 +40,7 @@ impl<C: Config> PageState<C> {
         let story = &Self::exercises().story;
         let scene = scene::parse(&story.get(index).or(story.last())?.scene.query);
         let Some(step) = story.get(index) else { return Some(Screen { scene, mode: Mode::Summary }) };
-        let phase = match Phase::start(step) {
-            Phase::Open if guess.is_some() => Phase::Answered(guess),
-            start => start,
-        };
+        let phase = if guess.is_some() { Phase::Answered(guess) } else { Phase::start(step) };
         Some(Screen { scene, mode: Mode::Story { index, step, phase } })
     }
 
@@ -54,7 +50,10 @@ impl<C: Config> PageState<C> {
         if let Some(until_ms) = exercise.scene.until_ms {
             scene = scene::with_playhead(scene, Tick(until_ms * 1_000));
         }
-        Screen { scene, mode: Mode::Challenge { exercise: Cow::Borrowed(exercise), phase: Phase::start(exercise) } }
+        Screen {
+            scene,
+            mode: Mode::Challenge { exercise: ExerciseRef::Listed(exercise), phase: Phase::start(exercise) },
+        }
     }
 
     fn open_step(&mut self, index: usize, guess: Option<usize>) {
@@ -121,7 +120,12 @@ impl<C: Config> PageState<C> {
 
     /// A solution that was shown, or that came in a link, earns no tick.
     fn reach_goal(&mut self) {
-        let Some((_, Phase::Attempt { help, .. })) = self.mode().exercise() else { return };
+        let help = match self.mode().exercise() {
+            Some((_, Phase::Attempt { help, .. })) => help,
+            // A story step can answer a question and set a goal.
+            Some((step, Phase::Answered(_))) if step.is_goal() => Help::None,
+            _ => return,
+        };
         self.set_phase(Phase::Attempt { help, is_reached: true });
         if help != Help::Solution && self.cause != Cause::Link {
             self.mark_solved();
@@ -131,7 +135,7 @@ impl<C: Config> PageState<C> {
     fn start_again(&mut self) {
         match *self.mode() {
             Mode::Story { .. } | Mode::Summary => self.open_step(0, None),
-            Mode::Challenge { exercise: Cow::Borrowed(exercise), .. } if self.host.locked_keys.is_none() => {
+            Mode::Challenge { exercise: ExerciseRef::Listed(exercise), .. } if self.host.locked_keys.is_none() => {
                 self.open_challenge(exercise);
             }
             _ => self.open_in_play((*self.play_start).clone(), Cause::Move),
@@ -168,7 +172,7 @@ impl<C: Config> PageState<C> {
     }
 
     fn mark_solved(&mut self) {
-        if let Mode::Challenge { exercise: Cow::Borrowed(exercise), .. } = *self.mode()
+        if let Mode::Challenge { exercise: ExerciseRef::Listed(exercise), .. } = *self.mode()
             && !self.solved.contains(&exercise)
         {
             self.solved.push(exercise);

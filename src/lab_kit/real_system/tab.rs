@@ -1,16 +1,18 @@
-//! The tab "On a real system", and the button that opens it when a simulated run has lost a write.
+//! The tab "On a real system", and the lines under the picture that connect a simulated run with a recording.
 
 use faultline_model::checks::Property;
 use yew::prelude::*;
 
+use super::catalogue::EXHIBITS;
 use super::player;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
-use crate::ui::widgets::{button, panel, placeholder};
+use crate::ui::widgets::{button, dynamic_text, panel, placeholder};
 
 lazy_view! { static PLAYER: &'static str = real_system::real_system(player::render); }
 
@@ -28,6 +30,14 @@ struct LazyPlayerProps {
 #[component]
 fn LazyPlayer(LazyPlayerProps { lab }: &LazyPlayerProps) -> Html {
     use_lazy_fn(&PLAYER, true).map_or_else(|message| message, |render| render(lab))
+}
+
+/// Names the recording whose steps the picture simulates, if there is one.
+pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
+    let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB && page.live.is_none());
+    let exhibit = exhibits.find(|it| scene::is_same(page.config(), &scene::parse(&it.scenario.full_query())))?;
+    let text = format!("This run simulates the steps of the recording “{}”.", exhibit.title);
+    (!page.layout.is_asking()).then(|| html! { <p class="real-offer">{ dynamic_text(text) }</p> })
 }
 
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.

@@ -13,7 +13,7 @@ use super::trials::TrialsPanel;
 use super::{run, strings, theory};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::real_system::named_configs::{BASIC_RAFT, ETCD, named_configs_panel};
-use crate::lab_kit::real_system::tab::real_system_section;
+use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
@@ -56,7 +56,7 @@ static TABS: TabSet<RaftPage> = TabSet {
 
 /// Renders the lab's tabs.
 pub fn render_tabs(page: &RaftPage) -> Html {
-    page.tabs(page.clone(), &TABS)
+    html! { <><div>{ for simulated_recording(page) }</div>{ page.tabs(page.clone(), &TABS) }</> }
 }
 
 /// Renders the tab of advanced settings.

@@ -11,7 +11,7 @@ use super::logs::log_panel;
 use super::settings::LeaderConfig;
 use super::{run, strings};
 use crate::lab_kit::real_system::named_configs::{POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel};
-use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section};
+use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section, simulated_recording};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
@@ -51,7 +51,8 @@ static TABS: TabSet<LeaderPage> = TabSet {
 
 pub fn render_tabs(page: &LeaderPage) -> Html {
     run::check(&page.systems[0].experiment);
-    html! { <><div>{ lost_write_offer(page) }</div>{ page.tabs(page.clone(), &TABS) }</> }
+    let note = simulated_recording(page).unwrap_or_else(|| lost_write_offer(page));
+    html! { <><div>{ for [note] }</div>{ page.tabs(page.clone(), &TABS) }</> }
 }
 
 /// Renders the less common settings.

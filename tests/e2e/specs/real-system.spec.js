@@ -27,6 +27,7 @@ test("one press leads from a lost write to the same loss on PostgreSQL", async (
   await section.getByRole("link", { name: "Simulate the same steps" }).click();
   await lab.expectParameter("visible", "acked");
   await expect(lab.stage).toBeInViewport();
+  await expect(page.getByText("simulates the steps of the recording “PostgreSQL: a cancelled commit")).toBeVisible();
 });
 
 test("a named configuration sets the lab's settings, and follows them", async ({ page }) => {

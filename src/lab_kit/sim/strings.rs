@@ -340,8 +340,13 @@ pub fn request(operation: &Operation) -> String {
     with_display_names(&format!("{}: {operation}", duration(operation.invoked)))
 }
 
-/// Formats a challenge condition with its current value: `Replicas: at most 3 (now 5)`.
+/// Formats a challenge condition with its current value, unless that is the one asked for:
+/// `Replicas: at most 3 (now 5)`.
 pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
-    let gap = if relation.is_empty() { "" } else { " " };
-    format!("{name}: {relation}{gap}{value} (now {now})")
+    match relation {
+        "" if value == "yes" => name.to_owned(),
+        "" if value == now => format!("{name}: {value}"),
+        "" => format!("{name}: {value} (now {now})"),
+        _ => format!("{name}: {relation} {value} (now {now})"),
+    }
 }

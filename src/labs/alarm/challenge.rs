@@ -21,7 +21,10 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
             )
         }
         "rings_on_max" => {
-            let is_met = metrics.detection_time.is_some() && metrics.reset_time.unwrap_or_default() <= minutes()?;
+            // An alert has no reset time if it stopped early, but also if the errors never stop.
+            let has_ended = metrics.incident.is_some_and(|[_, until]| until < settings.end);
+            let is_met =
+                has_ended && metrics.detection_time.is_some() && metrics.reset_time.unwrap_or_default() <= minutes()?;
             (strings::goal_reset_time(value, minutes()?, metrics), is_met)
         }
         "nothing_max" => {
@@ -61,6 +64,14 @@ mod tests {
             Control::Slider { min, max, .. } => text.parse().is_ok_and(|n| (min..=max).contains(&n)),
             _ => false,
         }
+    }
+
+    #[test]
+    fn an_alert_that_never_stops_has_not_reset() {
+        let config = AlarmConfig::from_query(&query::encode_query("errors=10m 100%")).0;
+        let metrics = metrics(&config.run, &outcome(&config.run));
+        assert!(metrics.detection_time.is_some());
+        assert_eq!(condition("rings_on_max", "10", &config.run, &metrics).map(|it| it.is_met), Some(false));
     }
 
     #[test]

@@ -114,18 +114,18 @@ pub const SYNC: &str = "AP: anti-entropy interval";
 pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
 
 pub const GOAL_OPERATIONS: &str = "Requests";
-pub const GOAL_PARTITION: &str = "Milliseconds with a cut link";
-pub const GOAL_IN_PARTITION: &str = "Requests during that time";
-pub const GOAL_CP_REFUSED: &str = "CP, failed requests";
-pub const GOAL_AP_REFUSED: &str = "AP, failed requests";
-pub const GOAL_CP_ANSWERED: &str = "CP, per cent of received requests answered";
-pub const GOAL_CONFLICTS: &str = "AP, conflicting writes";
-pub const GOAL_LOST: &str = "AP, acknowledged writes lost";
-pub const GOAL_STALE: &str = "AP, stale reads";
-pub const GOAL_CONVERGED: &str = "AP, the replicas converge";
-pub const GOAL_PAID_OUT: &str = "AP, paid out";
-pub const GOAL_CP_PAID_OUT: &str = "CP, paid out";
-pub const GOAL_SLOWEST: &str = "CP, maximum latency in milliseconds";
+pub const GOAL_PARTITION: &str = "Length of the partition, in ms";
+pub const GOAL_IN_PARTITION: &str = "Requests during the partition";
+pub const GOAL_CP_REFUSED: &str = "Requests that fail in CP";
+pub const GOAL_AP_REFUSED: &str = "Requests that fail in AP";
+pub const GOAL_CP_ANSWERED: &str = "Percentage of requests that CP answers";
+pub const GOAL_CONFLICTS: &str = "Write conflicts in AP";
+pub const GOAL_LOST: &str = "Acknowledged writes that AP loses";
+pub const GOAL_STALE: &str = "Stale reads in AP";
+pub const GOAL_CONVERGED: &str = "AP’s replicas converge";
+pub const GOAL_PAID_OUT: &str = "Money that AP pays out";
+pub const GOAL_CP_PAID_OUT: &str = "Money that CP pays out";
+pub const GOAL_SLOWEST: &str = "CP’s slowest request, in ms";
 
 /// Returns a system's name.
 pub fn side(side: Side) -> &'static str {

@@ -41,7 +41,18 @@ pub const SETTINGS_STAY: &str = "The settings stay as they are at the start";
 
 /// Returns the text of a challenge's `breaks` condition.
 pub fn goal(violated: Property) -> String {
-    format!("Violated: {}", property(violated))
+    let sentence = match violated {
+        Property::NoAckedWriteLost => "An acknowledged write is lost",
+        Property::NoStaleRead => "A read is stale",
+        Property::ReadYourWrites => "A client misses its own write",
+        Property::MonotonicReads => "A client’s reads go back in time",
+        Property::Linearizable => "The run is not linearizable",
+        Property::Converged => "The replicas end with different values",
+        Property::Available => "A running server fails to answer a request",
+        Property::ConsistentPrefix => "A client sees an effect before its cause",
+        Property::OneLeader => "Two leaders acknowledge writes at the same time",
+    };
+    sentence.to_owned()
 }
 
 /// Describes the length of the user's own run.

@@ -112,7 +112,7 @@ pub fn EmbedBuilder() -> Html {
                         <p class="message" role="status">{ &*copy_status }</p>
                     </section>
                     <section class="preview" aria-label="Preview">
-                        { preview(&config, &site) }
+                        { for browser::IS_BROWSER.then(|| preview(&config, &site)) }
                     </section>
                 </div>
             }) }

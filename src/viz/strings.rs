@@ -20,6 +20,7 @@ pub const STEP_ON: &str = "Next event";
 pub const PLAYHEAD: &str = "Playhead";
 pub const SPEED: &str = "Speed";
 pub const NOTHING_YET: &str = "Nothing has happened yet.";
+pub const ONLY_ROUTINE: &str = "Only routine messages have been sent so far.";
 
 pub const CLUSTER: &str = "Cluster. Space plays and pauses, the arrow keys go from event to event.";
 pub const DOWN: &str = "down";

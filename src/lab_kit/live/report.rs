@@ -40,7 +40,7 @@ pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C
     let layouts = (0..model.panels.len()).map(|panel| Rc::new(current.layout(&model, panel, at, is_narrow))).collect();
     let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(config)), stale_from: NEVER };
     let canvas = Canvas { run, layouts, label: config.strings().label, overlay: C::overlay, input: None };
-    html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.svg(panel, at)) }</> }
+    html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.image(panel, at)) }</> }
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.

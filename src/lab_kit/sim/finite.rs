@@ -164,7 +164,10 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
 fn caption(clusters: &[RecordedCluster], titles: &[&str], at: Tick) -> String {
     let captions: Vec<_> =
         clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, cluster.caption(at)?))).collect();
+    let has_sent =
+        |cluster: &RecordedCluster| cluster.index.recording().journeys().first().is_some_and(|it| it.sent < at);
     match &captions[..] {
+        [] if clusters.iter().any(has_sent) => strings::ONLY_ROUTINE.to_owned(),
         [] => strings::NOTHING_YET.to_owned(),
         [(_, first), others @ ..] if others.iter().all(|(_, text)| text == first) => first.clone(),
         _ => captions.iter().map(|(title, text)| format!("{title}: {text}")).collect::<Vec<_>>().join(" "),

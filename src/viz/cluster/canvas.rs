@@ -123,13 +123,23 @@ impl Canvas {
 
     /// Renders one system at `at`.
     pub fn svg(&self, index: usize, at: Tick) -> Html {
-        let (panel, (width, height)) = (&self.run.model.panels[index], self.layouts[index].size);
-        let (layers, is_divided) = self.layers(index, at, true);
+        let panel = &self.run.model.panels[index];
         let help = if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" };
         let title = if panel.title.is_empty() { self.label } else { panel.title };
+        self.svg_as("group", format!("{title}.{help}"), index, at)
+    }
+
+    /// Renders one system at `at` as an image, in which nothing can be pressed.
+    pub fn image(&self, index: usize, at: Tick) -> Html {
+        let name = format!("{}. {}", self.label, self.run.model.panels[index].title);
+        self.svg_as("img", name.trim_end().to_owned(), index, at)
+    }
+
+    fn svg_as(&self, role: &'static str, name: String, index: usize, at: Tick) -> Html {
+        let (layers, is_divided) = self.layers(index, at, true);
         html! {
-            <svg class={classes!("people-picture", is_divided.then_some("divided"))} role="group"
-                aria-label={format!("{title}.{help}")} viewBox={draw::view_box((width, height))}>
+            <svg class={classes!("people-picture", is_divided.then_some("divided"))} {role}
+                aria-label={name} viewBox={draw::view_box(self.layouts[index].size)}>
                 { layers }
             </svg>
         }

@@ -80,7 +80,7 @@ test("activity is exported, deleted and restored, and a damaged line is set asid
   await expect(notice).toBeHidden();
 
   await page.getByLabel("Import").setInputFiles(backup);
-  await expect(totals(page)).toHaveText([/^1 /, /^1 /, /^1 /]);
+  await expect(totals(page)).toHaveText([/^1 /, /^2 /, /^1 /]);
   await expect(notice).toBeVisible();
   expect(await page.evaluate((key) => localStorage.getItem(key), KEY)).toBe(RELEASED);
 });

@@ -16,7 +16,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
   await story.follow("Try a ten-minute outage");
   await expect(lab.caption).toContainText("the alert is still firing");
   await story.follow("An hour");
-  await expect(story.verdict).toHaveText("You predicted it.");
+  await expect(story.verdict).toHaveText("You predicted it: “An hour”.");
   await lab.tabs.open("This run");
   await expect(lab.verdicts.violated("The alert resets soon")).toBeVisible();
   await story.follow("Add a short window");

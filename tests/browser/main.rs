@@ -10,7 +10,7 @@ mod links;
 mod parity;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, BUNDLES, EXERCISES, STORIES, TextBundle, register_exercises, register_story};
+use faultline::content::{self, BUNDLES, EXERCISES, LabExercises, TextBundle, register_exercises};
 use faultline::labs::DESCRIPTORS;
 use faultline::platform::jobs;
 use faultline::platform::navigation::{BaseUrl, Location};
@@ -88,10 +88,15 @@ fn a_sample_of_corpus_links_keeps_its_fingerprints() {
     }
 }
 
+fn load_exercises() {
+    for (lab, bytes) in EXERCISES.iter() {
+        register_exercises(lab, LabExercises::decode(bytes).expect("the build has encoded them"));
+    }
+}
+
 #[wasm_bindgen_test]
 fn reports_match_the_native_ones() {
-    EXERCISES.iter().for_each(|(lab, lines)| register_exercises(lab, lines));
-    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
+    load_exercises();
     let (wasm, native) = (parity::reports(), include_str!("../parity/reports.txt"));
     for (at, (wasm, native)) in wasm.lines().zip(native.lines()).enumerate() {
         assert_eq!(wasm, native, "line {}", at + 1);
@@ -101,7 +106,7 @@ fn reports_match_the_native_ones() {
 
 #[wasm_bindgen_test]
 async fn every_lab_shows_its_title_and_visualisation() {
-    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
+    load_exercises();
     for descriptor in DESCRIPTORS {
         let page = Page::open(Route::Lab(&descriptor.lab), "");
         assert!(page.text_of("h1").await.starts_with(descriptor.lab.title));
@@ -113,7 +118,7 @@ async fn every_lab_shows_its_title_and_visualisation() {
 
 #[wasm_bindgen_test]
 async fn an_invalid_parameter_warns_and_the_page_still_works() {
-    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
+    load_exercises();
     let page = Page::open(Route::Lab(&DESCRIPTORS[0].lab), "seed=soon&colour=red");
     let notice = page.text_of(".notice").await;
     assert!(notice.contains("seed") && notice.contains("soon"), "{notice}");

@@ -19,8 +19,6 @@ pub const PAUSE: &str = "Pause";
 pub const STEP_ON: &str = "Next event";
 pub const PLAYHEAD: &str = "Playhead";
 pub const SPEED: &str = "Speed";
-pub const NOTHING_YET: &str = "Nothing has happened yet.";
-pub const ONLY_ROUTINE: &str = "Only routine messages have been sent so far.";
 
 pub const CLUSTER: &str = "Cluster. Space plays and pauses, the arrow keys go from event to event.";
 pub const DOWN: &str = "down";
@@ -177,6 +175,14 @@ pub fn playhead_caption(index: &TraceIndex, now: Tick) -> String {
     match index.latest_event(now) {
         Some(event) => format!("{}: {}", format_time_rounded(now), event_caption(index.recording(), event)),
         None => format_time(now),
+    }
+}
+
+/// Describes a run whose log has no line yet at `now`.
+pub fn before_first_event(index: &TraceIndex, now: Tick) -> &'static str {
+    match index.recording().journeys().first() {
+        Some(first) if first.sent < now => "Only routine messages have been sent so far.",
+        _ => "Nothing has happened yet.",
     }
 }
 

@@ -39,6 +39,7 @@ use crate::ui::widgets::{hint, placeholder, select, tool_button};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};
 use crate::viz::cluster::caption::{CaptionOptions, caption};
+use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{ClusterRun, Participant};
 use crate::viz::fault_menu::{ControlsState, Selection};
 use crate::viz::playback::{Playhead, Timeline, use_timeline};
@@ -308,6 +309,11 @@ impl<C: LiveLab> Page<C> {
         }
     }
 
+    fn canvas(&self, run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, input: Option<CanvasInput>) -> Canvas {
+        let (label, is_asking) = (self.config().strings().label, self.layout.is_asking());
+        Canvas { run, layouts, label, overlay: C::overlay, input, is_asking }
+    }
+
     fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>) -> Stage {
         let (strings, scenario, is_narrow) =
             (self.config().strings(), self.config().scenario(), self.layout.viewport.is_narrow);
@@ -319,17 +325,15 @@ impl<C: LiveLab> Page<C> {
             explains_every_result: strings.explains_every_result
                 || !self.layout.mode.runs_on()
                 || !self.playhead.is_playing,
-            time_scale: strings.time_scale,
         };
-        let (captioned, is_full) =
-            (run.clone(), scenario.steps.len() >= STEPS_MAX || scenario.live.changes.len() >= CHANGES_MAX);
+        let is_full = scenario.steps.len() >= STEPS_MAX || scenario.live.changes.len() >= CHANGES_MAX;
         Stage {
-            canvas: Canvas { run: run.clone(), layouts, label: strings.label, overlay: C::overlay, input },
+            canvas: self.canvas(run.clone(), layouts, input),
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
-            caption: Rc::new(move |at| match is_full || at >= AT_MAX {
+            caption: Rc::new(move |instant| match is_full || instant.at >= AT_MAX {
                 true => LIMIT_REACHED.to_owned(),
-                false => caption(&captioned, at, &options),
+                false => caption(instant, &options),
             }),
             rows: strings.rows.into(),
             history: C::history(),
@@ -345,7 +349,7 @@ impl<C: LiveLab> Page<C> {
     fn finite_stage(&self, finite: &FiniteRun, input: Option<CanvasInput>) -> Stage {
         let FiniteRun { run, layouts, rows, time_scale, caption, .. } = finite.clone();
         Stage {
-            canvas: Canvas { run, layouts, label: self.config().strings().label, overlay: C::overlay, input },
+            canvas: self.canvas(run, layouts, input),
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
             caption,

@@ -15,6 +15,7 @@ use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
+use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Participant};
 use crate::viz::playback::{PlaySegment, Playhead, animated};
 
@@ -41,7 +42,7 @@ pub struct Stage {
     pub canvas: Canvas,
     pub playhead: Playhead,
     pub rewind: Rc<Cell<Rewind>>,
-    pub caption: Rc<dyn Fn(Tick) -> String>,
+    pub caption: Rc<dyn Fn(&Instant) -> String>,
     /// Row labels of the history chart.
     pub rows: Rc<[&'static str]>,
     /// The lab's own view in place of the history chart.
@@ -79,7 +80,7 @@ impl Stage {
         let (Rewind { from, selected }, model) = (self.rewind.get(), &self.canvas.run.model);
         let text = match selected.filter(|selected| at < from && *selected < model.results.len()) {
             Some(selected) => (model.explain)(selected),
-            None => (self.caption)(at),
+            None => (self.caption)(&self.canvas.instant(at)),
         };
         let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());
         // A screen reader could not keep up with the events of a finite scenario.
@@ -173,9 +174,9 @@ impl Stage {
     }
 
     fn tally(&self) -> Html {
-        let (model, now) = (&self.canvas.run.model, self.playhead.at.max(self.rewind.get().from));
+        let now = self.canvas.instant(self.playhead.at.max(self.rewind.get().from));
         let part = |(text, is_bad): (String, bool)| html! { <span class={classes!(is_bad.then_some("bad"))}>{ with_terms(&text) }</span> };
-        html! { <p class="felt">{ for (self.summarise)(&model.results[..model.n_results(now)], now).into_iter().map(part) }</p> }
+        html! { <p class="felt">{ for (self.summarise)(now.results(), now.at).into_iter().map(part) }</p> }
     }
 }
 

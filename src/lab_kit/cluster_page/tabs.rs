@@ -71,7 +71,7 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.
     fn live_judge(&self, LivePart { run, rewound_from, .. }: &LivePart<C>) -> Judge {
-        let ClusterRun { model, actions, stale_from } = run.clone();
+        let ClusterRun { model, actions, stale_from, .. } = run.clone();
         // The run is about to be recomputed from `stale_from` on.
         let now = self.playhead.at.max(*rewound_from).min(stale_from);
         Judge::Live(Rc::new(move |goal: &Exercise, name: &str| {

@@ -119,12 +119,13 @@ impl LogRecorder {
         explain: fn(OpToExplain, &LogRecorder) -> String,
     ) -> LiveViewModel {
         let lost_at = |op: usize| self.write_lost_at(&trace.operations[op]);
-        let ClientHistory { ops, results, speech, .. } =
+        let ClientHistory { ops, results, requests, speech, .. } =
             client_history(&trace.operations, 2, |client| client, &lost_at);
         let mut leader = TimeSeries::default();
         self.leaders.iter().for_each(|leadership| leader.push(leadership.from, leadership.leader));
         let servers = aligned_logs(&self.logs, n_cards, &committed_at(&results));
-        let panel = Panel { hops: message_hops(&trace, glyph_of), servers, leader, speech, ..Panel::default() };
+        let panel =
+            Panel { hops: message_hops(&trace, glyph_of), servers, leader, requests, speech, ..Panel::default() };
         let times: Vec<(Tick, Option<Tick>)> = results.iter().map(|result| (result.returned, result.lost_at)).collect();
         LiveViewModel {
             panels: vec![panel],

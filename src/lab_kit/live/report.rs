@@ -14,6 +14,7 @@ use crate::lab_kit::sim::live_params::{config_at, phases};
 use crate::ui::viewport::Viewport;
 use crate::viz::cluster::actions::{UserAction, UserActionKind, describe_action};
 use crate::viz::cluster::canvas::Canvas;
+use crate::viz::cluster::instant::RunKind;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, NEVER};
 
 /// Runs a live run up to its end time, or returns `None` if the configuration is not in live mode.
@@ -38,8 +39,9 @@ pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C
     let model = C::simulate(&phases(config), until);
     let current = config_at(config, at);
     let layouts = (0..model.panels.len()).map(|panel| Rc::new(current.layout(&model, panel, at, is_narrow))).collect();
-    let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(config)), stale_from: NEVER };
-    let canvas = Canvas { run, layouts, label: config.strings().label, overlay: C::overlay, input: None };
+    let kind = RunKind::Live { time_scale: config.strings().time_scale };
+    let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(config)), stale_from: NEVER, kind };
+    let canvas = Canvas::new(run, layouts, config.strings().label, C::overlay);
     html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.image(panel, at)) }</> }
 }
 

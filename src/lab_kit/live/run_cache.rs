@@ -15,6 +15,7 @@ use super::lab::LiveLab;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
+use crate::viz::cluster::instant::RunKind;
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 use crate::viz::time_order::sort_by_time;
 
@@ -50,13 +51,14 @@ impl<C: LiveLab> RunCache<C> {
         }
         let stale_from = diverges_at(&self.computed, &self.config);
         let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * self.config.strings().time_scale);
+        let kind = RunKind::Live { time_scale: self.config.strings().time_scale };
         match stale_from {
             Some(stale_from) if is_far_enough && (allow_stale || stale_from == NEVER) => {
-                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from }
+                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from, kind }
             }
             _ => {
                 *self = RunCache::new(&self.config, now);
-                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER }
+                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER, kind }
             }
         }
     }

@@ -116,8 +116,8 @@ fn seconds(at: Tick) -> String {
 }
 
 fn picture(replay: &Rc<Replay>, playhead: &Playhead) -> Html {
-    let (run, layouts) = (replay.run.run.clone(), replay.run.layouts.clone());
-    let canvas = Canvas { run, layouts, label: "", overlay: |_| Html::default(), input: None };
+    let (run, layouts) = (replay.run.illustration(), replay.run.layouts.clone());
+    let canvas = Canvas::new(run, layouts, "", |_| Html::default());
     let (replay, is_still) = (replay.clone(), browser::prefers_reduced_motion());
     animated(playhead, move |at| {
         let index = replay.step_at(at);

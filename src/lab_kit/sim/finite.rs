@@ -6,12 +6,14 @@ use faultline_model::checks::Property;
 use faultline_model::tick::Tick;
 use yew::Html;
 
+use super::is_client_visible;
 use super::panels::stored_lines;
 use super::system::{System, end, fingerprint, trace_indexes};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::viz::cluster::canvas::{Canvas, Overlay};
 use crate::viz::cluster::draw::participant_name;
+use crate::viz::cluster::instant::{Instant, RunKind};
 use crate::viz::cluster::labels::{self, Term, Tone};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::recorded::layout::Format;
@@ -33,20 +35,20 @@ pub struct FiniteRun {
     /// Simulated milliseconds per unit of the history chart.
     pub time_scale: f64,
     pub timeline: Rc<dyn Timeline>,
-    /// Returns the caption at a time.
-    pub caption: Rc<dyn Fn(Tick) -> String>,
+    pub caption: Rc<dyn Fn(&Instant) -> String>,
     pub fingerprint: Rc<dyn Fn() -> String>,
     /// Renders the time slider.
     pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
 
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
-const ANOMALY_TERMS: [(Property, &Term); 5] = [
+const ANOMALY_TERMS: [(Property, &Term); 6] = [
     (Property::NoStaleRead, &labels::STALE_READ),
     (Property::ReadYourWrites, &Term { text: "missed own write", id: "read-your-writes", tone: Tone::Anomaly }),
     (Property::MonotonicReads, &Term { text: "non-monotonic read", id: "monotonic-reads", tone: Tone::Anomaly }),
     (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
     (Property::NoAckedWriteLost, &labels::LOST_WRITE),
+    (Property::Linearizable, &Term { text: "new-old inversion", id: "linearizable", tone: Tone::Anomaly }),
 ];
 
 impl FiniteRun {
@@ -76,9 +78,9 @@ impl FiniteRun {
             layouts: clusters.iter().map(|cluster| Rc::new(cluster.layout(format))).collect(),
             rows: rows.into(),
             time_scale: history::time_scale(&model.results, end(&indexes), is_narrow),
-            run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER },
+            run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
             timeline: Rc::new(indexes.clone()),
-            caption: Rc::new(move |at| caption(&clusters, &titles, at)),
+            caption: Rc::new(move |instant| caption(&clusters, &titles, instant)),
             scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
             fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
             systems,
@@ -101,14 +103,19 @@ impl FiniteRun {
         let run = Rc::new(Some(build(true)).filter(|run| run.systems.len() == 1).unwrap_or_else(|| build(false)));
         let stops = std::iter::successors(Some(Tick::ZERO), |at| run.timeline.stop_after(*at));
         let stops = stops.chain([run.timeline.end()]).collect();
-        let (caption, drawn) = (run.caption.clone(), run.clone());
+        let (caption, captioned, drawn) = (run.caption.clone(), run.illustration(), run.clone());
         let result = move |at| run.latest_results(at);
         RunClip {
             stops,
             frame: Rc::new(move |at| drawn.static_view(at, overlay)),
-            caption: Rc::new(move |at| strip_terms(&caption(at))),
+            caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, false)))),
             result: Rc::new(result),
         }
+    }
+
+    /// Returns the run for a card, a figure or a recording, which keeps its results across later faults and repairs.
+    pub fn illustration(&self) -> ClusterRun {
+        ClusterRun { kind: RunKind::Illustration, ..self.run.clone() }
     }
 
     /// Describes each system's latest response up to `at`, and returns the time of the last one.
@@ -131,7 +138,7 @@ impl FiniteRun {
     /// Renders the run at `at` as one SVG image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick, overlay: Overlay) -> Html {
         let describe = |System { name, index, .. }: &System| format!("{name}. {}", strings::summary_at(index, at));
-        let canvas = Canvas { run: self.run.clone(), layouts: self.layouts.clone(), label: "", overlay, input: None };
+        let canvas = Canvas::new(self.illustration(), self.layouts.clone(), "", overlay);
         canvas.static_view(at, self.systems.iter().map(describe).collect::<Vec<_>>().join(" "))
     }
 }
@@ -152,7 +159,8 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
     for anomaly in &mut cluster.anomalies {
         let is_violated = |property| {
             let violations = experiment.verdict(property).into_iter().flat_map(|verdict| &verdict.violations);
-            violations.filter_map(|violation| violation.operations.first()).any(|op| *op == anomaly.op)
+            let visible = violations.filter(|violation| is_client_visible(violation));
+            visible.filter_map(|violation| violation.operations.first()).any(|op| *op == anomaly.op)
         };
         anomaly.term = ANOMALY_TERMS.into_iter().find(|(property, _)| is_violated(*property)).map(|(_, term)| term);
     }
@@ -161,14 +169,11 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.
-fn caption(clusters: &[RecordedCluster], titles: &[&str], at: Tick) -> String {
+fn caption(clusters: &[RecordedCluster], titles: &[&str], instant: &Instant) -> String {
     let captions: Vec<_> =
-        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, cluster.caption(at)?))).collect();
-    let has_sent =
-        |cluster: &RecordedCluster| cluster.index.recording().journeys().first().is_some_and(|it| it.sent < at);
+        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, cluster.caption(instant)?))).collect();
     match &captions[..] {
-        [] if clusters.iter().any(has_sent) => strings::ONLY_ROUTINE.to_owned(),
-        [] => strings::NOTHING_YET.to_owned(),
+        [] => clusters.first().map_or("", |first| strings::before_first_event(&first.index, instant.at)).to_owned(),
         [(_, first), others @ ..] if others.iter().all(|(_, text)| text == first) => first.clone(),
         _ => captions.iter().map(|(title, text)| format!("{title}: {text}")).collect::<Vec<_>>().join(" "),
     }

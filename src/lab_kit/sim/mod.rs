@@ -20,7 +20,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use faultline_model::checks::{
-    Finding, Property, Verdict, Violation, WriteOrder, acked_write_lost, check_with_awaited,
+    Finding, Property, Reason, Verdict, Violation, ViolationKind, WriteOrder, acked_write_lost, check_with_awaited,
 };
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
@@ -75,11 +75,7 @@ impl Experiment {
     ///
     /// A lost write that no server has counts from its acknowledgement.
     pub fn violating_ops(&self) -> Vec<(OpId, Tick)> {
-        let is_client_visible = |verdict: &&Verdict| {
-            // These violations are properties of the whole history or cluster, not of one client's operation.
-            !matches!(verdict.property, Property::Linearizable | Property::Converged | Property::OneLeader)
-        };
-        let verdicts = self.verdicts.get().into_iter().flatten().filter(is_client_visible);
+        let verdicts = self.verdicts.get().into_iter().flatten();
         let violations =
             verdicts.flat_map(|verdict| verdict.violations.iter().map(|violation| (verdict.property, violation)));
         let visible_at = |(property, violation): (Property, &Violation)| {
@@ -88,7 +84,7 @@ impl Experiment {
             let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
             Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
         };
-        violations.filter_map(visible_at).collect()
+        violations.filter(|(_, violation)| is_client_visible(violation)).filter_map(visible_at).collect()
     }
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.
@@ -140,6 +136,15 @@ impl Experiment {
     /// Returns whether the run violates a property.
     pub fn violates(&self, property: Property) -> bool {
         self.verdict(property).is_some_and(|verdict| verdict.finding == Finding::Violated)
+    }
+}
+
+/// Returns whether one client's operation shows a violation, rather than the whole history or cluster.
+fn is_client_visible(violation: &Violation) -> bool {
+    match &violation.kind {
+        ViolationKind::NotLinearizable(explanation) => explanation.reason == Reason::OldAfterNew,
+        ViolationKind::Diverged { .. } | ViolationKind::TwoLeaders { .. } => false,
+        _ => true,
     }
 }
 

@@ -23,7 +23,9 @@ use crate::lab_kit::live::{
     ClientResult, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
     TimeSeries, ValueStyle, labelled_hops, single_value_server,
 };
+use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::labels;
+use crate::viz::cluster::requests::{RequestKind, RequestSpan};
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
 
@@ -202,6 +204,7 @@ impl MonthsBuilder {
                 all.push(from + at, series.at(at).cloned().unwrap_or_default());
             }
         }
+        let key = parse_builtin("balance");
         let (mut paid, mut n_failed, mut clauses) = (0, 0, Vec::new());
         for (client, (offset, outcome)) in
             (0..).zip([ANA_WITHDRAWS_AT, BEN_WITHDRAWS_AT].into_iter().zip(month.withdrawals))
@@ -212,6 +215,8 @@ impl MonthsBuilder {
                 from + offset,
                 Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm),
             );
+            let (invoked, returned) = (from + offset, Some(from + outcome.at()));
+            panel.requests.push(RequestSpan { client, kind: RequestKind::Update, key, invoked, returned });
             let who = ["Ana", "Ben"][usize::from(client)];
             let got = |style, expression| Speech::with_value("Got", each, style, expression);
             let (speech, term, clause) = match outcome {

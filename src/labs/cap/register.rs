@@ -98,8 +98,17 @@ fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, pro
     let hops = labelled_hops(&trace).into_iter().filter(is_shown).collect();
     let title = strings::heading(side);
     let (lab_data, server_names) = (Responses::from_speech(&speech), SERVER_NAMES);
-    let panel =
-        Panel { title, lab_data, server_names, hops, servers, newest: history.newest, speech, ..Panel::default() };
+    let panel = Panel {
+        title,
+        lab_data,
+        server_names,
+        hops,
+        servers,
+        newest: history.newest,
+        requests: history.requests,
+        speech,
+        ..Panel::default()
+    };
     SystemRun { side, panel, ops, trace: Rc::new(trace) }
 }
 

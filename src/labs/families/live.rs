@@ -164,13 +164,14 @@ fn run_design<P: Protocol + Clone + 'static>(
     });
     let (losses, trace) = (find_losses(&phases[0].protocol, &run), &run.trace);
     let lost_at = |op: usize| losses.iter().find(|(lost, _)| lost.0 as usize == op).map(|(_, at)| *at);
-    let ClientHistory { ops, results, speech, newest } =
+    let ClientHistory { ops, results, requests, speech, newest } =
         client_history(&trace.operations, 2, |client| client, &lost_at);
     let servers = with_roles(&stored, trace);
     let panel = Panel {
         title: strings::family(family),
         hops: labelled_hops(trace),
         servers,
+        requests,
         speech,
         newest,
         ..Panel::default()

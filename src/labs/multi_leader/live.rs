@@ -179,7 +179,7 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
     let loss = |op: OpId| losses.iter().find(|loss| loss.lost == op);
     let lost_at = |op: usize| loss(trace.operations[op].id).map(|loss| loss.at);
     let row = |client| [0, 2, 1][usize::from(client)];
-    let ClientHistory { ops, results, speech, .. } = client_history(&trace.operations, 3, row, &lost_at);
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&trace.operations, 3, row, &lost_at);
     let written = |op: OpId| match &trace.operations[op.0 as usize].action {
         Command::Write(value) => Value::number(Some(value)),
         _ => 0,
@@ -193,7 +193,7 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
         ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
     LiveViewModel {
-        panels: vec![Panel { hops, servers, speech, ..Panel::default() }],
+        panels: vec![Panel { hops, servers, requests, speech, ..Panel::default() }],
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explain(&answers[index])),

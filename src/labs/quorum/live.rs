@@ -204,7 +204,7 @@ fn view_model(
             is_used: is_used && !is_write,
         });
     }
-    let ClientHistory { ops, results, speech, newest } =
+    let ClientHistory { ops, results, requests, speech, newest } =
         client_history(&trace.operations, 2, |client| client, &|_| None);
     let explain = |op: CompletedOp| {
         let invoked = trace.operations[op.op].invoked;
@@ -219,7 +219,7 @@ fn view_model(
     let explained: Vec<Explanation> = ops.into_iter().map(explain).collect();
     let (quorums, labels) = quorum_marks(&explained, &results);
     LiveViewModel {
-        panels: vec![Panel { hops, servers, speech, newest, quorums, labels, ..Panel::default() }],
+        panels: vec![Panel { hops, servers, requests, speech, newest, quorums, labels, ..Panel::default() }],
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explanation_text(&explained[index])),

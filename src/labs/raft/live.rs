@@ -162,11 +162,13 @@ fn workload(config: &RaftConfig, pause: Tick) -> Round {
 
 fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> LiveViewModel {
     let lost_at = |op: usize| history.lost_in(&trace.operations[op]).map(|election| election.at);
-    let ClientHistory { ops, results, speech, .. } = client_history(&trace.operations, 2, |client| client, &lost_at);
+    let ClientHistory { ops, results, requests, speech, .. } =
+        client_history(&trace.operations, 2, |client| client, &lost_at);
     let panel = Panel {
         hops: message_hops(&*trace, message_glyph),
         servers: history.server_views(),
         leader: history.leader(),
+        requests,
         speech,
         labels: narration::labels(&history),
         narration: narration::narrate(&trace, &history),

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::actions::is_partitioned;
 use super::draw::{self, Utterance, coord};
 use super::hit_targets::{self, HitTarget, hit_targets};
+use super::instant::Instant;
 use super::labels::{render_labels, visible_labels};
 use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
@@ -29,6 +30,8 @@ pub struct Canvas {
     pub overlay: Overlay,
     /// `None` if nothing can be pressed.
     pub input: Option<CanvasInput>,
+    /// Whether a question about the run is open.
+    pub is_asking: bool,
 }
 
 /// Draws a lab's own SVG elements, above the servers and below the messages.
@@ -94,6 +97,15 @@ pub enum Press {
 }
 
 impl Canvas {
+    /// Creates a picture in which nothing can be pressed, with no question open.
+    pub fn new(run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, label: &'static str, overlay: Overlay) -> Canvas {
+        Canvas { run, layouts, label, overlay, input: None, is_asking: false }
+    }
+
+    pub fn instant(&self, at: Tick) -> Instant<'_> {
+        Instant::at(&self.run, at, self.is_asking)
+    }
+
     /// Renders the systems at `at`, each under its title.
     pub fn view(&self, at: Tick) -> Html {
         let scene = |(index, panel): (usize, &Panel)| {
@@ -169,20 +181,21 @@ impl Canvas {
 
     /// Returns the layers of one system, and whether its partition line is in force.
     fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
-        let ClusterRun { model, actions, stale_from } = &self.run;
+        let ClusterRun { model, actions, stale_from, .. } = &self.run;
         let (panel, layout) = (&model.panels[index], &self.layouts[index]);
         let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
-        let mut utterances: Vec<Utterance> = draw::speeches(panel, at).into_iter().map(Utterance::from).collect();
-        let (mut annotations, mut messages) = (None, None);
+        let (mut replayed, mut annotations, mut messages) = (Vec::new(), None, None);
         if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, at)) {
             snapshot.is_link_down = frame.is_link_down;
             if panel.servers.is_empty() {
                 snapshot.servers = frame.servers;
             }
-            if panel.speech.is_empty() {
-                utterances = frame.utterances;
-            }
+            replayed = frame.utterances;
             (annotations, messages) = (Some(frame.annotations), panel.hops.is_empty().then_some(frame.messages));
+        }
+        let mut utterances = self.instant(at).utterances(panel, replayed);
+        if panel.replay.is_some() {
+            keep_side_bubbles(&mut utterances, layout);
         }
         let snapshot = Rc::new(snapshot);
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
@@ -206,6 +219,15 @@ impl Canvas {
             </>
         };
         (layers, is_divided)
+    }
+}
+
+/// Fills each empty bubble that is beside its client, because a finished run's links begin at that bubble.
+fn keep_side_bubbles(utterances: &mut [Utterance], layout: &ClusterLayout) {
+    for (utterance, slot) in utterances.iter_mut().zip(&layout.clients) {
+        if utterance.speech.text.is_empty() && slot.is_some_and(|slot| slot.bubble.tail.0 < slot.bubble.corner.0) {
+            utterance.speech.text = "…";
+        }
     }
 }
 

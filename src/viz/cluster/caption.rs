@@ -3,12 +3,13 @@
 use faultline_model::tick::Tick;
 
 use super::actions::{UserActionKind, describe_action_among, is_fault};
-use super::view_model::{ClientResult, ClusterRun, OpStatus};
+use super::draw::participant_name;
+use super::instant::Instant;
+use super::requests::{RequestKind, RequestSpan};
+use super::view_model::{ClientResult, ClusterRun, OpStatus, Participant};
 
 /// How many of the latest results may still be the subject of the caption.
 const N_RECENT: usize = 8;
-/// How long a lost write stays the subject, although its client carries on.
-const LOSS_DURATION: Tick = Tick(45_000);
 
 /// How a lab's caption is worded.
 #[derive(Clone, Copy)]
@@ -19,48 +20,56 @@ pub struct CaptionOptions {
     pub describe_change: fn(&str, &str) -> (String, String),
     /// Whether to explain every result, not only anomalies and failures.
     pub explains_every_result: bool,
-    /// The lab's speed multiplier.
-    pub time_scale: u64,
 }
 
-/// Returns the caption at `at`. A problem stays until the same client's next request has ended.
-pub fn caption(run: &ClusterRun, at: Tick, options: &CaptionOptions) -> String {
-    let ClusterRun { model, actions, .. } = run;
+/// Returns the caption. A result is its subject only while a bubble shows that result, and a problem takes precedence.
+pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
+    let (ClusterRun { model, actions, .. }, at, results) = (instant.run, instant.at, instant.results());
     let action = actions.iter().rev().find(|action| action.at <= at);
     let acted_at = action.map_or(Tick::ZERO, |action| action.at);
+    let recent = || (results.len().saturating_sub(N_RECENT)..results.len()).rev();
     let narration = model.panels.first().and_then(|panel| panel.narration.entry_at(at));
     let narration = narration.filter(|(from, text)| *from >= acted_at && !text.is_empty());
-    let results = &model.results[..model.n_results(at)];
-    let recent = || (results.len().saturating_sub(N_RECENT)..results.len()).rev();
-    let is_just_lost = |nth: &usize| {
-        let is_fresh = |lost_at| acted_at <= lost_at && lost_at <= at;
-        results[*nth]
-            .lost_at
-            .is_some_and(|lost_at| is_fresh(lost_at) && at.0 < lost_at.0 + LOSS_DURATION.0 * options.time_scale)
-    };
     let since = narration.map_or(acted_at, |(from, _)| *from);
-    let latest_with = |matches: fn(&ClientResult) -> bool| {
-        recent().find(|nth| {
-            let (result, later) = (&results[*nth], &results[*nth + 1..]);
-            matches(result) && result.returned > since && later.iter().all(|later| later.row != result.row)
-        })
-    };
-    let subject = recent()
-        .find(is_just_lost)
-        .or_else(|| latest_with(|result| result.status == OpStatus::Anomaly))
-        .or_else(|| latest_with(is_problem));
+    // A sentence that comes with a result goes with it.
+    let narrated = || recent().map(|nth| &results[nth]).filter(|result| result.returned == since);
+    let is_retired =
+        narration.is_some() && narrated().next().is_some() && !narrated().any(|result| instant.is_current(result));
     let after: Vec<usize> = recent().take_while(|nth| results[*nth].returned > since).collect();
-    let has_recovered = after.iter().any(|nth| is_problem(&results[*nth]));
-    let subject = subject.or(after.first().copied().filter(|_| options.explains_every_result || has_recovered));
-    match (subject, narration, action.map(|action| &action.kind)) {
-        (Some(subject), ..) => model.explain_at(subject, at),
-        (None, Some((_, text)), _) => text.clone(),
-        (None, None, None) => options.hint.to_owned(),
-        (None, None, Some(UserActionKind::Set(key, value))) => (options.describe_change)(key, value).0,
-        (None, None, Some(UserActionKind::Step(action))) => {
-            let more = if is_fault(action) && after.len() > 3 { " Every request is succeeding." } else { "" };
+    let current = |matches: fn(&ClientResult) -> bool| {
+        after.iter().copied().find(|nth| matches(&results[*nth]) && instant.is_current(&results[*nth]))
+    };
+    let follows_results = options.explains_every_result || after.iter().any(|nth| is_problem(&results[*nth]));
+    let subject = recent()
+        .find(|nth| results[*nth].lost_at >= Some(acted_at) && instant.is_loss_current(&results[*nth]))
+        .or_else(|| current(|result| result.status == OpStatus::Anomaly))
+        .or_else(|| current(is_problem))
+        .or_else(|| after.first().copied().filter(|nth| follows_results && instant.is_current(&results[*nth])));
+    if let Some(subject) = subject {
+        return model.explain_at(subject, at);
+    }
+    if let Some(request) = instant.latest_pending().filter(|_| is_retired || follows_results && !after.is_empty()) {
+        return describe_request(request);
+    }
+    match (narration.filter(|_| !is_retired), action.map(|action| &action.kind)) {
+        (Some((_, text)), _) => text.clone(),
+        (None, None) => options.hint.to_owned(),
+        (None, Some(UserActionKind::Set(key, value))) => (options.describe_change)(key, value).0,
+        (None, Some(UserActionKind::Step(action))) => {
+            let is_harmless =
+                is_fault(action) && after.len() > 3 && !after.iter().any(|nth| is_problem(&results[*nth]));
+            let more = if is_harmless { " Every request is succeeding." } else { "" };
             format!("{}{more}", describe_action_among(model.server_names(), action))
         }
+    }
+}
+
+fn describe_request(request: &RequestSpan) -> String {
+    let client = participant_name(Participant::Client(request.client));
+    match request.kind {
+        RequestKind::Read => format!("{client} is reading."),
+        RequestKind::Write(value) => format!("{client} is writing {value}."),
+        RequestKind::Update => format!("{client} is waiting for an answer."),
     }
 }
 
@@ -72,6 +81,7 @@ fn is_problem(result: &ClientResult) -> bool {
 mod tests {
     use std::rc::Rc;
 
+    use super::super::instant::RunKind;
     use super::super::view_model::{LiveViewModel, NEVER};
     use super::*;
 
@@ -93,17 +103,13 @@ mod tests {
     }
 
     #[test]
-    fn a_problem_stays_until_the_same_clients_next_result() {
+    fn without_bubbles_a_problem_stays_until_the_next_result_in_its_row() {
         let results = vec![result(1, 10, OpStatus::Failed), result(0, 20, OpStatus::Ok), result(1, 30, OpStatus::Ok)];
         let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
-        let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER };
-        let options = CaptionOptions {
-            hint: "hint",
-            describe_change: |_, _| Default::default(),
-            explains_every_result: false,
-            time_scale: 1,
-        };
-        let captions = [5, 15, 25, 35].map(|ms| caption(&run, Tick(ms * 1_000), &options));
+        let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
+        let options =
+            CaptionOptions { hint: "hint", describe_change: |_, _| Default::default(), explains_every_result: false };
+        let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &options));
         assert_eq!(captions, ["hint", "result at 10", "result at 10", "result at 30"]);
     }
 }

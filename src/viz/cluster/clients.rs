@@ -8,6 +8,7 @@ use faultline_model::world::{EVENTS_MAX, Setup};
 
 use super::draw::participant_name;
 use super::labels;
+use super::requests::Requests;
 use super::view_model::{
     ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, THEN_LOST, TimeSeries,
     ValueCard, ValueStyle,
@@ -44,6 +45,7 @@ pub struct ClientHistory {
     /// Parallel to `results`.
     pub ops: Vec<CompletedOp>,
     pub results: Vec<ClientResult>,
+    pub requests: Requests,
     pub speech: Vec<TimeSeries<Speech>>,
     pub newest: TimeSeries<i64>,
 }
@@ -126,7 +128,8 @@ pub fn client_history(
     }
     sort_by_time(&mut all, |(_, result)| result.returned);
     let (completed, result) = all.into_iter().unzip();
-    ClientHistory { ops: completed, results: result, speech: builder.build(n_clients), newest }
+    let requests = Requests::from_operations(operations);
+    ClientHistory { ops: completed, results: result, requests, speech: builder.build(n_clients), newest }
 }
 
 /// Returns the client's speech bubble for a response, and the caption of its mark in the history chart.

@@ -1,7 +1,7 @@
 //! The cluster renderer: clients, servers, links and messages at any instant of a run.
 //!
 //! ```text
-//! trace ──lab──▶ LiveViewModel + ClusterLayout ──at(t)──▶ Canvas, caption, HistoryChart
+//! trace ──lab──▶ LiveViewModel + ClusterLayout ──at(t)──▶ Instant ──▶ Canvas, caption, counters
 //! ```
 //!
 //! Every picture of a cluster is drawn here. A lab supplies a [`view_model`] and a [`layout`], and may add an overlay.
@@ -18,8 +18,10 @@ pub mod draw;
 pub mod history_chart;
 pub mod hit_targets;
 pub mod hops;
+pub mod instant;
 pub mod labels;
 pub mod layout;
 pub mod recorded;
+pub mod requests;
 pub mod snapshot;
 pub mod view_model;

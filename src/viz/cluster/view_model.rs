@@ -9,7 +9,9 @@ use faultline_model::tick::Tick;
 
 use super::actions::UserAction;
 use super::canvas::Replay;
+use super::instant::RunKind;
 use super::labels::{self, Label, Term};
+use super::requests::Requests;
 use crate::viz::time_order::sort_by_time;
 
 /// A client or server in the cluster view.
@@ -208,7 +210,8 @@ pub struct Panel {
     pub leader: TimeSeries<u8>,
     /// The latest acknowledged value. Older values are drawn as stale.
     pub newest: TimeSeries<i64>,
-    /// Speech bubbles, indexed by client.
+    pub requests: Requests,
+    /// What each client last said. [`Instant`](super::instant::Instant) decides whether its bubble still shows that.
     pub speech: Vec<TimeSeries<Speech>>,
     /// The servers that made up the latest write quorum and the latest read quorum.
     pub quorums: TimeSeries<Quorums>,
@@ -266,6 +269,7 @@ pub struct ClusterRun {
     pub actions: Rc<Vec<UserAction>>,
     /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
     pub stale_from: Tick,
+    pub kind: RunKind,
 }
 
 /// The `Trace` of any protocol.

@@ -163,7 +163,7 @@ pub fn caption(playhead: &Playhead, index: &TraceIndex) -> Html {
     let newest = index.latest_event(playhead.at);
     let live = if playhead.is_playing { "off" } else { "polite" };
     let (at, sentence) = newest.map_or_else(
-        || (strings::format_time(Tick::ZERO), strings::NOTHING_YET.to_owned()),
+        || (strings::format_time(Tick::ZERO), strings::before_first_event(index, playhead.at).to_owned()),
         |event| (strings::format_time_rounded(event.at), event_caption(index.recording(), event)),
     );
     html! { <p class="caption" aria-live={live}><b>{ at }</b>{ " " }<span>{ sentence }</span></p> }

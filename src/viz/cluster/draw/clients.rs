@@ -1,13 +1,12 @@
 //! Clients and their speech bubbles.
 
-use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{LEGIBLE_FONT_SIZE, card, coord, participant_name, text_card, text_card_width, value_class};
 use crate::ui::format::fixed;
 use crate::viz::avatar::{self, face};
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point};
-use crate::viz::cluster::view_model::{Expression, Panel, Participant, SecondLine, Speech, ValueCard, ValueStyle};
+use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, ValueCard, ValueStyle};
 
 /// A speech bubble, optionally followed by a value that is not a plain number: `x=milk`.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -20,11 +19,6 @@ impl From<Speech> for Utterance {
     fn from(speech: Speech) -> Utterance {
         Utterance { speech, value: None }
     }
-}
-
-/// Returns each client's speech bubble at `at`.
-pub fn speeches(panel: &Panel, at: Tick) -> Vec<Speech> {
-    panel.speech.iter().map(|series| series.at(at).copied().unwrap_or_default()).collect()
 }
 
 /// Renders the clients and their speech bubbles.

@@ -11,7 +11,7 @@ mod topology;
 
 use yew::prelude::*;
 
-pub use self::clients::{Utterance, clients, clients_saying, speeches};
+pub use self::clients::{Utterance, clients, clients_saying};
 pub use self::messages::{message_glyph, messages, trail};
 pub use self::servers::value_area;
 pub use self::topology::topology;

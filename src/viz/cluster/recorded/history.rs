@@ -3,10 +3,12 @@
 use faultline_model::history::{Command, Operation, Value};
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
+use faultline_model::trace::EventKind;
 
 use super::RecordedCluster;
 use crate::viz::captions::{event_caption, result_sentence};
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
+use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::Term;
 use crate::viz::cluster::view_model::{ClientResult, OpStatus, THEN_LOST};
 
@@ -32,7 +34,7 @@ impl RecordedCluster {
                 _ => OpStatus::Ok,
             };
             let caption = result_sentence(operation) + if lost_at.is_some() { THEN_LOST } else { "" };
-            let explanation = format!("{caption}.{}", self.naming(operation));
+            let explanation = self.explain(operation, caption.clone());
             let result = ClientResult {
                 row: row(operation.client),
                 is_read: !operation.action.is_write(),
@@ -56,20 +58,47 @@ impl RecordedCluster {
         faults.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) }).collect()
     }
 
-    /// Returns a sentence about the latest event at `at`. An anomalous read stays the subject until the next step.
-    /// The sentence may link a glossary term.
-    pub fn caption(&self, at: Tick) -> Option<String> {
-        let (event, recording) = (self.index.latest_event(at)?, self.index.recording());
-        let last_step = self.index.steps_until(at).last().map_or(Tick::ZERO, |(at, _)| at);
-        let is_fresh = |read: &&Operation| {
-            let is_recent = read.returned.is_some_and(|returned| (last_step..=at).contains(&returned));
-            is_recent && !read.action.is_write() && read.outcome.is_answer()
+    /// Returns a sentence about the latest event, unless an anomaly or a failure is still the subject. The sentence may
+    /// link a glossary term.
+    pub fn caption(&self, instant: &Instant) -> Option<String> {
+        let (event, recording) = (self.index.latest_event(instant.at)?, self.index.recording());
+        let returned = match event.what {
+            EventKind::Returned(op) => recording.operations().get(op.0 as usize),
+            _ => None,
         };
-        let anomalous = self.anomalies.iter().filter_map(|anomaly| recording.operations().get(anomaly.op.0 as usize));
-        Some(match anomalous.filter(is_fresh).max_by_key(|read| read.returned) {
-            Some(read) => format!("{}.{}", result_sentence(read), self.naming(read)),
+        Some(match self.current_problem(instant).or(returned) {
+            Some(operation) if self.is_anomalous_read(operation) => self.explain(operation, result_sentence(operation)),
+            Some(operation) => result_sentence(operation) + ".",
             None => event_caption(recording, event) + ".",
         })
+    }
+
+    /// Returns an anomalous read, or else a failed request, that nothing has followed but the protocol's own messages.
+    fn current_problem(&self, instant: &Instant) -> Option<&Operation> {
+        let operations = self.index.recording().operations();
+        let started = &operations[..operations.partition_point(|operation| operation.invoked <= instant.at)];
+        let last_start = started.last()?.invoked;
+        let ended = || {
+            let ends = started.iter().filter_map(|operation| Some((operation.returned?, operation)));
+            ends.filter(|(returned, _)| (last_start..=instant.at).contains(returned))
+        };
+        let anomaly =
+            ended().filter(|(returned, it)| self.is_anomalous_read(it) && !instant.has_changed_since(*returned));
+        // What a repair sets in motion matters more than the failure before it.
+        let last_step = self.index.steps_until(instant.at).last().map_or(Tick::ZERO, |(at, _)| at);
+        let failure = ended().max_by_key(|(returned, _)| *returned);
+        let failure = failure.filter(|(returned, it)| !it.outcome.is_answer() && *returned >= last_step);
+        anomaly.max_by_key(|(returned, _)| *returned).or(failure).map(|(_, operation)| operation)
+    }
+
+    fn is_anomalous_read(&self, operation: &Operation) -> bool {
+        !operation.action.is_write()
+            && operation.outcome.is_answer()
+            && self.anomalies.iter().any(|anomaly| anomaly.op == operation.id)
+    }
+
+    fn explain(&self, operation: &Operation, result: String) -> String {
+        format!("{result}.{}", self.naming(operation))
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.

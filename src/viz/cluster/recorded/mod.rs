@@ -22,6 +22,7 @@ use super::actions::to_endpoint;
 use super::canvas::{Replay, ReplayFrame};
 use super::labels::Term;
 use super::layout::{ClusterLayout, LinkCurve};
+use super::requests::Requests;
 use super::view_model::{Panel, ServerView};
 use crate::viz::fault_state::{ClusterState, ReplicaState};
 use crate::viz::message_style::MessageStyle;
@@ -85,7 +86,8 @@ impl RecordedCluster {
             cache.replace(Some((n_events, holdings.clone())));
             cluster.frame(panel, layout, &holdings, at)
         };
-        Panel { title, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
+        let requests = Requests::from_operations(self.index.recording().operations());
+        Panel { title, requests, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
     }
 
     fn frame(&self, panel: &Panel, layout: &Rc<ClusterLayout>, holdings: &Holdings, at: Tick) -> ReplayFrame {
@@ -101,15 +103,7 @@ impl RecordedCluster {
         };
         let described =
             if panel.servers.is_empty() { annotations::servers(self, holdings, &state, at) } else { Vec::new() };
-        let utterance = |client: u8| {
-            let mut utterance = speech::utterance(self, client, holdings, &state, at);
-            // Where the bubble is beside the client, the links begin at the bubble, so it must stay.
-            let slot = layout.clients.get(usize::from(client)).copied().flatten();
-            if utterance.speech.text.is_empty() && slot.is_some_and(|slot| slot.bubble.tail.0 < slot.bubble.corner.0) {
-                utterance.speech.text = "…";
-            }
-            utterance
-        };
+        let utterance = |client: u8| speech::utterance(self, client, holdings, &state, at);
         ReplayFrame {
             servers: state.replicas.iter().map(server).collect(),
             is_link_down: layout.links.iter().map(is_cut).collect(),

@@ -9,6 +9,7 @@ use super::layout::Format;
 use crate::ui::memo::use_stable_callback;
 use crate::ui::viewport::use_viewport;
 use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};
+use crate::viz::cluster::instant::RunKind;
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 use crate::viz::playback::{Playhead, animated};
 use crate::viz::strings;
@@ -37,13 +38,17 @@ pub fn RecordedView(RecordedViewProps { cluster, playhead, label, on_press }: &R
     let viewport = use_viewport();
     let drawn = use_memo((cluster.index.id(), viewport.is_narrow), |(_, is_narrow)| {
         let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Vec::new());
-        let run = ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER };
+        let run = ClusterRun {
+            model: Rc::new(model),
+            actions: Rc::default(),
+            stale_from: NEVER,
+            kind: RunKind::Illustration,
+        };
         (run, Rc::new(cluster.layout(Format::for_stage(1, *is_narrow))))
     });
     let stable = use_stable_callback(on_press.clone().unwrap_or_default());
     let input = on_press.is_some().then_some(CanvasInput { on_press: stable, suggested: None });
-    let canvas =
-        Canvas { run: drawn.0.clone(), layouts: vec![drawn.1.clone()], label, overlay: |_| Html::default(), input };
+    let canvas = Canvas { input, ..Canvas::new(drawn.0.clone(), vec![drawn.1.clone()], label, |_| Html::default()) };
     html! {
         <div class="cluster" role="group" tabindex="0" aria-label={strings::CLUSTER} onkeydown={playhead.on_key()}>
             { animated(playhead, move |at| canvas.svg(0, at)) }

@@ -3,6 +3,7 @@
 
 mod addresses;
 mod goals;
+mod instants;
 mod live;
 mod page;
 mod predictions;

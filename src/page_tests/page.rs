@@ -72,6 +72,15 @@ impl Page {
         checks.collect()
     }
 
+    /// Returns the text within each element that has a class.
+    pub fn texts_of_each(&self, class: &str) -> Vec<String> {
+        let text = |outer: usize| {
+            let inner = (outer..self.0.len()).filter(|inner| *inner == outer || is_within(&self.0, *inner, outer));
+            inner.flat_map(|index| self.0[index].text.split_whitespace()).collect::<Vec<_>>().join(" ")
+        };
+        (0..self.0.len()).filter(|index| self.0[*index].has_class(class)).map(text).collect()
+    }
+
     /// Returns the text and the accessible names within the first element that has one of these classes.
     pub fn text_of(&self, classes: &[&str]) -> String {
         let outer = self.0.iter().position(|element| classes.iter().any(|class| element.has_class(class)));

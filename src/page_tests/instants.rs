@@ -1,0 +1,279 @@
+//! At any instant of a live run, the bubbles and the caption describe that instant, and the counters equal the history.
+
+use std::rc::Rc;
+
+use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::prng;
+use faultline_model::tick::Tick;
+use rand::seq::IndexedRandom;
+use rand::{Rng, RngExt};
+
+use super::live::Probe;
+use super::page::{Page, offered_values, open, press};
+use crate::content::{self, strip_terms};
+use crate::lab_kit::history_link::operations_of;
+use crate::lab_kit::live::{LiveLab, user_actions};
+use crate::lab_kit::page_state::{Move, PageState, scene};
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::live_params::phases;
+use crate::labs::{cap, families, membership, multi_leader, quorum, raft, single_leader};
+use crate::viz::cluster::actions::UserActionKind;
+use crate::viz::cluster::caption::{CaptionOptions, caption};
+use crate::viz::cluster::instant::{Instant, RunKind, UNKNOWN};
+use crate::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, SecondLine, Speech};
+
+const N_SEEDS: u64 = 5;
+const N_PRESSES: usize = 6;
+const N_INSTANTS: usize = 300;
+/// One second on screen, for a time scale of 1.
+const SECOND: u64 = 10_000;
+
+#[test]
+fn quorum() {
+    check::<quorum::Spec>();
+}
+
+#[test]
+fn cap() {
+    check::<cap::Spec>();
+}
+
+#[test]
+fn single_leader() {
+    check::<single_leader::Spec>();
+}
+
+#[test]
+fn multi_leader() {
+    check::<multi_leader::Spec>();
+}
+
+#[test]
+fn families() {
+    check::<families::Spec>();
+}
+
+#[test]
+fn raft() {
+    check::<raft::Spec>();
+}
+
+#[test]
+fn membership() {
+    check::<membership::Spec>();
+}
+
+fn check<C: LiveLab>() {
+    for seed in 0..N_SEEDS {
+        let rng = &mut prng::stream(seed, "instants", C::LAB);
+        let (state, until) = press_randomly::<C>(rng);
+        let (config, time_scale) = (state.scene(), state.scene().strings().time_scale);
+        let (model, actions) = (Rc::new(C::simulate(&phases(config), until)), Rc::new(user_actions(config)));
+        let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Live { time_scale } };
+        let histories: Vec<&[Operation]> = run.model.traces.iter().map(|trace| operations_of(&**trace)).collect();
+        for _ in 0..N_INSTANTS {
+            let at = Tick(rng.random_range(0..until.0));
+            let context = format!("{} at {}", state.to_query(), at.compact());
+            for is_asking in [false, true] {
+                let instant = Instant::at(&run, at, is_asking);
+                for (panel, history) in run.model.panels.iter().zip(&histories) {
+                    for (client, shown) in (0..).zip(instant.utterances(panel, Vec::new())) {
+                        let bubble = Bubble { instant, is_asking, time_scale, history, client };
+                        assert_eq!(bubble.problem(&shown.speech), None, "{shown:?} of client {client}; {context}");
+                    }
+                }
+            }
+            let instant = Instant::at(&run, at, false);
+            check_caption::<C>(&instant, rng.random(), &context);
+            check_counters::<C>(&instant, &histories.concat(), &context);
+        }
+    }
+}
+
+/// Presses faults, repairs and settings in Play, and returns the state with a time some way after the last press.
+fn press_randomly<C: LiveLab>(rng: &mut impl Rng) -> (PageState<C>, Tick) {
+    let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>("mode=play"));
+    let time_scale = state.scene().strings().time_scale;
+    let mut at = scene::live_until(state.scene()).expect("Play is live");
+    for _ in 0..N_PRESSES {
+        at = at + Tick(rng.random_range(1_000..8 * SECOND) * time_scale);
+        let row = C::SETTINGS.iter().filter(|row| live.timed_keys.contains(&row.key)).collect::<Vec<_>>();
+        let row = row.choose(rng).filter(|_| rng.random_ratio(1, 3));
+        let kind = match row.and_then(|row| Some((row.key, offered_values(&row.value.control(state.scene()))?))) {
+            Some((key, values)) => UserActionKind::Set(key, values.choose(rng).expect("a control has values").clone()),
+            None => UserActionKind::Step((live.pressable)(state.scene(), at).choose(rng).expect("a fault").clone()),
+        };
+        state = (live.act)(&state, at, kind);
+    }
+    (state, at + Tick(10 * SECOND * time_scale))
+}
+
+/// What a client's bubble is checked against: the simulator's history, not the view model.
+struct Bubble<'a> {
+    instant: Instant<'a>,
+    is_asking: bool,
+    time_scale: u64,
+    history: &'a [Operation],
+    client: u8,
+}
+
+impl Bubble<'_> {
+    fn problem(&self, speech: &Speech) -> Option<&'static str> {
+        let at = self.instant.at;
+        let started = || self.history.iter().filter(|operation| operation.invoked <= at);
+        let end = |operation: &Operation| operation.returned.filter(|returned| *returned <= at);
+        let latest = started().rfind(|operation| operation.client == self.client);
+        if speech.text == UNKNOWN {
+            let is_waiting = latest.is_some_and(|latest| end(latest).is_none());
+            let next = self.history.iter().find(|operation| operation.invoked > at);
+            let reads_next = next.is_some_and(|next| next.client == self.client && !next.action.is_write());
+            return (!(self.is_asking && (is_waiting || reads_next))).then_some("asks for no reason");
+        }
+        let Some(latest) = latest else { return (!speech.text.is_empty()).then_some("speaks before any request") };
+        let has_card = |value| speech.cards.iter().flatten().any(|card| card.value == value);
+        let is_loss = speech.second_line == SecondLine::Lost;
+        let Some(returned) = end(latest) else {
+            let is_right = match written(latest) {
+                Some(value) => speech.text == "Write" && has_card(value),
+                None => speech.text == "Read",
+            };
+            return match () {
+                () if self.is_asking => Some("waits without a question mark"),
+                // A loss outlasts the start of the next request, until something changes.
+                () if is_right || is_loss || speech.text.is_empty() && self.has_lost_write() => None,
+                () => Some("is not the pending request"),
+            };
+        };
+        let has_changed =
+            !self.is_asking && self.instant.run.actions.iter().any(|action| returned < action.at && action.at <= at);
+        let was_read = self.is_asking || at.0 >= returned.0 + SECOND * self.time_scale;
+        let is_overtaken = !latest.action.is_write()
+            && started().any(|it| it.action.is_write() && it.invoked > returned && (was_read || end(it).is_some()));
+        let is_right = match (latest.outcome.is_done(), written(latest)) {
+            (true, Some(value)) => speech.text == "Saved" && has_card(value),
+            (true, None) => speech.text == "Got" && has_card(value_read(latest)),
+            (false, _) => ["Timed out", "Refused"].contains(&speech.text),
+        };
+        match () {
+            () if is_loss => (!self.has_lost_write()).then_some("reports a loss that has not happened"),
+            () if speech.text.is_empty() => {
+                (!(has_changed || is_overtaken || self.has_lost_write())).then_some("has lost its result")
+            }
+            () if has_changed => Some("has outlasted a change"),
+            () if is_overtaken => Some("has outlasted a newer write"),
+            () => (!is_right).then_some("is not the latest result"),
+        }
+    }
+
+    fn has_lost_write(&self) -> bool {
+        let is_own = |invoked| self.history.iter().any(|it| it.client == self.client && it.invoked == invoked);
+        let mut results = self.instant.results().iter();
+        results.any(|result| result.lost_at.is_some_and(|lost_at| lost_at <= self.instant.at) && is_own(result.invoked))
+    }
+}
+
+fn written(operation: &Operation) -> Option<i64> {
+    if let Command::Write(value) = &operation.action { Some(Value::number(Some(value))) } else { None }
+}
+
+fn value_read(operation: &Operation) -> i64 {
+    operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))).max().unwrap_or_default()
+}
+
+/// A caption that explains a result needs a bubble with that result, and never explains one that is still to come.
+fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, context: &str) {
+    let options = CaptionOptions { hint: "hint", describe_change: C::describe_change, explains_every_result };
+    let (text, model, at) = (caption(instant, &options), &instant.run.model, instant.at);
+    let subjects: Vec<_> = (0..model.results.len()).filter(|nth| model.explain_at(*nth, at) == text).collect();
+    let bubbles: Vec<_> = model.panels.iter().flat_map(|panel| instant.utterances(panel, Vec::new())).collect();
+    let is_shown = |nth: &usize| {
+        let result = &model.results[*nth];
+        let shows = |speech: Speech| match result.status {
+            OpStatus::Failed => ["Timed out", "Refused"].contains(&speech.text),
+            _ => {
+                ["Saved", "Got", "My"].contains(&speech.text)
+                    && speech.cards[0].map(|card| card.value) == result.values[0]
+            }
+        };
+        result.returned <= at && (bubbles.is_empty() || bubbles.iter().any(|bubble| shows(bubble.speech)))
+    };
+    assert!(subjects.is_empty() || subjects.iter().any(is_shown), "“{text}” beside {bubbles:?}; {context}");
+    for (verb, request) in [(" is reading", "Read"), (" is writing", "Write")] {
+        let is_waiting = bubbles.iter().any(|bubble| [request, "My", ""].contains(&bubble.speech.text));
+        assert!(!text.contains(verb) || is_waiting, "“{text}” beside {bubbles:?}; {context}");
+    }
+}
+
+fn check_counters<C: LiveLab>(instant: &Instant, history: &[Operation], context: &str) {
+    let (at, model) = (instant.at, &instant.run.model);
+    let marks: Vec<_> = model.results.iter().filter(|result| result.returned <= at).cloned().collect();
+    let counters = C::summarise_results(instant.results(), at);
+    assert_eq!(counters, C::summarise_results(&marks, at), "{context}");
+    let ended = || history.iter().filter(|operation| operation.returned.is_some_and(|returned| returned <= at));
+    for (text, _) in counters {
+        let text = strip_terms(&text);
+        let Some((number, noun)) = text.split_once(' ') else { continue };
+        let expected = match noun.trim_end_matches('s') {
+            "request" => ended().count(),
+            "timeout" => ended().filter(|operation| !operation.outcome.is_done()).count(),
+            "failed request" => {
+                ended().filter(|it| matches!(it.outcome, Outcome::Refused { .. } | Outcome::Failed { .. })).count()
+            }
+            "stale read" => marks.iter().filter(|mark| mark.status == OpStatus::Anomaly).count(),
+            "lost write" => marks.iter().filter(|mark| mark.lost_at.is_some_and(|lost_at| lost_at <= at)).count(),
+            _ => continue,
+        };
+        assert_eq!(number.parse().unwrap_or(0), expected, "{text}; {context}");
+    }
+}
+
+/// Returns the bubbles at the end of a story step, counted from 1.
+fn bubbles_of_step<C: Config>(step: usize) -> Vec<String> {
+    Page::new(&open::<C>(&format!("step={step}"))).texts_of_each("bubble")
+}
+
+#[test]
+fn ben_has_no_answer_while_the_class_votes_on_it() {
+    assert_eq!(bubbles_of_step::<quorum::Spec>(2), ["Saved 2", UNKNOWN]);
+    assert_eq!(bubbles_of_step::<cap::Spec>(2), ["Saved 2", UNKNOWN, "Saved 2", UNKNOWN]);
+}
+
+#[test]
+fn a_question_about_a_crash_keeps_its_premise() {
+    assert_eq!(bubbles_of_step::<single_leader::Spec>(2), ["Saved 2"]);
+}
+
+#[test]
+fn a_step_about_stale_reads_ends_with_one() {
+    let bubbles = bubbles_of_step::<families::Spec>(1);
+    assert!(bubbles.iter().any(|bubble| bubble.contains("should be")), "{bubbles:?}");
+}
+
+fn prediction<C: Config>(id: &str) -> (Page, Page) {
+    let question = content::exercises(C::LAB).predictions().find(|question| question.id == id).expect(id);
+    let asked = press(&open::<C>(""), Move::OpenChallenge(question));
+    (Page::new(&asked), Page::new(&press(&asked, Move::Answer(question.correct()))))
+}
+
+#[test]
+fn a_read_that_is_only_not_linearizable_is_marked() {
+    let (asked, answered) = prediction::<quorum::Spec>("new-then-old");
+    assert_eq!(asked.texts_of_each("bubble"), [UNKNOWN, "Got 2", UNKNOWN]);
+    assert!(answered.text_of(&["stage"]).contains("new-old inversion"));
+}
+
+#[test]
+fn routine_messages_count_as_something_happening() {
+    let (_, answered) = prediction::<membership::Spec>("all-watch-all");
+    assert!(answered.text_of(&["caption"]).contains("Only routine messages"), "{}", answered.text_of(&["caption"]));
+}
+
+#[test]
+fn only_the_repairs_that_close_a_finite_run_leave_its_results() {
+    let is_marked = |more: &str| {
+        let steps = "0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;40 read c1 r2 x";
+        let query = crate::platform::query::encode_query(&format!("r=1&lat=2ms&at=60ms&do={steps};{more}"));
+        Page::new(&open::<quorum::Spec>(&query)).text_of(&["pictures"]).contains("stale read")
+    };
+    assert_eq!(["60 heal", "60 crash r1", "55 write c0 r0 x=3"].map(is_marked), [true, false, false]);
+}

@@ -12,6 +12,8 @@ pub mod fault_menu;
 pub mod fault_state;
 pub mod hash_ring;
 pub mod message_style;
+pub mod names;
+pub mod narrated;
 pub mod playback;
 pub mod primitives;
 pub mod queue;

@@ -2,13 +2,13 @@
 
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::placement::ring::node_label;
 use faultline_model::scenario::{BadStep, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
-use super::captions::{event_caption, with_display_names};
+use super::captions::event_caption;
 use super::fault_state::{ClusterState, ReplicaState};
+use super::names::Names;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
 
@@ -110,15 +110,9 @@ pub mod own_keys {
     pub const BAD_HEAD: [&str; 3] = ["Line", "Row", "What is wrong, and how to fix it"];
 }
 
-/// Display names of the clients, by number.
-const CLIENT_NAMES: [&str; 10] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris", "Jon"];
-
-/// Returns the display name of a client or server: `Ana`, `A`.
+/// Returns the display name of a client, or the letter of a server: `Ana`, `A`.
 pub fn display_name(endpoint: Endpoint) -> String {
-    match endpoint {
-        Endpoint::Client(client) => CLIENT_NAMES[usize::from(client) % CLIENT_NAMES.len()].to_owned(),
-        Endpoint::Replica(replica) => node_label(replica.into()),
-    }
+    Names::LETTERS.name(endpoint)
 }
 
 /// Times from this one on are shown in seconds.
@@ -284,17 +278,22 @@ pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
 
 /// Like [`summary`], with display names.
 pub fn summary_at(index: &TraceIndex, at: Tick) -> String {
-    with_display_names(&summary(index, &ClusterState::from_index(index, at), at))
+    Names::of(index.recording()).replace_ids(&summary(index, &ClusterState::from_index(index, at), at))
 }
 
 /// Describes a message with its sender and receiver: `A → B Store x=7`.
 pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
     let record = index.recording().journey(message);
-    with_display_names(&format!("{} → {} {}", record.from, record.to, index.recording().label(message)))
+    Names::of(index.recording()).replace_ids(&format!(
+        "{} → {} {}",
+        record.from,
+        record.to,
+        index.recording().label(message)
+    ))
 }
 
 /// Describes a message's delivery status.
-pub fn delivery_status(record: &MessageRecord) -> String {
+pub fn delivery_status(record: &MessageRecord, names: Names) -> String {
     let ended = ms(record.ended.unwrap_or(record.due));
     match record.fate {
         DeliveryStatus::Underway => "still in flight".into(),
@@ -303,7 +302,7 @@ pub fn delivery_status(record: &MessageRecord) -> String {
         DeliveryStatus::Cut => "lost: the link is cut".into(),
         DeliveryStatus::Lost => "lost at random".into(),
         DeliveryStatus::Dropped => "dropped".into(),
-        DeliveryStatus::Down => format!("lost: {} is down", display_name(record.to)),
+        DeliveryStatus::Down => format!("lost: {} is down", names.name(record.to)),
     }
 }
 
@@ -316,9 +315,9 @@ pub fn answer(operation: &Operation) -> String {
 }
 
 /// Formats an endpoint for a list of choices: `Server A`, `Ana`.
-pub fn endpoint(endpoint: Endpoint) -> String {
+pub fn endpoint(endpoint: Endpoint, names: Names) -> String {
     match endpoint {
-        Endpoint::Replica(_) => format!("Server {}", display_name(endpoint)),
+        Endpoint::Replica(_) => format!("Server {}", names.name(endpoint)),
         Endpoint::Client(_) => display_name(endpoint),
     }
 }
@@ -340,24 +339,24 @@ pub fn ask_here(label: &str, client: u8) -> String {
 }
 
 /// Returns the label of the button that partitions one direction of a link.
-pub fn partition_one_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Cut only {} → {}", display_name(from), display_name(to))
+pub fn partition_one_way(from: Endpoint, to: Endpoint, names: Names) -> String {
+    format!("Cut only {} → {}", names.name(from), names.name(to))
 }
 
 /// Returns the label of the button that holds messages in one direction.
-pub fn hold_one_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Hold back {} → {}", display_name(from), display_name(to))
+pub fn hold_one_way(from: Endpoint, to: Endpoint, names: Names) -> String {
+    format!("Hold back {} → {}", names.name(from), names.name(to))
 }
 
 /// Returns the label of the button that releases messages in one direction.
-pub fn release_one_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Release {} → {}", display_name(from), display_name(to))
+pub fn release_one_way(from: Endpoint, to: Endpoint, names: Names) -> String {
+    format!("Release {} → {}", names.name(from), names.name(to))
 }
 
 /// Returns the label of the button that moves an endpoint to the other side of a partition.
-pub fn on_side(endpoint: Endpoint, is_b: bool) -> String {
+pub fn on_side(endpoint: Endpoint, is_b: bool, names: Names) -> String {
     let (current, other) = if is_b { ("2", "1") } else { ("1", "2") };
-    format!("{} {current}, move to side {other}", display_name(endpoint))
+    format!("{} {current}, move to side {other}", names.name(endpoint))
 }
 
 /// Describes a message that is not in flight at the playhead.

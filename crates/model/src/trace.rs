@@ -8,6 +8,7 @@
 //!
 //! A [`Recording`] is a trace with the protocol's types erased, for code that displays or checks any run.
 
+use std::any::Any;
 use std::fmt::Write;
 
 pub use crate::deprecated::in_trace::*;
@@ -142,6 +143,11 @@ pub trait Recording {
     /// Returns whether the message is periodic; see [`Protocol::is_routine`].
     fn is_routine(&self, _: MessageId) -> bool {
         false
+    }
+
+    /// Returns the recording as [`Any`], if it wants to be recognised by code that knows more about its type.
+    fn as_any(&self) -> Option<&dyn Any> {
+        None
     }
 
     /// Returns whether the event gets its own log line. A delivery is reported on the line of its send, a client's

@@ -23,6 +23,7 @@ use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::message_style::legend;
+use crate::viz::names::Names;
 use crate::viz::replica_table::replica_table;
 use crate::viz::space_time::space_time;
 use crate::viz::strings::summary_at;
@@ -191,7 +192,8 @@ impl<C: LiveLab> SimPage<C> {
         let table = |system: &System, _: &'static str| {
             let name = if self.systems.len() > 1 { system.name } else { "" };
             let state = ClusterState::at(system.index.recording(), self.playhead.at);
-            replica_table(name, &state, &stored_details(&(system.stored_at)(self.playhead.at)))
+            let names = Names::of(system.index.recording());
+            replica_table(name, names, &state, &stored_details(&(system.stored_at)(self.playhead.at), names))
         };
         self.per_system(table)
     }

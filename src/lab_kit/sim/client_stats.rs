@@ -32,22 +32,12 @@ pub struct Latencies {
 impl ClientStats {
     /// Runs a scenario. The first `n_homes` replicas store every key. `merges` says whether a read of several sets
     /// returns their union.
-    pub fn simulate<P: CausalProtocol + 'static>(
-        protocol: &P,
-        setup: &Setup,
-        n_homes: u8,
-        merges: bool,
-    ) -> ClientStats {
+    pub fn simulate<P: CausalProtocol>(protocol: &P, setup: &Setup, n_homes: u8, merges: bool) -> ClientStats {
         ClientStats::from_run(protocol, run(protocol, setup), n_homes, merges)
     }
 
     /// Computes the statistics of a finished run.
-    pub fn from_run<P: CausalProtocol + 'static>(
-        protocol: &P,
-        finished: Run<P>,
-        n_homes: u8,
-        merges: bool,
-    ) -> ClientStats {
+    pub fn from_run<P: CausalProtocol>(protocol: &P, finished: Run<P>, n_homes: u8, merges: bool) -> ClientStats {
         let causality = Causality::from_trace(&finished.trace);
         let mut stats =
             ClientStats::without_conflicts(Experiment::from_run(protocol, finished, n_homes).with_merging(merges));

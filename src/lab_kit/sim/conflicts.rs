@@ -18,6 +18,8 @@ use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
 use faultline_model::trace::{EventKind, Payload, Trace};
 
+use super::narration::NarratedProtocol;
+
 /// The number of writes tracked per run.
 pub const WRITES_MAX: usize = 64;
 
@@ -48,7 +50,7 @@ pub enum Resolution {
 }
 
 /// A protocol whose messages can be traced for causality.
-pub trait CausalProtocol: Protocol {
+pub trait CausalProtocol: NarratedProtocol {
     /// Whether a write's causal past is fixed when its coordinator receives the request, rather than when it responds.
     const IS_ORDERED_ON_REQUEST: bool = false;
 

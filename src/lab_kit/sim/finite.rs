@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use yew::Html;
 
 use super::is_client_visible;
-use super::panels::stored_lines;
+use super::panels::holdings;
 use super::system::{System, end, fingerprint, trace_indexes};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
@@ -19,6 +19,7 @@ use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::recorded::layout::Format;
 use crate::viz::cluster::recorded::{RecordedCluster, history};
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant};
+use crate::viz::names::Names;
 use crate::viz::playback::controls::scrubber;
 use crate::viz::playback::{Playhead, Timeline};
 use crate::viz::strings;
@@ -144,13 +145,14 @@ impl FiniteRun {
 }
 
 fn recorded_cluster(system: &System) -> RecordedCluster {
-    let System { experiment, index, styles, sites, stored_at, .. } = system.clone();
+    let System { experiment, index, styles, sites, stored_at, explanations, .. } = system.clone();
     let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
     experiment.verdicts();
     // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
     let (is_merging, stored_at) = (experiment.merges, move |at| if has_values { stored_at(at) } else { Vec::new() });
+    let names = Names::of(index.recording());
     let holdings_at = Rc::new(move |at| {
-        let mut holdings = stored_lines(&stored_at(at));
+        let mut holdings = holdings(&stored_at(at), names);
         // Merged writes show one value. Siblings show one each, even if they are equal.
         holdings.iter_mut().filter(|_| is_merging).for_each(Vec::dedup);
         holdings
@@ -165,7 +167,7 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
         anomaly.term = ANOMALY_TERMS.into_iter().find(|(property, _)| is_violated(*property)).map(|(_, term)| term);
     }
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, sites, first_spare, ..cluster }
+    RecordedCluster { styles, explanations, sites, first_spare, ..cluster }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

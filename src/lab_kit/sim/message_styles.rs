@@ -79,16 +79,3 @@ pub const MEMBERSHIP: &[MessageStyle] = &[
     request("News", Shape::Circle),
     request("Heartbeat", Shape::Hexagon),
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::viz::captions::has_phrase;
-
-    #[test]
-    fn every_message_type_has_a_caption() {
-        let all = [LEADERLESS, CONSENSUS, SINGLE_LEADER, MULTI_LEADER, RAFT, MEMBERSHIP];
-        let missing = all.into_iter().flatten().filter(|style| !has_phrase(style.label));
-        assert_eq!(missing.map(|style| style.label).collect::<Vec<_>>(), [""; 0]);
-    }
-}

@@ -9,6 +9,7 @@ pub mod counterexample;
 pub mod finite;
 pub mod live_params;
 pub mod message_styles;
+pub mod narration;
 pub mod page;
 pub mod panels;
 pub mod scenario;
@@ -29,6 +30,10 @@ use faultline_model::protocol::{Origin, Protocol, StoredValue};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Run, Setup, run, run_until};
+
+use self::narration::NarratedProtocol;
+use crate::viz::names::Names;
+use crate::viz::narrated::Narrated;
 
 /// A finished simulator run with its verdicts.
 #[derive(Clone)]
@@ -88,16 +93,16 @@ impl Experiment {
     }
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.
-    pub fn simulate<P: Protocol + 'static>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
+    pub fn simulate<P: NarratedProtocol>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
         Experiment::from_run(protocol, run(protocol, setup), n_homes)
     }
 
     /// Wraps a finished run.
-    pub fn from_run<P: Protocol + 'static>(protocol: &P, finished: Run<P>, n_homes: u8) -> Experiment {
+    pub fn from_run<P: NarratedProtocol>(protocol: &P, finished: Run<P>, n_homes: u8) -> Experiment {
         let replicas = finished.stored_values(protocol);
         let (origins, awaited) = (finished.origins(protocol), protocol.awaited(&finished.replicas));
         let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
-        let recording: Rc<dyn Recording> = Rc::new(finished.trace);
+        let recording: Rc<dyn Recording> = Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS });
         Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
     }
 
@@ -105,6 +110,12 @@ impl Experiment {
     pub fn from_recording(recording: Rc<dyn Recording>, replicas: Vec<(Vec<StoredValue>, bool)>) -> Experiment {
         let check_inputs = Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: replicas.len() });
         Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
+    }
+
+    /// Gives the servers of a simulated run a lab's own names on the page. Reports keep their ids.
+    pub fn with_server_names(self, names: &'static [&'static str]) -> Experiment {
+        let Some(narrated) = Narrated::of(&*self.recording).cloned() else { return self };
+        Experiment { recording: Rc::new(Narrated { names: Names(names), ..narrated }), ..self }
     }
 
     /// Sets whether the protocol merges concurrent writes.

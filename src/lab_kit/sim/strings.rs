@@ -12,7 +12,7 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
-use crate::viz::captions::with_display_names;
+use crate::viz::captions::{request_name, with_display_names};
 
 pub const ACTIONS: &str = "Add a fault or request";
 pub const LEGEND: &str = "What the colours mean";
@@ -101,7 +101,7 @@ pub fn caveats(experiment: &Experiment) -> Vec<(Property, String)> {
     let unreachable = experiment.unreachable_writes();
     if !unreachable.is_empty() {
         let named: Vec<String> =
-            unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(Operation::to_string).collect();
+            unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(request_name).collect();
         caveats.push((
             Property::NoAckedWriteLost,
             format!("Out of reach, and not lost: {}. {UNREACHABLE_NOTE}", named.join(", ")),

@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use faultline_model::network::Sites;
-use faultline_model::protocol::{Protocol, StoredValue};
+use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
+use crate::lab_kit::sim::narration::NarratedProtocol;
 use crate::lab_kit::sim::{self, Experiment, stored_at};
 use crate::viz::message_style::MessageStyle;
 use crate::viz::playback::trace_index::TraceIndex;
@@ -26,11 +27,13 @@ pub struct System {
     pub sites: Option<Sites>,
     /// Computes the replicas' states at a time.
     pub stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
+    /// The protocol's own account of each operation's result, by operation. It may have none.
+    pub explanations: Rc<[Option<String>]>,
 }
 
 impl System {
     /// Runs a scenario under a protocol. The first `n_homes` replicas store every key.
-    pub fn simulate<P: Protocol + 'static>(
+    pub fn simulate<P: NarratedProtocol>(
         name: &'static str,
         protocol: P,
         setup: Setup,
@@ -49,7 +52,7 @@ impl System {
         stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     ) -> System {
         let index = TraceIndex::new(experiment.recording.clone());
-        System { name, experiment, index, styles, sites: None, stored_at }
+        System { name, experiment, index, styles, sites: None, stored_at, explanations: Rc::default() }
     }
 
     /// Assigns the replicas to data centres for drawing.

@@ -112,7 +112,7 @@ impl SideRun {
         }
     }
 
-    fn simulate<P: CausalProtocol + 'static>(protocol: &P, config: &CapConfig, side: Side) -> SideRun {
+    fn simulate<P: CausalProtocol>(protocol: &P, config: &CapConfig, side: Side) -> SideRun {
         let stats = ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
         SideRun { side, stats }
     }

@@ -50,17 +50,17 @@ fn acknowledged_writes(operations: &[Operation]) -> impl Iterator<Item = &Operat
 #[cfg(test)]
 mod tests {
     use faultline_model::checks::Property;
-    use faultline_model::protocol::Protocol;
     use faultline_model::world::run;
 
     use super::super::settings::FamiliesConfig;
     use super::*;
     use crate::lab_kit::setting::Config;
     use crate::lab_kit::sim::Experiment;
+    use crate::lab_kit::sim::narration::NarratedProtocol;
     use crate::platform::query::encode_query;
 
     /// Returns the number of lost writes, after checking it against the model's checker.
-    fn n_lost<P: Protocol + 'static>(protocol: P, config: &FamiliesConfig, find: fn(&P, &Run<P>) -> Losses) -> usize {
+    fn n_lost<P: NarratedProtocol>(protocol: P, config: &FamiliesConfig, find: fn(&P, &Run<P>) -> Losses) -> usize {
         let finished = run(&protocol, &config.setup());
         let n_found = find(&protocol, &finished).len();
         let experiment = Experiment::from_run(&protocol, finished, 3);

@@ -137,8 +137,11 @@ pub fn PlayPage() -> Html {
     });
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
     let recorded = run.run.clone();
-    let holdings_at =
-        move |at| (0..recorded.n_replicas()).map(|replica| recorded.stored_at(replica, at).to_vec()).collect();
+    let holdings_at = move |at| {
+        (0..recorded.n_replicas())
+            .map(|replica| recorded.stored_at(replica, at).iter().cloned().map(Into::into).collect())
+            .collect()
+    };
     let cluster = RecordedCluster::new(run.trace_index.clone(), Rc::new(holdings_at), &run.run.wrong);
     html! {
         <div class="page simulated" ondragover={on_drag_over} ondrop={on_drop}>

@@ -15,6 +15,7 @@ use yew::prelude::*;
 use super::strings;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::captions::action_caption;
+use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 
 /// Maximum number of columns. Only the latest are shown.
@@ -106,7 +107,7 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
         operation_cell(operation, anomaly.is_some_and(|(_, at)| (*at).min(end) <= now), end)
     });
     let faults = transcript.steps().iter().filter_map(|step| {
-        let (label, sentence) = (fault_label(&step.deed)?, action_caption(&step.deed) + ".");
+        let (label, sentence) = (fault_label(&step.deed)?, action_caption(&step.deed, Names::LETTERS) + ".");
         let at = step.at.min(end);
         Some(HistoryCell { at, row: N_CLIENTS, status: OpStatus::Ok, value: String::new(), label, sentence })
     });

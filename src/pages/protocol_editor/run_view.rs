@@ -71,7 +71,7 @@ impl RunView<'_> {
         let states = transcript.clone();
         let holdings_at = move |at| {
             let stored = |server| states.state_at(server, at).map(|state| state.card.clone()).unwrap_or_default();
-            (0..states.n_replicas()).map(stored).collect()
+            (0..states.n_replicas()).map(|server| stored(server).into_iter().map(Into::into).collect()).collect()
         };
         let cluster = RecordedCluster::new(trace_index.clone(), Rc::new(holdings_at), &transcript.violations);
         let cluster = RecordedCluster { styles: KINDS, ..cluster };

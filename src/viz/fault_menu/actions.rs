@@ -12,6 +12,7 @@ use super::partition::{PartitionDraft, endpoints, partition_editor};
 use super::{ClusterControls, Selection};
 use crate::ui::widgets::{hint, select};
 use crate::viz::fault_state::ClusterState;
+use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::strings;
@@ -48,7 +49,7 @@ pub fn action_controls(
     let recording = index.recording();
     let state = ClusterState::from_index(index, playhead.at);
     if let Some(partition) = controls.partition() {
-        return partition_editor(partition, (recording.n_replicas(), recording.n_clients()), controls, on_action);
+        return partition_editor(partition, recording, controls, on_action);
     }
     let action = Some(Command::Write(fresh_value(recording)));
     let filled = menu_options
@@ -63,7 +64,9 @@ pub fn action_controls(
             Html::default(),
         ),
         Some(Selection::Client(client)) => (request_choices(client, None, menu_options), Html::default()),
-        Some(Selection::Link(from, to)) => (link_choices(from, to, &state), link_fields(index, from, to, controls)),
+        Some(Selection::Link(from, to)) => {
+            (link_choices(from, to, &state, Names::of(recording)), link_fields(index, from, to, controls))
+        }
         Some(Selection::Message(message)) => {
             (message_choices(index, message, &state, playhead.at), message_field(index, message, playhead.at, controls))
         }
@@ -101,7 +104,7 @@ fn action_button((position, (name, step_action)): (usize, MenuItem), on_action: 
 /// Renders the drop-down of targets, which offers everything that is clickable in the view.
 fn target_select(index: &TraceIndex, at: Tick, controls: &ClusterControls) -> Html {
     let recording = index.recording();
-    let option = |endpoint: Endpoint| (endpoint.to_string(), strings::endpoint(endpoint));
+    let option = |endpoint: Endpoint| (endpoint.to_string(), strings::endpoint(endpoint, Names::of(recording)));
     let mut options = vec![(String::new(), strings::CHOOSE.to_owned())];
     options.extend(endpoints(recording.n_replicas(), recording.n_clients()).map(option));
     let link = match controls.selected() {
@@ -163,7 +166,7 @@ fn request_choices(client: u8, replica: Option<u8>, menu_options: &MenuOptions) 
     menu_options.operations.iter().map(ask).collect()
 }
 
-fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState) -> Vec<MenuItem> {
+fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState, names: Names) -> Vec<MenuItem> {
     let both = Links::Between(vec![vec![from], vec![to]]);
     let one_way = |from: Endpoint, to: Endpoint| Links::From(vec![from], vec![to]);
     let mut choices = Vec::new();
@@ -172,16 +175,16 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState) -> Vec<MenuI
         choices.push((strings::CUT_BOTH.to_owned(), Action::Partition(both.clone())));
     }
     if is_cut == [false, false] {
-        choices.push((strings::partition_one_way(from, to), Action::Partition(one_way(from, to))));
-        choices.push((strings::partition_one_way(to, from), Action::Partition(one_way(to, from))));
+        choices.push((strings::partition_one_way(from, to, names), Action::Partition(one_way(from, to))));
+        choices.push((strings::partition_one_way(to, from, names), Action::Partition(one_way(to, from))));
     } else {
         choices.push((strings::HEAL.to_owned(), Action::Heal(Some(both))));
     }
     for (from, to) in [(from, to), (to, from)] {
         let target = HoldTarget::Links(one_way(from, to));
         match state.is_held(from, to) {
-            false => choices.push((strings::hold_one_way(from, to), Action::Hold(target))),
-            true => choices.push((strings::release_one_way(from, to), Action::Release(Some(target)))),
+            false => choices.push((strings::hold_one_way(from, to, names), Action::Hold(target))),
+            true => choices.push((strings::release_one_way(from, to, names), Action::Release(Some(target)))),
         }
     }
     choices
@@ -196,7 +199,7 @@ fn link_fields(index: &TraceIndex, from: Endpoint, to: Endpoint, controls: &Clus
             *end != other && (matches!(end, Endpoint::Replica(_)) || matches!(other, Endpoint::Replica(_)))
         };
         let ends = endpoints(n_replicas, n_clients).filter(is_valid);
-        ends.map(|end| (end.to_string(), strings::endpoint(end))).collect()
+        ends.map(|end| (end.to_string(), strings::endpoint(end, Names::of(recording)))).collect()
     };
     let set = |link: fn(Endpoint, Endpoint) -> Selection, fixed: Endpoint| {
         let controls = controls.clone();

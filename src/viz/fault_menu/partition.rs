@@ -2,10 +2,12 @@
 
 use faultline_model::ids::{CLIENTS_MAX, Endpoint};
 use faultline_model::scenario::{Action, Links};
+use faultline_model::trace::Recording;
 use yew::prelude::*;
 
 use super::ClusterControls;
 use crate::ui::widgets::hint;
+use crate::viz::names::Names;
 use crate::viz::strings;
 
 /// A side of a partition.
@@ -71,11 +73,12 @@ pub fn endpoints(n_replicas: u8, n_clients: u8) -> impl Iterator<Item = Endpoint
 /// Renders each endpoint's side, and the buttons that apply or cancel the partition.
 pub fn partition_editor(
     partition: PartitionDraft,
-    (n_replicas, n_clients): (u8, u8),
+    recording: &dyn Recording,
     controls: &ClusterControls,
     on_action: &Callback<Action>,
 ) -> Html {
-    let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, partition, controls));
+    let (n_replicas, n_clients, names) = (recording.n_replicas(), recording.n_clients(), Names::of(recording));
+    let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, names, partition, controls));
     let set = |next: Option<PartitionDraft>| {
         let controls = controls.clone();
         Callback::from(move |_| controls.set_partition(next))
@@ -108,7 +111,7 @@ pub fn partition_editor(
     }
 }
 
-fn side_toggle(endpoint: Endpoint, partition: PartitionDraft, controls: &ClusterControls) -> Html {
+fn side_toggle(endpoint: Endpoint, names: Names, partition: PartitionDraft, controls: &ClusterControls) -> Html {
     let onclick = {
         let controls = controls.clone();
         Callback::from(move |_| controls.set_partition(Some(partition.toggled(endpoint))))
@@ -117,8 +120,8 @@ fn side_toggle(endpoint: Endpoint, partition: PartitionDraft, controls: &Cluster
     let (class, side) = if is_b { ("side-b", "2") } else { ("side-a", "1") };
     html! {
         <li key={endpoint.index()}>
-            <button type="button" {class} {onclick} aria-label={strings::on_side(endpoint, is_b)}>
-                { strings::display_name(endpoint) }{ " " }<b>{ side }</b>
+            <button type="button" {class} {onclick} aria-label={strings::on_side(endpoint, is_b, names)}>
+                { names.name(endpoint) }{ " " }<b>{ side }</b>
             </button>
         </li>
     }

@@ -12,10 +12,12 @@ use faultline_model::scenario::ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::captions::event_caption;
 use super::cluster::draw::shorten;
 use super::fault_menu::ClusterControls;
 use super::fault_state::FaultKind;
 use super::message_style::{MessageStyle, format_tenths, style_of};
+use super::names::Names;
 use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
@@ -118,7 +120,7 @@ fn render(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
     html! {
         <svg class={if is_sparse { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
             viewBox={format!("0 0 {width} {height}")}>
-            { lane_lines(layout) }
+            { lane_lines(layout, Names::of(index.recording())) }
             <svg x={GUTTER.to_string()} width={plot_width.to_string()} height={height.to_string()}
                 viewBox={format!("{GUTTER} 0 {plot_width} {height}")}>
                 { for fault_bands(layout) }
@@ -136,12 +138,12 @@ fn render(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
     }
 }
 
-fn lane_lines(layout: &SpaceTimeLayout) -> Html {
+fn lane_lines(layout: &SpaceTimeLayout, names: Names) -> Html {
     let lines: String = layout.lanes.iter().map(|(_, y)| format!("M{GUTTER} {y}H{}", layout.width)).collect();
     let name = |(endpoint, y): &(Endpoint, i32)| {
-        let name = endpoint.to_string();
-        let (x, y) = ((GUTTER - 8).to_string(), (y + 4).to_string());
-        html! { <text key={name.clone()} class="lane" {x} {y}>{ name }</text> }
+        let name = names.name(*endpoint);
+        let (x, y) = ((GUTTER - 4).to_string(), (y + 4).to_string());
+        html! { <text key={endpoint.index()} class="lane" {x} {y}>{ name }</text> }
     };
     html! { <g class="lanes"><path d={lines} />{ for layout.lanes.iter().map(name) }</g> }
 }
@@ -264,7 +266,7 @@ fn label(arrow: &Arrow, index: &TraceIndex) -> Html {
         (arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5, arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5);
     html! {
         <text key={arrow.message.0} x={format_tenths(x + 50)} y={(y + 3).to_string()}>
-            { index.recording().label(arrow.message) }
+            { Names::of(index.recording()).replace_ids(&index.recording().label(arrow.message)) }
         </text>
     }
 }
@@ -275,15 +277,14 @@ fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
         "{} ms: {} ({})",
         ms(record.sent),
         strings::message_summary(index, arrow.message),
-        strings::delivery_status(record)
+        strings::delivery_status(record, Names::of(index.recording()))
     );
     html! { <path key={arrow.message.0} class="hit" d={line(arrow)}><title>{ title }</title></path> }
 }
 
 fn operation(bar: &Bar, index: &TraceIndex) -> Html {
     let Some(operation) = index.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
-    let request = operation.to_string();
-    let request = request.split_once(' ').map_or("", |(_, request)| request);
+    let request = operation.action.describe(operation.key);
     let (class, sign) = match operation.outcome.is_answer() {
         true => ("bar", ""),
         false => ("bar failed", "✗ "),
@@ -305,7 +306,7 @@ fn notes(index: &TraceIndex, layout: &SpaceTimeLayout) -> Html {
         layout.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", format_tenths(*x), y - 4)).collect();
     let note = |(line, (x, y)): &(usize, (i32, i32))| {
         let event = index.line(*line)?;
-        let title = format!("{} ms: {}", ms(event.at), index.recording().sentence(event));
+        let title = format!("{} ms: {}", ms(event.at), event_caption(index.recording(), event));
         let (cx, cy) = (format_tenths(*x), y.to_string());
         Some(html! { <circle key={*line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
     };

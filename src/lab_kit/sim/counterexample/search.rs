@@ -14,6 +14,7 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::widgets::{dynamic_text, paragraph, tool_button};
+use crate::viz::names::Names;
 
 /// Runs of up to this many steps are searched automatically. Longer ones take minutes.
 const AUTO_STEPS_MAX: u8 = 3;
@@ -42,12 +43,14 @@ where
     let other_systems: String =
         others.map(|(_, it)| strings::other_system(it.name, it.experiment.violates(*property))).collect();
     let user_run = violating_length(&page.systems[*system], *property);
-    html! { <SearchView<P> {spec} {user_run} {other_systems} {on_found} /> }
+    let names = Names::of(page.systems[*system].index.recording());
+    html! { <SearchView<P> {spec} {names} {user_run} {other_systems} {on_found} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct SearchViewProps<P: Protocol + PartialEq + 'static> {
     spec: SearchSpec<P>,
+    names: Names,
     /// Length of the current run, if it violates the property.
     user_run: Option<(usize, usize)>,
     /// Sentences on whether the other systems violate it too.
@@ -56,7 +59,7 @@ struct SearchViewProps<P: Protocol + PartialEq + 'static> {
 }
 
 #[component]
-fn SearchView<P>(SearchViewProps { spec, user_run, other_systems, on_found }: &SearchViewProps<P>) -> Html
+fn SearchView<P>(SearchViewProps { spec, names, user_run, other_systems, on_found }: &SearchViewProps<P>) -> Html
 where
     P: Searchable + Clone + PartialEq,
 {
@@ -99,7 +102,7 @@ where
                     on_found.emit(found.clone());
                 })
             };
-            found_run(&found, *is_revealed, on_play)
+            found_run(&found, *names, *is_revealed, on_play)
         }
         None if found_none && *n_steps == AUTO_STEPS_MAX || *n_steps > AUTO_STEPS_MAX => {
             let n_steps = n_steps.clone();
@@ -149,8 +152,8 @@ fn answer_sentence(
 }
 
 /// Renders the counterexample's play button and, once revealed, its description.
-fn found_run(found: &Counterexample, is_revealed: bool, on_play: Callback<MouseEvent>) -> Html {
-    let lines = strings::describe(found).into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> });
+fn found_run(found: &Counterexample, names: Names, is_revealed: bool, on_play: Callback<MouseEvent>) -> Html {
+    let lines = strings::describe(found, names).into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> });
     html! {
         <>
             <ol hidden={!is_revealed}>{ for lines }</ol>

@@ -9,7 +9,7 @@ use faultline_model::scenario::{Action, HoldTarget, Links, Step};
 use crate::lab_kit::sim::strings::property;
 use crate::platform::jobs::ProgressStrings;
 use crate::ui::format::{format_thousands, pluralise};
-use crate::viz::strings::display_name;
+use crate::viz::names::Names;
 
 pub const SHORTER: &str = "Is there a shorter one?";
 pub const SHORTEST: &str = "The shortest run";
@@ -121,23 +121,25 @@ fn runs(n: u32) -> String {
 }
 
 /// Describes a counterexample, one sentence per step.
-pub fn describe(found: &Counterexample) -> Vec<String> {
-    run_sentences(&found.steps, &found.operations, &found.late)
+pub fn describe(found: &Counterexample, names: Names) -> Vec<String> {
+    run_sentences(&found.steps, &found.operations, &found.late, names)
 }
 
 /// Describes a run, one sentence per step. `late` has the sender and receiver of each delayed message.
-fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
+fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)], names: Names) -> Vec<String> {
     let (mut operations, mut late) = (operations.iter(), late.iter());
     let sentence = |step: &Step| match &step.deed {
-        Action::Ask(_) => operations.next().map(describe_operation),
+        Action::Ask(_) => operations.next().map(|operation| describe_operation(operation, names)),
         Action::Hold(HoldTarget::Message(_)) => late
             .next()
-            .map(|(from, to)| format!("The message from {} to {} is late.", display_name(*from), display_name(*to))),
-        Action::Crash(replica) => Some(format!("Server {} crashes.", server(*replica))),
-        Action::Restart(replica) => Some(format!("Server {} restarts.", server(*replica))),
-        Action::Stand(replica) => Some(format!("Server {} starts an election.", server(*replica))),
+            .map(|(from, to)| format!("The message from {} to {} is late.", names.name(*from), names.name(*to))),
+        Action::Crash(replica) => Some(format!("Server {} crashes.", names.server(*replica))),
+        Action::Restart(replica) => Some(format!("Server {} restarts.", names.server(*replica))),
+        Action::Stand(replica) => Some(format!("Server {} starts an election.", names.server(*replica))),
         Action::Partition(Links::Between(groups)) => {
-            let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
+            let listed =
+                |group: &Vec<Endpoint>| group.iter().map(|end| names.name(*end)).collect::<Vec<_>>().join(", ");
+            let groups: Vec<String> = groups.iter().map(listed).collect();
             Some(format!("The network is partitioned between {}.", groups.join(" and ")))
         }
         Action::Heal(_) => Some("The network heals.".to_owned()),
@@ -148,19 +150,10 @@ fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, En
     steps.iter().filter_map(sentence).collect()
 }
 
-fn server(replica: u8) -> String {
-    display_name(Endpoint::Replica(replica))
-}
-
-/// Formats a group of endpoints: `A`, or `B, C`.
-fn names(group: &[Endpoint]) -> String {
-    group.iter().map(|end| display_name(*end)).collect::<Vec<_>>().join(", ")
-}
-
 /// Describes a client operation and its outcome.
-fn describe_operation(operation: &Operation) -> String {
-    let (client, key) = (display_name(Endpoint::Client(operation.client)), operation.key);
-    let coordinator = server(operation.replica);
+fn describe_operation(operation: &Operation, names: Names) -> String {
+    let (client, key) = (names.name(Endpoint::Client(operation.client)), operation.key);
+    let coordinator = names.server(operation.replica);
     match (&operation.action, &operation.outcome) {
         (Command::Read, Outcome::Done(seen)) => {
             let values: Vec<String> = seen.iter().map(|seen| seen.value.to_string()).collect();

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use yew::prelude::*;
 
-use super::{Holdings, RecordedCluster};
+use super::{Holding, Holdings, RecordedCluster};
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::to_endpoint;
 use crate::viz::cluster::draw::{coord, text_card, value_area, value_class};
@@ -35,15 +35,15 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
     let recording = cluster.index.recording();
     let aged = |line| Some((key_of(line), written_at(recording, line, at)?));
     let ages: Vec<Vec<_>> =
-        holdings.iter().map(|lines| lines.iter().map(|line| aged(line.as_str())).collect()).collect();
+        holdings.iter().map(|lines| lines.iter().map(|held| aged(held.line.as_str())).collect()).collect();
     let newest = |among: &[Vec<Option<(&str, Tick)>>], key: &str| {
         among.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
     };
     let describe = |(server, replica): (usize, &ReplicaState)| {
         // A server that holds the newest value is up to date, even if it also holds an older sibling.
-        let value = |(line, age): (&String, &Option<(&str, Tick)>)| {
+        let value = |(Holding { line, is_hint }, age): (&Holding, &Option<(&str, Tick)>)| {
             let style = match age {
-                _ if line.contains(" for ") => ValueStyle::Uncommitted,
+                _ if *is_hint => ValueStyle::Uncommitted,
                 Some((key, _)) if newest(&ages[server..=server], key) < newest(&ages, key) => ValueStyle::Stale,
                 _ => ValueStyle::Latest,
             };

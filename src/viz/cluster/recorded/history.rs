@@ -34,7 +34,8 @@ impl RecordedCluster {
                 _ => OpStatus::Ok,
             };
             let caption = result_sentence(operation) + if lost_at.is_some() { THEN_LOST } else { "" };
-            let explanation = self.explain(operation, caption.clone());
+            let account = if lost_at.is_some() { format!("{caption}.") } else { self.account(operation) };
+            let explanation = account + &self.naming(operation);
             let result = ClientResult {
                 row: row(operation.client),
                 is_read: !operation.action.is_write(),
@@ -67,8 +68,8 @@ impl RecordedCluster {
             _ => None,
         };
         Some(match self.current_problem(instant).or(returned) {
-            Some(operation) if self.is_anomalous_read(operation) => self.explain(operation, result_sentence(operation)),
-            Some(operation) => result_sentence(operation) + ".",
+            Some(operation) if self.is_anomalous_read(operation) => self.account(operation) + &self.naming(operation),
+            Some(operation) => self.account(operation),
             None => event_caption(recording, event) + ".",
         })
     }
@@ -97,8 +98,10 @@ impl RecordedCluster {
             && self.anomalies.iter().any(|anomaly| anomaly.op == operation.id)
     }
 
-    fn explain(&self, operation: &Operation, result: String) -> String {
-        format!("{result}.{}", self.naming(operation))
+    /// Says how an operation ended, and why if the protocol can tell.
+    fn account(&self, operation: &Operation) -> String {
+        let own = self.explanations.get(operation.id.0 as usize).cloned().flatten();
+        own.unwrap_or_else(|| result_sentence(operation) + ".")
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.

@@ -4,6 +4,7 @@
 
 mod annotations;
 pub mod history;
+mod label_symbols;
 pub mod layout;
 mod messages;
 mod routing;
@@ -26,10 +27,25 @@ use super::requests::Requests;
 use super::view_model::{Panel, ServerView};
 use crate::viz::fault_state::{ClusterState, ReplicaState};
 use crate::viz::message_style::MessageStyle;
+use crate::viz::names::Names;
 use crate::viz::playback::trace_index::TraceIndex;
 
-/// Each server's stored values as short lines: `x=2`, or `x=2 for B` for a hint.
-pub type Holdings = Vec<Vec<String>>;
+/// Each server's stored values.
+pub type Holdings = Vec<Vec<Holding>>;
+
+/// A stored value as a short line: `x=2`, or `x=2 for B` for a hint.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Holding {
+    pub line: String,
+    /// Whether the server keeps it for another one, and does not serve it.
+    pub is_hint: bool,
+}
+
+impl From<String> for Holding {
+    fn from(line: String) -> Holding {
+        Holding { line, is_hint: false }
+    }
+}
 
 /// An operation in which a client saw a guarantee violated.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -49,6 +65,8 @@ pub struct RecordedCluster {
     pub styles: &'static [MessageStyle],
     pub holdings_at: Rc<dyn Fn(Tick) -> Holdings>,
     pub anomalies: Vec<Anomaly>,
+    /// The protocol's own account of each operation's result, by operation. It may have none.
+    pub explanations: Rc<[Option<String>]>,
     pub sites: Option<Sites>,
     /// Servers from this one on are spares, which store only hints.
     pub first_spare: Option<u8>,
@@ -58,7 +76,15 @@ impl RecordedCluster {
     /// Creates a cluster without sites or spares. `violating` lists operations with the time their anomaly appears.
     pub fn new(index: Rc<TraceIndex>, holdings_at: Rc<dyn Fn(Tick) -> Holdings>, violating: &[(OpId, Tick)]) -> Self {
         let anomalies = violating.iter().map(|&(op, at)| Anomaly { op, at, term: None }).collect();
-        RecordedCluster { index, styles: &[], holdings_at, anomalies, sites: None, first_spare: None }
+        RecordedCluster {
+            index,
+            styles: &[],
+            holdings_at,
+            anomalies,
+            explanations: Rc::default(),
+            sites: None,
+            first_spare: None,
+        }
     }
 
     /// Returns the number of clients to draw: those that send requests, and at least one for each side or site.
@@ -72,7 +98,9 @@ impl RecordedCluster {
     pub fn layout(&self, format: Format) -> ClusterLayout {
         let census =
             Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients(), sites: self.sites };
-        layout::general_layout(census, format, &|a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b)))
+        let is_linked = |a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b));
+        let server_names = Names::of(self.index.recording()).0;
+        ClusterLayout { server_names, ..layout::general_layout(census, format, &is_linked) }
     }
 
     /// Returns a panel that draws this run.
@@ -87,7 +115,8 @@ impl RecordedCluster {
             cluster.frame(panel, layout, &holdings, at)
         };
         let requests = Requests::from_operations(self.index.recording().operations());
-        Panel { title, requests, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
+        let server_names = Names::of(self.index.recording()).0;
+        Panel { title, requests, server_names, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
     }
 
     fn frame(&self, panel: &Panel, layout: &Rc<ClusterLayout>, holdings: &Holdings, at: Tick) -> ReplayFrame {

@@ -102,5 +102,5 @@ fn lost_write(
             Command::Write(value) => Some(format!("{}={value}", write.key)),
             _ => None,
         })
-        .rfind(|written| running().all(|(stored, _)| !stored.contains(written)))
+        .rfind(|written| running().all(|(stored, _)| stored.iter().all(|held| held.line != *written)))
 }

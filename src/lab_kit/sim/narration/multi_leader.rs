@@ -1,0 +1,32 @@
+//! Symbols and sentences of multi-leader replication.
+
+use faultline_model::protocols::multi_leader::{HopKind, Message, Note};
+
+use super::{ACK, NarratedMessage, NarratedNote, forward_sentence, request_symbol};
+use crate::viz::names::Names;
+use crate::viz::narrated::Symbol;
+
+impl NarratedMessage for Message {
+    fn symbol(&self) -> Symbol {
+        match self {
+            Message::Forward(request) => request_symbol(request),
+            Message::Update { entry, .. } => Symbol::Value(format!("{}={}", entry.key, entry.version.value)),
+            Message::Updated { .. } => ACK,
+        }
+    }
+
+    fn sentence(&self, from: &str, to: &str, names: Names) -> String {
+        match self {
+            Message::Forward(request) => forward_sentence(request, from, to),
+            Message::Update { way: HopKind::Onwards, entry, .. } => {
+                let origin = names.server(entry.version.dot.replica);
+                format!("{from} passes {}={} from {origin} on to {to}", entry.key, entry.version.value)
+            }
+            Message::Update { entry, .. } => format!("{from} replicates {}={} to {to}", entry.key, entry.version.value),
+            Message::Updated { way: HopKind::Follower, .. } => format!("{from} acknowledges the log entries to {to}"),
+            Message::Updated { .. } => format!("{from} acknowledges the update to {to}"),
+        }
+    }
+}
+
+impl NarratedNote for Note {}

@@ -1,0 +1,112 @@
+//! Sentences for the checkers' findings: `Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms`.
+
+use faultline_model::checks::{Reason, Violation, ViolationKind};
+use faultline_model::history::{Operation, Value};
+use faultline_model::scenario::ms;
+
+use crate::viz::captions::request_name;
+use crate::viz::names::Names;
+
+/// Describes a violation, without a full stop. `operations` must be the history that was checked.
+pub fn violation_sentence(violation: &Violation, operations: &[Operation], names: Names) -> String {
+    let witness = |nth: usize, describe: fn(&Operation) -> String| {
+        violation.operations.get(nth).and_then(|op| operations.get(op.0 as usize)).map(describe).unwrap_or_default()
+    };
+    let (first, saw) = (witness(0, with_start), witness(0, seen));
+    let (second, second_saw) = (witness(1, with_start), witness(1, seen));
+    let missed_write = || {
+        let done = witness(1, |write| write.returned.map(ms).unwrap_or_default());
+        format!("{first} saw {saw}, though {} was done at {done} ms", witness(1, request_name))
+    };
+    match &violation.kind {
+        ViolationKind::AckedWriteLost { held } => {
+            format!("{first} was done, and is lost: the replicas that are up hold {}", all_of(held))
+        }
+        ViolationKind::StaleRead | ViolationKind::ReadYourWrites => missed_write(),
+        ViolationKind::MonotonicReads => format!("{first} saw {saw}, though {second} saw {second_saw}, which is newer"),
+        ViolationKind::Diverged { key, left, right } => {
+            let (one, other) = (names.server(left.replica), names.server(right.replica));
+            format!("{key} is {} at {one}, and {} at {other}", all_of(&left.values), all_of(&right.values))
+        }
+        ViolationKind::Unanswered => {
+            let outcome = witness(0, |request| request.outcome.to_string());
+            format!("{first} reached a replica that stayed up, and was not answered: {outcome}")
+        }
+        ViolationKind::ConsistentPrefix => {
+            let cause = witness(2, request_name);
+            format!("{first} saw {saw}, though {second} saw {second_saw}, which came after {cause}")
+        }
+        ViolationKind::TwoLeaders { left, right } => {
+            let (one, other) = (names.server(*left), names.server(*right));
+            format!("{first} was acknowledged by {one}, and {second} by {other}, while both led")
+        }
+        ViolationKind::NotLinearizable(explanation) => match explanation.reason {
+            Reason::Siblings if operations.get(violation.operations[0].0 as usize).is_some_and(saw_one_value) => {
+                format!("{first} saw {saw}, merged from several writes, where one copy has the last one")
+            }
+            Reason::Siblings => format!("{first} saw {saw}, and one copy has one value"),
+            Reason::OldAfterWrite => missed_write(),
+            Reason::OldAfterNew => {
+                format!("{first} saw {saw}, though {second} saw {second_saw} before, which is newer")
+            }
+            Reason::SameBefore => format!("{first} saw {saw}, which {second} saw too, and both changed it"),
+            Reason::NoPlace => {
+                let possible: Vec<String> = explanation.could_hold.iter().map(all_of).collect();
+                format!("{first} saw {saw}, where one copy would hold {}", possible.join(" or "))
+            }
+        },
+    }
+}
+
+fn with_start(operation: &Operation) -> String {
+    format!("{} at {} ms", request_name(operation), ms(operation.invoked))
+}
+
+/// Lists the distinct values that an operation saw.
+fn seen(operation: &Operation) -> String {
+    let mut values: Vec<&Value> = Vec::new();
+    for seen in operation.outcome.seen() {
+        if !values.contains(&&seen.value) {
+            values.push(&seen.value);
+        }
+    }
+    all_of(values)
+}
+
+fn saw_one_value(operation: &Operation) -> bool {
+    operation.outcome.seen().windows(2).all(|pair| pair[0].value == pair[1].value)
+}
+
+/// Formats `1 and 2`, or `nothing`.
+pub fn all_of<'a>(values: impl IntoIterator<Item = &'a Value>) -> String {
+    let texts: Vec<String> = values.into_iter().map(Value::to_string).collect();
+    if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::checks::Property;
+    use faultline_model::protocols::leaderless::Leaderless;
+    use faultline_model::scenario::parse_steps;
+    use faultline_model::world::Setup;
+
+    use super::*;
+    use crate::lab_kit::sim::Experiment;
+
+    #[test]
+    fn verdicts_read_as_prose() {
+        let steps = parse_steps("0 write c0 r0 x=1;20 partition r0 | r1;25 write c0 r0 x=2;41 read c1 r1 x").0;
+        let experiment = Experiment::simulate(
+            &Leaderless::new(2, 1, 1),
+            &Setup { n_replicas: 2, n_clients: 2, steps, ..Setup::default() },
+            2,
+        );
+        let sentence = |property| {
+            let violation = &experiment.verdict(property).expect("a verdict").violations[0];
+            violation_sentence(violation, experiment.recording.operations(), Names(&["S1", "S2"]))
+        };
+        let expected = "Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms";
+        assert_eq!(sentence(Property::NoStaleRead), expected);
+        assert_eq!(sentence(Property::Converged), "x is 2 at S1, and 1 at S2");
+    }
+}

@@ -1,0 +1,113 @@
+//! A simulated trace with the names, symbols and sentences in which the page shows it.
+//!
+//! Any other recording, such as that of a user's protocol, is shown from the text of its labels.
+
+use std::any::Any;
+use std::rc::Rc;
+
+use faultline_model::history::Operation;
+use faultline_model::ids::MessageId;
+use faultline_model::scenario::Step;
+use faultline_model::tick::Tick;
+use faultline_model::trace::{Event, MessageRecord, Recording};
+
+use super::cluster::view_model::MessageGlyph;
+use super::names::Names;
+
+/// How a message is drawn.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Symbol {
+    Glyph(MessageGlyph),
+    /// A card with a value to store, possibly with its key.
+    Value(String),
+    /// A card with a value that was read.
+    Reply(String),
+    /// The name of the message type.
+    Name(String),
+}
+
+/// A recording that knows the types of its messages and notes.
+pub trait Narrator: Recording + Any {
+    fn symbol(&self, message: MessageId) -> Symbol;
+
+    /// Returns whether the network made this message as a copy of another.
+    fn is_duplicate(&self, message: MessageId) -> bool;
+
+    /// Says what a message between servers does, without a full stop.
+    fn message_sentence(&self, message: MessageId, names: Names) -> Option<String>;
+
+    /// Says what a server has decided, without a full stop, unless the note's own text will do.
+    fn note_sentence(&self, replica: u8, note: u32, names: Names) -> Option<String>;
+}
+
+/// A [`Narrator`] that can be found again behind a `dyn Recording`.
+#[derive(Clone)]
+pub struct Narrated {
+    pub trace: Rc<dyn Narrator>,
+    pub names: Names,
+}
+
+impl Narrated {
+    pub fn of(recording: &dyn Recording) -> Option<&Narrated> {
+        recording.as_any()?.downcast_ref()
+    }
+
+    /// Returns the trace if it has type `T`.
+    pub fn trace_as<T: Any>(&self) -> Option<&T> {
+        (&*self.trace as &dyn Any).downcast_ref()
+    }
+}
+
+impl Recording for Narrated {
+    fn events(&self) -> &[Event] {
+        self.trace.events()
+    }
+
+    fn journeys(&self) -> &[MessageRecord] {
+        self.trace.journeys()
+    }
+
+    fn operations(&self) -> &[Operation] {
+        self.trace.operations()
+    }
+
+    fn steps(&self) -> &[Step] {
+        self.trace.steps()
+    }
+
+    fn n_replicas(&self) -> u8 {
+        self.trace.n_replicas()
+    }
+
+    fn n_clients(&self) -> u8 {
+        self.trace.n_clients()
+    }
+
+    fn end(&self) -> Tick {
+        self.trace.end()
+    }
+
+    fn is_cut_short(&self) -> bool {
+        self.trace.is_cut_short()
+    }
+
+    fn label(&self, message: MessageId) -> String {
+        self.trace.label(message)
+    }
+
+    fn sentence(&self, event: &Event) -> String {
+        self.trace.sentence(event)
+    }
+
+    fn fingerprint(&self) -> String {
+        self.trace.fingerprint()
+    }
+
+    fn is_routine(&self, message: MessageId) -> bool {
+        self.trace.is_routine(message)
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+}

@@ -127,8 +127,9 @@ fn cluster_problems(case: &Case, clip: &RunClip, pause: Tick) -> Vec<String> {
     for name in ["Ana", "Ben", "Cleo"].into_iter().filter(|name| case.prompt.contains(name) && !said.contains(name)) {
         problems.push(format!("{name} is in the question and not in the picture"));
     }
-    let is_drawn = |server: &char| elements.iter().any(|it| it.name == "text" && it.text.trim() == server.to_string());
-    let n_drawn = ('A'..='Z').take_while(is_drawn).count();
+    let is_drawn = |server: &String| elements.iter().any(|it| it.name == "text" && it.text.trim() == server);
+    let name = |(nth, letter): (u8, char)| if case.run.lab == "cap" { format!("S{nth}") } else { letter.to_string() };
+    let n_drawn = (1..).zip('A'..='Z').map(name).take_while(is_drawn).count();
     let prompt = case.prompt.to_lowercase();
     for (n, word) in (2..).zip(["two", "three", "four", "five", "six"]).filter(|(n, _)| *n > n_drawn) {
         if [format!("{word} servers"), format!("{word} replicas"), format!("n = {n}")]

@@ -7,8 +7,8 @@ use crate::lab_kit::live::{Guarantee, LiveStrings};
 use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, panel};
-use crate::viz::cluster::actions::{UserActionKind, describe_action};
-use crate::viz::cluster::draw::{coord, participant_name};
+use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
+use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{ClusterRun, MessageHop, Panel, Participant};
 use crate::viz::strings::format_time_rounded;
@@ -53,7 +53,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         let y = y(*participant).unwrap_or_default();
         html! {
             <g>
-                <text class="start" y={coord(y + 5.0)} font-size="15">{ participant_name(*participant) }</text>
+                <text class="start" y={coord(y + 5.0)} font-size="15">{ layout.name(*participant) }</text>
                 <path class="cable" d={format!("M{} {}H{}", coord(LEFT), coord(y), coord(width))} />
             </g>
         }
@@ -112,7 +112,7 @@ fn log(view: &LiveRunView) -> Html {
     let mut entries: Vec<(Tick, String)> = results.collect();
     for action in actions.iter().filter(|action| action.at <= view.at) {
         let sentence = match &action.kind {
-            UserActionKind::Step(action) => describe_action(action),
+            UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
             UserActionKind::Set(key, value) => (view.describe_change)(key, value).0,
         };
         entries.insert(entries.partition_point(|(at, _)| *at <= action.at), (action.at, sentence));

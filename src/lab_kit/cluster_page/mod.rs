@@ -42,6 +42,7 @@ use crate::viz::cluster::caption::{CaptionOptions, caption};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{ClusterRun, Participant};
 use crate::viz::fault_menu::{ControlsState, Selection};
+use crate::viz::names::Names;
 use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
@@ -107,9 +108,12 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         (Some(run), _) => {
             let steps = &session.config.scenario().steps;
             let menu = match selection.selected {
-                Some(Selection::Replica(server)) => {
-                    server_menu(server, current.config.menu_actions(server, steps), &on_press)
-                }
+                Some(Selection::Replica(server)) => server_menu(
+                    server,
+                    Names(run.model.server_names()),
+                    current.config.menu_actions(server, steps),
+                    &on_press,
+                ),
                 _ => placeholder(),
             };
             page.live_stage(run, &current.config, input).view(StageSlots { menu, scrubber: None, tools: page.tools() })

@@ -13,10 +13,10 @@ use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
-use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Participant};
+use crate::viz::names::Names;
 use crate::viz::playback::{PlaySegment, Playhead, animated};
 
 const NOW: &str = "Back to now";
@@ -181,7 +181,7 @@ impl Stage {
 }
 
 /// Renders the rarer faults for a server of a live run. `on_press` closes the menu if it receives the same server.
-pub fn server_menu(server: u8, actions: Vec<(&'static str, Action)>, on_press: &Callback<Press>) -> Html {
+pub fn server_menu(server: u8, names: Names, actions: Vec<(&'static str, Action)>, on_press: &Callback<Press>) -> Html {
     let button = |(name, action): (&'static str, Action)| {
         let path = action_icon(&action);
         let onclick = on_press.reform(move |_: MouseEvent| Press::Act(action.clone()));
@@ -189,7 +189,7 @@ pub fn server_menu(server: u8, actions: Vec<(&'static str, Action)>, on_press: &
     };
     let close = on_press.reform(move |()| Press::Menu(Participant::Server(server)));
     let onkeydown = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
-    let title = format!("More faults for {}", participant_name(Participant::Server(server)));
+    let title = format!("More faults for {}", names.server(server));
     html! {
         <div class="server-menu" role="group" aria-label={title.clone()} onkeydown={move |event| { onkeydown.emit(event); }}>
             <p>{ title }</p>

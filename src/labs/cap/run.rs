@@ -10,6 +10,7 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::DeliveryStatus;
 
+use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
@@ -113,7 +114,9 @@ impl SideRun {
     }
 
     fn simulate<P: CausalProtocol>(protocol: &P, config: &CapConfig, side: Side) -> SideRun {
-        let stats = ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
+        let mut stats =
+            ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
+        stats.experiment = stats.experiment.with_server_names(SERVER_NAMES);
         SideRun { side, stats }
     }
 

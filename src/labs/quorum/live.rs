@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
-use faultline_model::history::Value;
+use faultline_model::history::{Command, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::scenario::{Action, Links, Step};
@@ -21,19 +21,16 @@ use super::goals::COUNTERS;
 use super::live_layout::cluster_layout;
 use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel,
-    MessageGlyph, MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard,
-    ValueStyle, client_history, lost_at, participant_name, server_list, trace_fingerprint, with_clients,
+    ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop, OpStatus,
+    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, lost_at,
+    trace_fingerprint, with_clients,
 };
+use crate::lab_kit::sim::quorums::{Coordinator, QuorumTrace, marks};
 use crate::platform::query_values::parse_builtin;
-use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;
-use crate::viz::cluster::view_model::Quorums;
 
 /// The replicas that coordinate for Ana and Ben.
 const COORDINATORS: [u8; 2] = [N_MAX, N_MAX + 1];
-
-const OVERLAP: Term = Term { text: "quorum overlap", id: "quorum-overlap", tone: Tone::Highlight };
 
 impl LiveLab for QuorumConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
@@ -158,95 +155,53 @@ fn through_coordinators(step: &Step) -> Step {
     Step { deed: action, ..step.clone() }
 }
 
-/// The facts needed to explain an operation's result.
-struct Explanation {
-    op: CompletedOp,
-    /// The servers that replied in time, in order, each with the value that it returned to a read.
-    replies: Vec<(u8, i64)>,
-    /// The quorum size.
-    n_needed: usize,
-    /// For a stale read, why the first server to reply lacked the latest value.
-    cause: &'static str,
-}
-
-/// Builds the view model. `quorums` lists R and W with the time from which they apply.
+/// Builds the view model. `sizes` lists R and W with the time from which they apply.
 fn view_model(
     trace: Trace<Leaderless>,
     servers: Vec<TimeSeries<ServerView>>,
-    quorums: &[(Tick, u8, u8)],
+    sizes: &[(Tick, u8, u8)],
 ) -> LiveViewModel {
-    let mut replies: Vec<Vec<(u8, i64)>> = vec![Vec::new(); trace.operations.len()];
-    let mut hops = Vec::new();
-    for (record, payload) in trace.journeys.iter().zip(&trace.parcels) {
-        let (Payload::Peer(message), Some((from, to))) = (payload, participants(record)) else { continue };
-        let Some((glyph, is_write, task)) = message_glyph(message) else { continue };
-        // A reply that arrives after the operation has returned is not used.
-        let operation = task.and_then(|task| trace.operations.get(task.0 as usize));
-        let is_used = record.fate == DeliveryStatus::Delivered
-            && operation.is_some_and(|operation| operation.returned.is_none_or(|returned| record.due <= returned));
-        if let (Some(task), Participant::Server(server), true) = (task, from, is_used) {
-            let value = if let MessageGlyph::Value(card) = glyph { card.value } else { 0 };
-            let replies = &mut replies[task.0 as usize];
-            // A duplicate does not count twice.
-            if replies.iter().all(|(other, _)| *other != server) {
-                replies.push((server, value));
-            }
-        }
-        let lost = lost_at(record, &trace.steps);
-        hops.push(MessageHop {
-            from,
-            to,
-            sent: record.sent,
-            due: record.due,
-            lost,
-            glyph,
-            is_write,
-            is_used: is_used && !is_write,
-        });
-    }
     let ClientHistory { ops, results, requests, speech, newest } =
         client_history(&trace.operations, 2, |client| client, &|_| None);
-    let explain = |op: CompletedOp| {
-        let invoked = trace.operations[op.op].invoked;
-        let (_, r, w) = quorums.iter().rev().find(|(from, ..)| *from <= invoked).copied().unwrap_or((Tick::ZERO, 1, 1));
-        let (mut replies, n_needed) =
-            (std::mem::take(&mut replies[op.op]), usize::from(if op.is_read { r } else { w }));
-        replies.truncate(n_needed);
-        let missed = replies.first().filter(|_| op.status == OpStatus::Anomaly && n_needed == 1);
-        let cause = missed.map_or("", |(server, _)| cause(&trace, *server, op.newest));
-        Explanation { op, n_needed, replies, cause }
-    };
-    let explained: Vec<Explanation> = ops.into_iter().map(explain).collect();
-    let (quorums, labels) = quorum_marks(&explained, &results);
+    let mut missed = vec![None; trace.operations.len()];
+    for read in ops.iter().filter(|op| op.status == OpStatus::Anomaly) {
+        let newest = Command::Write(Value::Number(read.newest));
+        missed[read.op] =
+            trace.operations[..read.op].iter().rfind(|write| write.action == newest).map(|write| write.id);
+    }
+    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, sizes, missed: &missed }.rounds();
+    let (quorums, labels) = marks(&rounds);
     LiveViewModel {
-        panels: vec![Panel { hops, servers, requests, speech, newest, quorums, labels, ..Panel::default() }],
+        panels: vec![Panel {
+            hops: hops(&trace),
+            servers,
+            requests,
+            speech,
+            newest,
+            quorums,
+            labels,
+            ..Panel::default()
+        }],
         results,
         bands: Vec::new(),
-        explain: Rc::new(move |index| explanation_text(&explained[index])),
+        explain: Rc::new(move |index| rounds[ops[index].op].sentence().unwrap_or_default()),
         traces: vec![Rc::new(trace)],
     }
 }
 
-/// Returns the servers in each round's write and read quorum, and a label wherever their overlap saved a read from an
-/// older reply. Both disappear when the next write starts.
-fn quorum_marks(explained: &[Explanation], results: &[ClientResult]) -> (TimeSeries<Quorums>, TimeSeries<Vec<Label>>) {
-    let (mut marks, mut labels, mut current) = (TimeSeries::default(), TimeSeries::default(), Quorums::default());
-    for (Explanation { op, replies, .. }, result) in explained.iter().zip(results) {
-        let servers = replies.iter().map(|(server, _)| *server).filter(|_| op.status != OpStatus::Failed).collect();
-        if op.is_read {
-            current.read = servers;
-            let was_needed = op.status == OpStatus::Ok && replies.iter().any(|(_, value)| *value < op.newest);
-            let shared = current.read.iter().find(|server| was_needed && current.write.contains(server));
-            let label = shared.map(|server| Label { term: &OVERLAP, anchor: Anchor::Server(*server) });
-            labels.push(result.returned, label.into_iter().collect());
-        } else {
-            marks.push(result.invoked, Quorums::default());
-            labels.push(result.invoked, Vec::new());
-            current = Quorums { write: servers, read: Vec::new() };
-        }
-        marks.push(result.returned, current.clone());
-    }
-    (marks, labels)
+/// Returns the messages between the clients' coordinators and the servers.
+fn hops(trace: &Trace<Leaderless>) -> Vec<MessageHop> {
+    let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
+        let Payload::Peer(message) = payload else { return None };
+        let ((from, to), (glyph, is_write, task)) = (participants(record)?, message_glyph(message)?);
+        // A reply that arrives after the read has returned is not used.
+        let read = task.filter(|_| !is_write).and_then(|task| trace.operations.get(task.0 as usize));
+        let is_used = record.fate == DeliveryStatus::Delivered
+            && read.is_some_and(|read| read.returned.is_none_or(|returned| record.due <= returned));
+        let lost = lost_at(record, &trace.steps);
+        Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
+    };
+    trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
 }
 
 /// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
@@ -283,53 +238,12 @@ fn participants(record: &MessageRecord) -> Option<(Participant, Participant)> {
     .then_some((from, to))
 }
 
-/// Explains why a server did not have a value, as the end of a sentence.
-fn cause(trace: &Trace<Leaderless>, server: u8, value: i64) -> &'static str {
-    let sent = trace.journeys.iter().zip(&trace.parcels).rev().find(|(record, payload)| {
-        record.to == Endpoint::Replica(server)
-            && matches!(payload, Payload::Peer(Message::Store { versions, .. }) if number(versions) == value)
-    });
-    match sent.map(|(record, _)| record.fate) {
-        None => " because it had only just joined",
-        Some(DeliveryStatus::Cut) => " because its link to Ana was cut",
-        Some(DeliveryStatus::Down) => " while it was down",
-        Some(DeliveryStatus::Lost) => " because the message was lost",
-        Some(_) => ", which was still on its way",
-    }
-}
-
-fn explanation_text(Explanation { op, replies, n_needed, cause }: &Explanation) -> String {
-    let (value, newest) = (op.value(), op.newest);
-    let has_replied = |server: &u8| replies.iter().any(|(other, _)| other == server);
-    let servers = server_list(&(0..N_MAX).filter(has_replied).collect::<Vec<_>>());
-    let replied = if *n_needed > 1 { "replied" } else { "replied first" };
-    let few = if replies.is_empty() { "No replica".to_owned() } else { format!("Only {servers}") };
-    let older = replies.iter().find(|(_, returned)| *returned < value);
-    let newer = replies.iter().find(|(_, returned)| *returned == value);
-    let name = |server: &u8| participant_name(Participant::Server(*server));
-    match (op.is_read, op.status, older.zip(newer)) {
-        (false, OpStatus::Failed, _) => {
-            format!("{few} confirmed the {value}, but W\u{a0}=\u{a0}{n_needed}, so Ana’s write timed out.")
-        }
-        (false, ..) => format!("{servers} confirmed the {value}. That meets W\u{a0}=\u{a0}{n_needed}, so it is saved."),
-        (true, OpStatus::Ok, Some(((behind, old), (current, _)))) => {
-            format!(
-                "{} returned {old} and {} returned {value}. Ben keeps the newer value, {value}.",
-                name(behind),
-                name(current)
-            )
-        }
-        (true, OpStatus::Ok, None) => format!("{servers} {replied}, with the latest value: {value}."),
-        (true, OpStatus::Anomaly, _) => format!("{servers} {replied}, but had missed the {newest}{cause}."),
-        (true, OpStatus::Failed, _) => format!("{few} replied, but R\u{a0}=\u{a0}{n_needed}, so Ben’s read timed out."),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
+    use crate::viz::cluster::view_model::Quorums;
 
     #[test]
     fn reads_are_stale_only_without_overlap_and_tags_match_the_quorum_sizes() {

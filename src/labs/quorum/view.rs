@@ -10,8 +10,7 @@ use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
-use crate::lab_kit::sim::message_styles::LEADERLESS;
-use crate::lab_kit::sim::system::System;
+use crate::lab_kit::sim::quorums;
 use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
@@ -27,9 +26,7 @@ cluster_spec! {
 
 /// Runs a finite scenario.
 pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
-    let protocol = config.protocol();
-    let system = System::simulate(super::LAB.title, protocol.clone(), config.setup(), protocol.n, LEADERLESS);
-    FiniteRun::new(vec![system], *is_narrow)
+    quorums::finite_run(super::LAB.title, &config.protocol(), &config.setup(), *is_narrow)
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = quorum_static::quorum_clip(clip); }

@@ -1,0 +1,116 @@
+//! A finite leaderless run with the badges, labels and sentences of a live one.
+
+use faultline_model::checks::{Reason, ViolationKind};
+use faultline_model::history::{Operation, Value};
+use faultline_model::ids::OpId;
+use faultline_model::protocol::Protocol;
+use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::tick::Tick;
+use faultline_model::world::{Setup, World};
+
+use super::{Coordinator, QuorumTrace, Round, marks};
+use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::message_styles::LEADERLESS;
+use crate::lab_kit::sim::system::System;
+use crate::viz::captions::result_sentence;
+use crate::viz::narrated::Narrated;
+use crate::viz::time_order::sort_by_time;
+
+/// Runs a finite scenario.
+pub fn finite_run(name: &'static str, protocol: &Leaderless, setup: &Setup, is_narrow: bool) -> FiniteRun {
+    let system = System::simulate(name, protocol.clone(), setup.clone(), protocol.n, LEADERLESS);
+    let recording = &*system.experiment.recording;
+    let rounds = QuorumTrace {
+        trace: Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run"),
+        coordinator: Coordinator::Server { n: protocol.n, own: &own_values(protocol, setup, recording.operations()) },
+        sizes: &[(Tick::ZERO, protocol.r, protocol.w)],
+        missed: &missed_writes(&system.experiment),
+    }
+    .rounds();
+    let explanations = rounds.iter().map(explanation).collect();
+    let mut finite = FiniteRun::new(vec![System { explanations, ..system }], is_narrow);
+    let panel = finite.panel_mut(0);
+    (panel.quorums, panel.labels) = marks(&rounds);
+    finite
+}
+
+/// Explains a result. Any client may write or read here, so a success first says whose it is.
+fn explanation(round: &Round) -> Option<String> {
+    let sentence = round.sentence()?;
+    Some(if round.operation.outcome.is_done() {
+        format!("{}. {sentence}", result_sentence(&round.operation))
+    } else {
+        sentence
+    })
+}
+
+/// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
+fn own_values(protocol: &Leaderless, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
+    let reads = operations.iter().filter(|operation| !operation.action.is_write());
+    let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
+    sort_by_time(&mut reads, |(at, _)| *at);
+    let (mut world, mut values) = (World::new(protocol, setup), vec![Vec::new(); operations.len()]);
+    for (at, read) in reads {
+        world.advance(at);
+        let stored = world.replicas().nth(read.replica.into()).map(|(replica, _)| protocol.holdings(replica));
+        let served = stored.into_iter().flatten().filter(|entry| entry.key == read.key && !entry.is_hint);
+        values[read.id.0 as usize] = served.map(|entry| entry.value).collect();
+    }
+    values
+}
+
+/// Returns the write that each read missed: an acknowledged one, or one that an earlier read had returned.
+fn missed_writes(experiment: &Experiment) -> Vec<Option<OpId>> {
+    let operations = experiment.recording.operations();
+    let mut missed = vec![None; operations.len()];
+    for violation in experiment.verdicts().iter().flat_map(|verdict| &verdict.violations) {
+        let [read, other, ..] = violation.operations[..] else { continue };
+        let seen_before = operations[other.0 as usize].outcome.seen().first().map(|seen| seen.write);
+        let write = match &violation.kind {
+            ViolationKind::StaleRead => Some(other),
+            ViolationKind::MonotonicReads => seen_before,
+            ViolationKind::NotLinearizable(explanation) if explanation.reason == Reason::OldAfterNew => seen_before,
+            _ => None,
+        };
+        missed[read.0 as usize] = missed[read.0 as usize].or(write);
+    }
+    missed
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::scenario::parse_steps;
+
+    use super::*;
+    use crate::viz::cluster::labels::Anchor;
+
+    /// Runs a read at C, which has missed the second write.
+    fn run(r: u8) -> FiniteRun {
+        let steps = parse_steps("0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x").0;
+        finite_run("", &Leaderless::new(3, r, 2), &Setup { n_clients: 2, steps, ..Setup::default() }, false)
+    }
+
+    #[test]
+    fn the_coordinator_is_labelled_and_counts_towards_its_quorum() {
+        let finite = run(2);
+        let (panel, end) = (&finite.run.model.panels[0], finite.timeline.end());
+        let labels =
+            |at| panel.labels.at(at).into_iter().flatten().map(|it| (it.term.text, it.anchor)).collect::<Vec<_>>();
+        assert_eq!(labels(Tick(100_000)), [("coordinator", Anchor::Server(2))]);
+        assert_eq!(labels(end), [("quorum overlap", Anchor::Server(1))]);
+        let quorums = panel.quorums.at(end).expect("quorums");
+        assert_eq!((&quorums.write[..], &quorums.read[..]), (&[0, 1][..], &[1, 2][..]));
+        let expected = "Ben’s read of x returned 2. C returned 1 and B returned 2. Ben keeps the newer value, 2.";
+        assert_eq!(finite.run.model.explain_at(2, end), expected);
+    }
+
+    #[test]
+    fn a_stale_read_names_its_cause() {
+        let text = run(1).run.model.explain_at(2, Tick::ZERO);
+        assert!(
+            text.contains("C replied first, but had missed the 2 because its link to A was cut. That is a"),
+            "{text}"
+        );
+    }
+}

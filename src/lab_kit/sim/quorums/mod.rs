@@ -1,0 +1,166 @@
+//! The quorums of a leaderless run, live or finite: who replied to each request, the W and R badges, and the sentence
+//! that explains each result.
+
+mod finite;
+mod marks;
+mod sentences;
+
+use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::protocols::leaderless::{Leaderless, Message};
+use faultline_model::tick::Tick;
+use faultline_model::trace::{DeliveryStatus, Payload, Trace};
+
+pub use self::finite::finite_run;
+pub use self::marks::marks;
+use super::narration::violations::all_of;
+
+/// Who collects the replies to a request, as the picture shows it.
+#[derive(Clone, Copy)]
+pub enum Coordinator<'a> {
+    /// The client itself. The values count up from 0.
+    Client,
+    /// The server that the client asked. It replies too if it is one of the `n` replicas, with the values that `own`
+    /// lists for that operation.
+    Server { n: u8, own: &'a [Vec<Value>] },
+}
+
+/// A leaderless trace with what it does not record itself.
+pub struct QuorumTrace<'a> {
+    pub trace: &'a Trace<Leaderless>,
+    pub coordinator: Coordinator<'a>,
+    /// R and W, each pair with the time from which it applies.
+    pub sizes: &'a [(Tick, u8, u8)],
+    /// The write that each operation should have seen and did not, by operation.
+    pub missed: &'a [Option<OpId>],
+}
+
+/// A request and the replies that decided it.
+pub struct Round {
+    operation: Operation,
+    /// The coordinating server, unless the client coordinates.
+    coordinator: Option<u8>,
+    /// The quorum size.
+    n_needed: usize,
+    replies: Vec<Reply>,
+    /// The value written or read.
+    value: String,
+    missed: Option<MissedWrite>,
+}
+
+#[derive(Clone)]
+struct Reply {
+    server: u8,
+    arrived: Tick,
+    /// What the server returned to a read.
+    value: String,
+}
+
+/// The write that a read should have returned.
+struct MissedWrite {
+    value: String,
+    /// The writer, or its coordinating server.
+    sender: Endpoint,
+    /// What became of its message to the first server that replied, if one was sent.
+    fate: Option<DeliveryStatus>,
+}
+
+impl QuorumTrace<'_> {
+    /// Returns a round for each operation.
+    pub fn rounds(&self) -> Vec<Round> {
+        let operations = &self.trace.operations;
+        let mut replies: Vec<Vec<Reply>> =
+            operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
+        let mut stores: Vec<Vec<(u8, DeliveryStatus)>> = vec![Vec::new(); operations.len()];
+        for (record, payload) in self.trace.journeys.iter().zip(&self.trace.parcels) {
+            let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(to)) =
+                (payload, record.from, record.to)
+            else {
+                continue;
+            };
+            let (task, is_read, value) = match message {
+                Message::Stored { task, .. } | Message::Kept { task, .. } => (task, false, String::new()),
+                Message::Fetched { task, versions, .. } => (task, true, self.text(versions.iter().map(|it| &it.value))),
+                Message::Store { task, .. } => {
+                    stores[task.0 as usize].push((to, record.fate));
+                    continue;
+                }
+                _ => continue,
+            };
+            let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
+            let is_in_time = |arrived: &Tick| operation.returned.is_none_or(|returned| *arrived <= returned);
+            let arrived = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).filter(is_in_time);
+            // A server that replies twice counts once.
+            let counts = is_read != operation.action.is_write() && replies.iter().all(|reply| reply.server != server);
+            replies.extend(arrived.filter(|_| counts).map(|arrived| Reply { server, arrived, value }));
+        }
+        operations.iter().zip(replies).map(|(operation, replies)| self.round(operation, replies, &stores)).collect()
+    }
+
+    fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<(u8, DeliveryStatus)>]) -> Round {
+        let sizes = self.sizes.iter().rfind(|(from, ..)| *from <= operation.invoked);
+        let n_needed = sizes.map_or(1, |(_, r, w)| usize::from(if operation.action.is_write() { *w } else { *r }));
+        let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
+        // More replies may reach a coordinating server while its response is on the way.
+        let n_counted = match (&operation.outcome, coordinator) {
+            (Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. }, Some(_)) => {
+                usize::from(*n_answers)
+            }
+            _ => n_needed,
+        };
+        while replies.len() > n_counted {
+            let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
+            replies.remove(latest.unwrap_or_default());
+        }
+        let missed = self.missed[operation.id.0 as usize].map(|write| {
+            let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
+            let to_first = sent.iter().rfind(|(to, _)| replies.first().is_some_and(|first| first.server == *to));
+            let sender = coordinator.map_or(Endpoint::Client(write.client), |_| Endpoint::Replica(write.replica));
+            MissedWrite { value: self.value_of(write), sender, fate: to_first.map(|(_, fate)| *fate) }
+        });
+        Round { operation: operation.clone(), coordinator, n_needed, replies, value: self.value_of(operation), missed }
+    }
+
+    /// Returns a coordinating replica's reply to itself, for which it sends no message.
+    fn own_reply(&self, operation: &Operation) -> Option<Reply> {
+        let Coordinator::Server { n, own } = self.coordinator else { return None };
+        let (server, arrived) = (operation.replica, operation.received?);
+        (server < n).then(|| Reply { server, arrived, value: self.text(own[operation.id.0 as usize].iter()) })
+    }
+
+    fn value_of(&self, operation: &Operation) -> String {
+        match &operation.action {
+            Command::Write(value) => value.to_string(),
+            Command::Read => self.text(operation.outcome.seen().iter().map(|seen| &seen.value)),
+            _ => "update".to_owned(),
+        }
+    }
+
+    fn text<'v>(&self, values: impl Iterator<Item = &'v Value>) -> String {
+        match self.coordinator {
+            Coordinator::Client => values.map(|value| Value::number(Some(value))).max().unwrap_or_default().to_string(),
+            Coordinator::Server { .. } => all_of(values),
+        }
+    }
+}
+
+impl Round {
+    fn is_read(&self) -> bool {
+        !self.operation.action.is_write()
+    }
+
+    /// Returns the servers that replied, in order of their names.
+    fn servers(&self) -> Vec<u8> {
+        let mut servers: Vec<u8> = self.replies.iter().map(|reply| reply.server).collect();
+        servers.sort_unstable();
+        servers
+    }
+
+    /// Returns an outdated reply to a correct read, and a reply with the value that the read returned.
+    fn outvoted(&self) -> Option<(&Reply, &Reply)> {
+        let with = |is_same: bool| self.replies.iter().find(|reply| (reply.value == self.value) == is_same);
+        with(false)
+            .zip(with(true))
+            .filter(|_| self.is_read() && self.operation.outcome.is_done() && self.missed.is_none())
+    }
+}

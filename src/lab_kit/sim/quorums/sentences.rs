@@ -1,0 +1,84 @@
+//! The sentence that explains a result by its quorum.
+
+use faultline_model::history::{Command, Outcome};
+use faultline_model::ids::Endpoint;
+use faultline_model::trace::DeliveryStatus;
+
+use super::{MissedWrite, Round};
+use crate::viz::cluster::actions::server_list;
+use crate::viz::strings::display_name;
+
+impl Round {
+    /// Explains the result of a read or a write, or returns `None` if its replies do not explain it.
+    pub fn sentence(&self) -> Option<String> {
+        let is_done = self.operation.outcome.is_done();
+        // With a coordinating server, a timeout means that the server or its link to the client has failed.
+        let lacks_quorum = self.replies.len() < self.n_needed && self.operation.outcome != Outcome::TimedOut;
+        let is_explained =
+            self.coordinator.is_none() || if is_done { self.replies.len() == self.n_needed } else { lacks_quorum };
+        match self.operation.action {
+            Command::Read | Command::Write(_) if is_explained && is_done => Some(self.success()),
+            Command::Read | Command::Write(_) if is_explained => Some(self.failure()),
+            _ => None,
+        }
+    }
+
+    fn client(&self) -> String {
+        display_name(Endpoint::Client(self.operation.client))
+    }
+
+    fn failure(&self) -> String {
+        let Round { value, n_needed, .. } = self;
+        let few = match self.replies.is_empty() {
+            true => "No replica".to_owned(),
+            false => format!("Only {}", server_list(&self.servers())),
+        };
+        let (client, failed) = (self.client(), if self.coordinator.is_some() { "failed" } else { "timed out" });
+        match self.is_read() {
+            true => format!("{few} replied, but R\u{a0}=\u{a0}{n_needed}, so {client}’s read {failed}."),
+            false => {
+                format!("{few} confirmed the {value}, but W\u{a0}=\u{a0}{n_needed}, so {client}’s write {failed}.")
+            }
+        }
+    }
+
+    fn success(&self) -> String {
+        let (Round { value, n_needed, .. }, servers) = (self, server_list(&self.servers()));
+        let replied = if *n_needed > 1 { "replied" } else { "replied first" };
+        if !self.is_read() {
+            return format!("{servers} confirmed the {value}. That meets W\u{a0}=\u{a0}{n_needed}, so it is saved.");
+        }
+        if let Some(missed) = &self.missed {
+            return format!("{servers} {replied}, but had missed the {}{}.", missed.value, self.cause(missed));
+        }
+        match (self.outvoted(), self.coordinator.map(|_| self.operation.outcome.seen().len())) {
+            (_, Some(0)) => format!("{servers} {replied}, with no value."),
+            (_, Some(2..)) => format!("{servers} {replied}, with the values of concurrent writes."),
+            (Some((older, newer)), _) => {
+                let [behind, current] = [older, newer].map(|reply| display_name(Endpoint::Replica(reply.server)));
+                let (old, client) = (&older.value, self.client());
+                format!(
+                    "{behind} returned {old} and {current} returned {value}. {client} keeps the newer value, {value}."
+                )
+            }
+            (None, _) => format!("{servers} {replied}, with the latest value: {value}."),
+        }
+    }
+
+    /// Says why the only server to reply lacked a write, as the end of a sentence.
+    fn cause(&self, MissedWrite { sender, fate, .. }: &MissedWrite) -> String {
+        match (fate, self.coordinator) {
+            _ if self.n_needed > 1 => String::new(),
+            (None, None) => " because it had only just joined".to_owned(),
+            (None, Some(_)) => String::new(),
+            (Some(DeliveryStatus::Cut), _) => format!(" because its link to {} was cut", display_name(*sender)),
+            (Some(DeliveryStatus::Down), _) => " while it was down".to_owned(),
+            (Some(DeliveryStatus::Lost), _) | (Some(DeliveryStatus::Dropped), Some(_)) => {
+                " because the message was lost".to_owned()
+            }
+            // The write may have arrived and lost to an older one with a later timestamp.
+            (Some(_), Some(_)) => String::new(),
+            (Some(_), None) => ", which was still on its way".to_owned(),
+        }
+    }
+}

@@ -138,7 +138,7 @@ impl Bubble<'_> {
                 None => speech.text == "Read",
             };
             return match () {
-                () if self.is_asking => Some("waits without a question mark"),
+                () if self.is_asking && !self.follows_change() => Some("waits without a question mark"),
                 // A loss outlasts the start of the next request, until something changes.
                 () if is_right || is_loss || speech.text.is_empty() && self.has_lost_write() => None,
                 () => Some("is not the pending request"),
@@ -163,6 +163,13 @@ impl Bubble<'_> {
             () if is_overtaken => Some("has outlasted a newer write"),
             () => (!is_right).then_some("is not the latest result"),
         }
+    }
+
+    /// Returns whether the user has acted since the latest result.
+    fn follows_change(&self) -> bool {
+        let Instant { run, at, .. } = self.instant;
+        let latest = run.model.results.iter().rfind(|result| result.returned <= at);
+        latest.is_some_and(|latest| run.actions.iter().any(|action| latest.returned < action.at && action.at <= at))
     }
 
     fn has_lost_write(&self) -> bool {
@@ -240,13 +247,13 @@ fn ben_has_no_answer_while_the_class_votes_on_it() {
 
 #[test]
 fn a_question_about_a_crash_keeps_its_premise() {
-    assert_eq!(bubbles_of_step::<single_leader::Spec>(2), ["Saved 2"]);
+    assert_eq!(bubbles_of_step::<single_leader::Spec>(2), ["Saved 2", "Read"]);
 }
 
 #[test]
-fn a_step_about_stale_reads_ends_with_one() {
-    let bubbles = bubbles_of_step::<families::Spec>(1);
-    assert!(bubbles.iter().any(|bubble| bubble.contains("should be")), "{bubbles:?}");
+fn the_scoreboard_keeps_a_stale_read_after_its_bubble_has_gone() {
+    let page = Page::new(&open::<families::Spec>("step=1"));
+    assert!(page.text_of(&["scoreboard"]).contains("✗ 1"), "{}", page.text_of(&["scoreboard"]));
 }
 
 fn prediction<C: Config>(id: &str) -> (Page, Page) {

@@ -72,10 +72,11 @@ impl Page {
         checks.collect()
     }
 
-    /// Returns the text within each element that has a class.
+    /// Returns the SVG text within each element that has a class.
     pub fn texts_of_each(&self, class: &str) -> Vec<String> {
         let text = |outer: usize| {
-            let inner = (outer..self.0.len()).filter(|inner| *inner == outer || is_within(&self.0, *inner, outer));
+            let inner = (outer..self.0.len())
+                .filter(|inner| self.0[*inner].name == "text" && is_within(&self.0, *inner, outer));
             inner.flat_map(|index| self.0[index].text.split_whitespace()).collect::<Vec<_>>().join(" ")
         };
         (0..self.0.len()).filter(|index| self.0[*index].has_class(class)).map(text).collect()

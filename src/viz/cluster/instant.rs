@@ -146,11 +146,12 @@ impl<'a> Instant<'a> {
         if !self.is_asking {
             return false;
         }
-        if (0..panel.requests.n_clients()).any(|other| self.pending(panel, other).is_some()) {
-            return self.pending(panel, client).is_some();
-        }
-        // A question that follows a fault is about that fault.
+        // A question that follows a fault is about that fault. A live run's clients send their requests regardless.
         let follows_fault = self.results().last().is_some_and(|latest| self.has_changed_since(latest.returned));
+        if (0..panel.requests.n_clients()).any(|other| self.pending(panel, other).is_some()) {
+            let is_incidental = follows_fault && matches!(self.run.kind, RunKind::Live { .. });
+            return !is_incidental && self.pending(panel, client).is_some();
+        }
         !follows_fault && panel.requests.next_after(self.at).is_some_and(|next| next.is_read() && next.client == client)
     }
 }

@@ -11,10 +11,14 @@ use yew::prelude::*;
 
 use self::index::{Index, SearchResults};
 use crate::content::TextBundle;
+use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::ui::widgets::placeholder;
+
+/// How many results are listed until the user asks for all. Rendering a thousand takes seconds on a phone.
+const FIRST_RESULTS: usize = 100;
 
 #[component]
 pub fn Search() -> Html {
@@ -33,6 +37,20 @@ pub fn Search() -> Html {
         })
     };
     let results = index.find(&search_text);
+    // The search for which the user asked to see everything.
+    let expanded_for = use_state(|| None::<String>);
+    let is_expanded = expanded_for.as_ref() == Some(&search_text);
+    use_effect_with((*expanded_for).clone(), |expanded_for| {
+        if expanded_for.is_some() {
+            browser::focus(&format!(".found li:nth-child({}) a", FIRST_RESULTS + 1));
+        }
+    });
+    let listed = if is_expanded { results.entries.len() } else { FIRST_RESULTS };
+    let show_all = (listed < results.entries.len()).then(|| {
+        let search_text = search_text.clone();
+        let onclick = Callback::from(move |_| expanded_for.set(Some(search_text.clone())));
+        html! { <p><button type="button" {onclick}>{ format!("Show all {}", results.entries.len()) }</button></p> }
+    });
     let summary =
         if results.entries.is_empty() && !is_loaded { String::new() } else { hits_sentence(&results, &search_text) };
     html! {
@@ -46,7 +64,7 @@ pub fn Search() -> Html {
             </p>
             <p role="status" class="meta">{ summary }</p>
             { if is_loaded { placeholder() } else { loading.view() } }
-            <ul class="found">{ for results.entries.iter().enumerate().map(|(at, entry)| html! {
+            <ul class="found">{ for results.entries.iter().take(listed).enumerate().map(|(at, entry)| html! {
                 <li key={at}>
                     <span class="kind">{ entry.kind }</span>
                     <span>
@@ -55,6 +73,7 @@ pub fn Search() -> Html {
                     </span>
                 </li>
             }) }</ul>
+            { show_all }
         </div>
     }
 }

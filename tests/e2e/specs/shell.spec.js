@@ -104,6 +104,15 @@ test("the header's search finds a term and a card, and says when there is nothin
   await expect(page.getByRole("status").filter({ hasText: "Nothing is called or mentions" })).toBeVisible();
 });
 
+test("a long list of results shows its first hundred, and the rest when asked", async ({ page }) => {
+  await open(page, "search/");
+  const found = page.getByRole("main").getByRole("listitem");
+  await expect(found).toHaveCount(100);
+  await page.getByRole("button", { name: /^Show all \d+$/ }).click();
+  await expect(found.nth(100).getByRole("link")).toBeFocused();
+  expect(await found.count()).toBeGreaterThan(500);
+});
+
 test("search results and definitions link to their term in the glossary", async ({ page }) => {
   await open(page, "search/?q=Toleration");
   await page.getByRole("main").getByRole("listitem").filter({ hasText: /^Term/ }).first().getByRole("link").click();

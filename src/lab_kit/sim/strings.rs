@@ -340,11 +340,15 @@ pub fn request(operation: &Operation) -> String {
     with_display_names(&format!("{}: {operation}", duration(operation.invoked)))
 }
 
+/// Words a condition that is a statement, which a goal wants to be true or false.
+pub fn claim(statement: &str, value: &str, now: &str) -> String {
+    if value == "yes" { statement.to_owned() } else { goal(statement, "", value, now) }
+}
+
 /// Formats a challenge condition with its current value, unless that is the one asked for:
 /// `Replicas: at most 3 (now 5)`.
 pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
     match relation {
-        "" if value == "yes" => name.to_owned(),
         "" if value == now => format!("{name}: {value}"),
         "" => format!("{name}: {value} (now {now})"),
         _ => format!("{name}: {relation} {value} (now {now})"),

@@ -24,7 +24,7 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) ->
     };
     if subject == "ap_converged" {
         let now = labels::converged(&runs.ap.stats);
-        let text = labels::goal(strings::GOAL_CONVERGED, "", value, now);
+        let text = labels::claim(strings::GOAL_CONVERGED, value, now);
         return Some(Condition { text, is_met: now == value });
     }
     if subject == "cp_slowest" {

@@ -17,7 +17,7 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
     if name == "converged" {
         let actual = labels::converged(stats);
         return Some(Condition {
-            text: labels::goal(strings::GOAL_CONVERGED, "", value, actual),
+            text: labels::claim(strings::GOAL_CONVERGED, value, actual),
             is_met: actual == value,
         });
     }

@@ -19,6 +19,7 @@
 
 mod counters;
 mod counts;
+mod essential_hops;
 mod fingerprint;
 mod lab;
 mod replica_logs;
@@ -28,6 +29,7 @@ mod side_by_side;
 
 pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
+pub use essential_hops::{Essential, essential_hops};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
@@ -38,7 +40,7 @@ pub use side_by_side::single_value_server;
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};
 pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
 pub use crate::viz::cluster::draw::participant_name;
-pub use crate::viz::cluster::hops::{labelled_hops, lost_at, message_hops};
+pub use crate::viz::cluster::hops::{lost_at, message_hops};
 pub use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};
 pub use crate::viz::cluster::view_model::{
     Band, ClientResult, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, ServerView,

@@ -20,8 +20,8 @@ use super::settings::{CapConfig, Side};
 use super::strings;
 use super::triangle::{DECLINED, Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
-    ClientResult, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
-    TimeSeries, ValueStyle, labelled_hops, single_value_server,
+    ClientResult, Essential, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
+    TimeSeries, ValueStyle, essential_hops, single_value_server,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::labels;
@@ -148,7 +148,7 @@ fn active_faults(steps: &[&Step]) -> Vec<Action> {
     active
 }
 
-fn simulate_month<P: Protocol + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
+fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
     let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: Round::default() };
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
     let run = play(setup, &[phase], LEAD_IN + MONTH + Tick(40_000), &mut |snapshot| {
@@ -165,7 +165,7 @@ fn simulate_month<P: Protocol + Clone + 'static>(protocol: P, setup: &Setup) -> 
     };
     let since = |at: Tick| Tick(at.0.saturating_sub(LEAD_IN.0));
     let hops =
-        labelled_hops(trace).into_iter().filter(|hop| hop.sent >= LEAD_IN).map(|hop| hop.map_times(since)).collect();
+        essential_hops(trace).into_iter().filter(|hop| hop.sent >= LEAD_IN).map(|hop| hop.map_times(since)).collect();
     let withdrawals = [answer(0), answer(1)];
     Month { hops, servers, withdrawals, trace: Rc::new(run.trace) }
 }

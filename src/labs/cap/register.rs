@@ -16,9 +16,9 @@ use super::settings::{CapConfig, Side};
 use super::strings;
 use super::triangle::{Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
-    ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant,
-    Speech, TimeSeries, ValueStyle, client_history, labelled_hops, participant_name, single_value_server, user_actions,
-    with_clients,
+    ClientResult, CompletedOp, Essential, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel,
+    Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
+    user_actions, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::actions::{UserAction, is_link_down};
@@ -69,7 +69,12 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
 
-fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, protocol: P, until: Tick) -> SystemRun {
+fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
+    config: &CapConfig,
+    side: Side,
+    protocol: P,
+    until: Tick,
+) -> SystemRun {
     // A refusal must arrive before its client gives up.
     let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
     let setup = Setup { n_replicas: 3, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
@@ -95,7 +100,7 @@ fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, pro
         }
         _ => true,
     };
-    let hops = labelled_hops(&trace).into_iter().filter(is_shown).collect();
+    let hops = essential_hops(&trace).into_iter().filter(is_shown).collect();
     let title = strings::heading(side);
     let (lab_data, server_names) = (Responses::from_speech(&speech), SERVER_NAMES);
     let panel = Panel {

@@ -20,9 +20,9 @@ use super::scoreboard::scoreboard;
 use super::settings::{Clients, FamiliesConfig, SITES};
 use super::strings;
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, OpStatus,
-    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history,
-    combined_fingerprint, labelled_hops, participant_name, single_value_server, trace_fingerprint,
+    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Counter, Essential, LiveLab, LiveStrings, LiveViewModel,
+    OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history,
+    combined_fingerprint, essential_hops, participant_name, single_value_server, trace_fingerprint,
 };
 use crate::lab_kit::sim::live_params::config_at;
 use crate::viz::cluster::view_model::AnyTrace;
@@ -145,7 +145,7 @@ fn phase_starts(config: &FamiliesConfig) -> Vec<Tick> {
     starts
 }
 
-fn run_design<P: Protocol + Clone + 'static>(
+fn run_design<P: Protocol<Message: Essential> + Clone + 'static>(
     config: &FamiliesConfig,
     until: Tick,
     family: Family,
@@ -169,7 +169,7 @@ fn run_design<P: Protocol + Clone + 'static>(
     let servers = with_roles(&stored, trace);
     let panel = Panel {
         title: strings::family(family),
-        hops: labelled_hops(trace),
+        hops: essential_hops(trace),
         servers,
         requests,
         speech,

@@ -1,12 +1,12 @@
 //! Converts the messages of a trace into the [`MessageHop`]s that the cluster view animates.
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::ids::Endpoint;
 use faultline_model::network::for_each_link;
 use faultline_model::protocol::Protocol;
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Recording, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 use super::view_model::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle};
 
@@ -16,27 +16,15 @@ pub fn message_hops<P: Protocol>(
     trace: &Trace<P>,
     glyph_of: impl Fn(&P::Message) -> Option<(MessageGlyph, bool)>,
 ) -> Vec<MessageHop> {
-    hops_by(trace, |_, message| glyph_of(message))
-}
-
-/// Like [`message_hops`], but derives glyphs from message labels, which the protocols name consistently.
-pub fn labelled_hops<P: Protocol>(trace: &Trace<P>) -> Vec<MessageHop> {
-    hops_by(trace, |message, _| Some((glyph_for_label(&trace.label(message))?, true)))
-}
-
-fn hops_by<P: Protocol>(
-    trace: &Trace<P>,
-    glyph_of: impl Fn(MessageId, &P::Message) -> Option<(MessageGlyph, bool)>,
-) -> Vec<MessageHop> {
-    let hop = |(number, (record, payload)): (u32, (&MessageRecord, &Payload<P::Message>))| {
+    let hop = |(record, payload): (&MessageRecord, &Payload<P::Message>)| {
         let (glyph, is_write) = match payload {
-            Payload::Peer(message) => glyph_of(MessageId(number), message)?,
+            Payload::Peer(message) => glyph_of(message)?,
             other => client_glyph(other, &trace.operations)?,
         };
         let (from, to, lost) = (to_participant(record.from), to_participant(record.to), lost_at(record, &trace.steps));
         Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used: false })
     };
-    (0..).zip(trace.journeys.iter().zip(&trace.parcels)).filter_map(hop).collect()
+    trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
 }
 
 /// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other
@@ -66,20 +54,6 @@ pub fn to_participant(endpoint: Endpoint) -> Participant {
     match endpoint {
         Endpoint::Client(client) => Participant::Client(client),
         Endpoint::Replica(replica) => Participant::Server(replica),
-    }
-}
-
-/// Returns the glyph for a server-to-server message with this label.
-fn glyph_for_label(label: &str) -> Option<MessageGlyph> {
-    let value = label.rsplit('=').next().and_then(|value| value.parse().ok());
-    match label.split(' ').next()? {
-        "Store" | "Accept" | "Keep" | "HandOff" | "Append" | "AppendEntries" | "Update" => {
-            value.map(|value| MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }))
-        }
-        "Fetch" | "Prepare" => Some(MessageGlyph::Request),
-        "Nack" => Some(MessageGlyph::Nack),
-        "Stored" | "Accepted" | "Promise" | "Fetched" | "Appended" | "Updated" => Some(MessageGlyph::Ack),
-        _ => None,
     }
 }
 

@@ -9,6 +9,7 @@ use faultline_model::tick::Tick;
 use super::narration::violations::violation_sentence;
 use super::{Experiment, strings};
 use crate::lab_kit::sim::step_editor::fork;
+use crate::viz::captions::request_name;
 use crate::viz::cluster::recorded::{Holding, Holdings};
 use crate::viz::names::Names;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
@@ -29,7 +30,7 @@ pub fn sorted_verdicts(experiment: &Experiment) -> Vec<&Verdict> {
 
 /// Returns the verdicts in display order as lines, each with the time of its first violation.
 pub fn verdict_lines(experiment: &Experiment) -> Vec<VerdictLine> {
-    let caveats = strings::caveats(experiment);
+    let caveats = strings::caveats(experiment, request_name);
     sorted_verdicts(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &caveats)).collect()
 }
 

@@ -12,7 +12,7 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
-use crate::viz::captions::{request_name, with_display_names};
+use crate::viz::captions::with_display_names;
 
 pub const ACTIONS: &str = "Add a fault or request";
 pub const LEGEND: &str = "What the colours mean";
@@ -87,7 +87,7 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
         experiment.recording.n_replicas(),
     ));
     lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.recording)));
-    lines.extend(caveats(experiment).into_iter().map(|(_, caveat)| caveat));
+    lines.extend(caveats(experiment, Operation::to_string).into_iter().map(|(_, caveat)| caveat));
     for verdict in experiment.verdicts().iter() {
         let spelled_out = verdict.violations.iter().take(VIOLATIONS_MAX);
         lines.extend(spelled_out.map(|violation| violation.sentence(operations)));
@@ -95,13 +95,13 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
     lines
 }
 
-/// Returns caveats that prevent a verdict from being read as more than it says.
-pub fn caveats(experiment: &Experiment) -> Vec<(Property, String)> {
+/// Returns caveats that prevent a verdict from being read as more than it says. `name` names a request.
+pub fn caveats(experiment: &Experiment, name: fn(&Operation) -> String) -> Vec<(Property, String)> {
     let (operations, mut caveats) = (experiment.recording.operations(), Vec::new());
     let unreachable = experiment.unreachable_writes();
     if !unreachable.is_empty() {
         let named: Vec<String> =
-            unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(request_name).collect();
+            unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(name).collect();
         caveats.push((
             Property::NoAckedWriteLost,
             format!("Out of reach, and not lost: {}. {UNREACHABLE_NOTE}", named.join(", ")),

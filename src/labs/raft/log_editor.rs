@@ -231,7 +231,7 @@ impl Editor {
                     { dynamic_text(format!("Play on: {} times out first", name(candidate))) }
                 </button>
                 <div class="fields">{ self.examples() }{ field(&self.session, "servers") }</div>
-                <button type="button" class="leave" onclick={leave}>{ "Back to the running cluster" }</button>
+                <button type="button" class="leave" onclick={leave}>{ "Start a running cluster" }</button>
             </div>
         }
     }

@@ -107,8 +107,11 @@ impl LiveLab for LeaderConfig {
 
     fn explain_settings(&self) -> String {
         match self.acks {
+            0 if self.followers == 1 => "Asynchronous, and no failover: one follower is no majority of two.".to_owned(),
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
-            acks if acks < self.followers => "Semi-synchronous: writes take longer, but survive the leader.".to_owned(),
+            acks if acks < self.followers => {
+                "Semi-synchronous: new writes take longer, but survive the leader.".to_owned()
+            }
             _ => "Synchronous: every follower must confirm, so one crash blocks all writes.".to_owned(),
         }
     }

@@ -246,6 +246,16 @@ mod tests {
     use crate::viz::cluster::view_model::Quorums;
 
     #[test]
+    fn a_read_after_a_write_that_timed_out_is_not_called_the_latest_value() {
+        let query = "live=400ms&r=1&lat=6ms..7ms&timeout=24ms\
+            &do=165.7 crash r0;174.6 crash r1;241.1 restart r0;248.5 restart r1";
+        let report =
+            crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(query));
+        let report = report.expect("the run is live");
+        assert!(report.contains("B replied first, with 5. The last write failed, so reads may or may not"), "{report}");
+    }
+
+    #[test]
     fn reads_are_stale_only_without_overlap_and_tags_match_the_quorum_sizes() {
         for (r, w) in [(1, 1), (1, 2), (2, 1), (2, 2), (3, 1), (3, 2)] {
             let query = format!("live=1s&r={r}&w={w}&lat=6ms..7ms&timeout=24ms&do=0+partition+c0+|+r2");

@@ -46,6 +46,8 @@ pub struct Round {
     /// The value written or read.
     value: String,
     missed: Option<MissedWrite>,
+    /// Whether the latest write before this request ended without a quorum, so that only some servers may have it.
+    follows_failed_write: bool,
 }
 
 #[derive(Clone)]
@@ -118,7 +120,12 @@ impl QuorumTrace<'_> {
             let sender = coordinator.map_or(Endpoint::Client(write.client), |_| Endpoint::Replica(write.replica));
             MissedWrite { value: self.value_of(write), sender, fate: to_first.map(|(_, fate)| *fate) }
         });
-        Round { operation: operation.clone(), coordinator, n_needed, replies, value: self.value_of(operation), missed }
+        let earlier = &self.trace.operations[..operation.id.0 as usize];
+        let write = earlier.iter().rfind(|it| it.action.is_write() && it.key == operation.key);
+        let follows_failed_write =
+            write.is_some_and(|it| !it.outcome.is_done() && it.returned.is_some_and(|at| at <= operation.invoked));
+        let value = self.value_of(operation);
+        Round { operation: operation.clone(), coordinator, n_needed, replies, value, missed, follows_failed_write }
     }
 
     /// Returns a coordinating replica's reply to itself, for which it sends no message.

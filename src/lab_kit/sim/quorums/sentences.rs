@@ -61,6 +61,9 @@ impl Round {
                     "{behind} returned {old} and {current} returned {value}. {client} keeps the newer value, {value}."
                 )
             }
+            (None, _) if self.follows_failed_write => {
+                format!("{servers} {replied}, with {value}. The last write failed, so reads may or may not see it.")
+            }
             (None, _) => format!("{servers} {replied}, with the latest value: {value}."),
         }
     }

@@ -19,6 +19,7 @@ use crate::lab_kit::sim::live_params::phases;
 use crate::labs::{cap, families, membership, multi_leader, quorum, raft, single_leader};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::caption::{CaptionOptions, caption};
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::instant::{Instant, RunKind, UNKNOWN};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, SecondLine, Speech};
 
@@ -85,7 +86,7 @@ fn check<C: LiveLab>() {
             }
             let instant = Instant::at(&run, at, false);
             check_caption::<C>(&instant, rng.random(), &context);
-            check_counters::<C>(&instant, &histories.concat(), &context);
+            check_counters(config.summariser(), &instant, &histories.concat(), &context);
         }
     }
 }
@@ -211,11 +212,11 @@ fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, con
     }
 }
 
-fn check_counters<C: LiveLab>(instant: &Instant, history: &[Operation], context: &str) {
+fn check_counters(summarise: Summarise, instant: &Instant, history: &[Operation], context: &str) {
     let (at, model) = (instant.at, &instant.run.model);
     let marks: Vec<_> = model.results.iter().filter(|result| result.returned <= at).cloned().collect();
-    let counters = C::summarise_results(instant.results(), at);
-    assert_eq!(counters, C::summarise_results(&marks, at), "{context}");
+    let counters = summarise(instant.results(), at);
+    assert_eq!(counters, summarise(&marks, at), "{context}");
     let ended = || history.iter().filter(|operation| operation.returned.is_some_and(|returned| returned <= at));
     for (text, _) in counters {
         let text = strip_terms(&text);
@@ -223,7 +224,7 @@ fn check_counters<C: LiveLab>(instant: &Instant, history: &[Operation], context:
         let expected = match noun.trim_end_matches('s') {
             "request" => ended().count(),
             "timeout" => ended().filter(|operation| !operation.outcome.is_done()).count(),
-            "failed request" => {
+            "refusal" => {
                 ended().filter(|it| matches!(it.outcome, Outcome::Refused { .. } | Outcome::Failed { .. })).count()
             }
             "stale read" => marks.iter().filter(|mark| mark.status == OpStatus::Anomaly).count(),

@@ -104,7 +104,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let can_act = can_act && !(layout.is_asking() && layout.mode.is_challenges());
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
-    let stage = match (&live, &finite) {
+    let with_rule = |stage: Stage, slots| (C::RULE.map(|rule| stage.rule(rule)), stage.view(slots));
+    let (rule, stage) = match (&live, &finite) {
         (Some(run), _) => {
             let steps = &session.config.scenario().steps;
             let menu = match selection.selected {
@@ -116,14 +117,17 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
                 ),
                 _ => placeholder(),
             };
-            page.live_stage(run, &current.config, input).view(StageSlots { menu, scrubber: None, tools: page.tools() })
+            with_rule(
+                page.live_stage(run, &current.config, input),
+                StageSlots { menu, scrubber: None, tools: page.tools() },
+            )
         }
         (None, Ok(finite)) => {
             let menu = sim_page.as_ref().map_or_else(placeholder, |sim_page| action_menu.render(sim_page));
             let scrubber = Some((finite.scrubber)(playhead));
-            page.finite_stage(finite, input).view(StageSlots { menu, scrubber, tools: page.tools() })
+            with_rule(page.finite_stage(finite, input), StageSlots { menu, scrubber, tools: page.tools() })
         }
-        (None, Err(loading)) => html! { <div class="squared unfinished">{ loading.clone() }</div> },
+        (None, Err(loading)) => (None, html! { <div class="squared unfinished">{ loading.clone() }</div> }),
     };
     let fingerprint = || match &finite {
         Ok(finite) if live.is_none() => (finite.fingerprint)(),
@@ -138,7 +142,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         stage,
         playhead: Some(playhead.clone()),
         play: legend(),
-        controls: html! { <Memo {memo_key} view={Callback::from(move |()| controls(&current))} /> },
+        controls: html! { <><Memo {memo_key} view={Callback::from(move |()| controls(&current))} />{ for rule }</> },
         below: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
         ..PageSlots::default()
     };
@@ -345,7 +349,7 @@ impl<C: LiveLab> Page<C> {
             time_scale: strings.time_scale as f64,
             is_narrow,
             describe_change: C::describe_change,
-            summarise: C::summarise_results,
+            summarise: self.config().summariser(),
             on_advance: self.handler(|page, ()| page.leave_finished_step()),
         }
     }
@@ -363,7 +367,7 @@ impl<C: LiveLab> Page<C> {
             time_scale,
             is_narrow: self.layout.viewport.is_narrow,
             describe_change: C::describe_change,
-            summarise: C::summarise_results,
+            summarise: self.config().summariser(),
             on_advance: Callback::noop(),
         }
     }

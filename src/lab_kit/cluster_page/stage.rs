@@ -13,9 +13,10 @@ use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
 use crate::viz::cluster::instant::Instant;
-use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Participant};
+use crate::viz::cluster::view_model::{ClusterRun, Participant};
 use crate::viz::names::Names;
 use crate::viz::playback::{PlaySegment, Playhead, animated};
 
@@ -24,9 +25,6 @@ const NOW: &str = "Back to now";
 const REPLAY_MAX_US: f64 = 16_000.0;
 /// The playback speeds in the order in which the button offers them: quarters of the normal speed, and their label.
 const SPEEDS: [(u64, &str); 5] = [(4, "1×"), (8, "2×"), (16, "4×"), (1, "¼×"), (2, "½×")];
-
-/// Summarises client results as fragments, each flagged if it reports an anomaly.
-type Summarise = fn(&[ClientResult], Tick) -> Vec<(String, bool)>;
 
 /// A visit to an earlier moment of the run.
 #[derive(Clone, Copy, Default)]
@@ -74,6 +72,12 @@ impl Stage {
             html! { <div {class}>{ self.canvas.view(at) }{ self.caption(at) }{ self.history(at) }</div> }
         });
         html! { <div class="living">{ sheet }{ slots.menu }{ transport }</div> }
+    }
+
+    /// Renders a rule about the picture, which follows the playhead.
+    pub fn rule(&self, rule: fn(&Canvas, Tick) -> Html) -> Html {
+        let canvas = self.canvas.clone();
+        animated(&self.playhead, move |at| rule(&canvas, at))
     }
 
     fn caption(&self, at: Tick) -> Html {

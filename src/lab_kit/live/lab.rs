@@ -6,8 +6,8 @@ use faultline_model::tick::Tick;
 
 use super::counters::Counter;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::clients::summarise_ops;
+use crate::viz::cluster::canvas::{Canvas, OverlayContext};
+use crate::viz::cluster::clients::{Summarise, summarise_ops};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, OpStatus};
@@ -69,6 +69,9 @@ pub trait LiveLab: SimConfig {
     /// Describes a setting change as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);
 
+    /// Renders a sentence under the controls about what the picture shows at a time.
+    const RULE: Option<fn(&Canvas, Tick) -> Html> = None;
+
     /// Draws the lab's own elements into the picture, such as the corners of the CAP triangle.
     fn overlay(_: &OverlayContext) -> Html {
         Html::default()
@@ -101,8 +104,8 @@ pub trait LiveLab: SimConfig {
         }
     }
 
-    /// Summarises the results so far as short fragments, each flagged if it reports an anomaly.
-    fn summarise_results(results: &[ClientResult], now: Tick) -> Vec<(String, bool)> {
-        summarise_ops(results, now)
+    /// Returns the function that words the counters under the picture.
+    fn summariser(&self) -> Summarise {
+        summarise_ops
     }
 }

@@ -18,7 +18,8 @@ use faultline_model::world::Setup;
 use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use super::strings;
-use super::triangle::{DECLINED, Responses, UNAVAILABLE};
+use super::triangle::UNAVAILABLE;
+use super::verdict::{Reply, Response, Responses};
 use crate::lab_kit::live::{
     ClientResult, Essential, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
     TimeSeries, ValueStyle, essential_hops, single_value_server,
@@ -38,6 +39,8 @@ const ANA_WITHDRAWS_AT: Tick = Tick(2_000);
 const BEN_WITHDRAWS_AT: Tick = Tick(26_000);
 /// The balance at the start of each month.
 const BALANCE: i64 = 100;
+/// The servers that Ana and Ben use.
+const HOMES: [u8; 2] = [0, 1];
 /// The banks, in display order.
 const BANKS: [Side; 2] = [Side::Cp, Side::Ap];
 
@@ -46,19 +49,14 @@ pub fn simulate(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel {
     let config = &phases[0].1;
     let mut cache: BTreeMap<String, Rc<[Month; 2]>> = BTreeMap::new();
     let mut all = MonthsBuilder::default();
-    for (panel, _) in &mut all.panels {
-        panel.tally.push(Tick::ZERO, ("0".to_owned(), "paid out".to_owned(), false));
-    }
     let mut from = Tick::ZERO;
     while from <= until {
         let each = phases.iter().rev().find(|(since, _)| *since <= from).map_or(config.each, |(_, config)| config.each);
         let months = cache
             .entry(config.month_steps(from, each))
             .or_insert_with_key(|steps| Rc::new(BANKS.map(|side| config.run_month(side, steps))));
-        // Both totals change at the same moment, so that they can be compared.
-        let settled = months.iter().flat_map(|month| month.withdrawals).map(Withdrawal::at).max().unwrap_or_default();
         for (bank, month) in months.iter().enumerate() {
-            all.add(bank, (from, from + settled), each, month);
+            all.add(bank, from, each, month);
         }
         from = from + MONTH;
     }
@@ -180,20 +178,28 @@ fn withdrawal(operation: &Operation) -> Withdrawal {
     }
 }
 
+/// Returns the line under a bank's name, once it has paid out this much in the current month.
+fn tally(paid: i64) -> (String, String, bool) {
+    let rest = match paid - BALANCE {
+        ..=0 => format!("of {BALANCE} paid out this month"),
+        overdraft => format!("paid out · overdrawn by {overdraft}"),
+    };
+    (paid.to_string(), rest, paid > BALANCE)
+}
+
 /// Accumulates the months of both banks into a view model.
 #[derive(Default)]
 struct MonthsBuilder {
     panels: [(Panel, SpeechBuilder); 2],
     /// Each result with its explanation.
     results: Vec<(ClientResult, String)>,
-    /// Per bank: the total paid out, the total overdraft and the number of refusals.
-    totals: [(i64, i64, u32); 2],
+    responses: [Vec<Response>; 2],
     traces: Vec<AnyTrace>,
 }
 
 impl MonthsBuilder {
-    /// Adds a month that begins at `from`, and whose totals are shown from `settled` on.
-    fn add(&mut self, bank: usize, (from, settled): (Tick, Tick), each: u32, month: &Month) {
+    /// Adds a month that begins at `from`.
+    fn add(&mut self, bank: usize, from: Tick, each: u32, month: &Month) {
         let each = i64::from(each);
         let (panel, builder) = &mut self.panels[bank];
         let within = month.hops.iter().filter(|hop| hop.sent < MONTH);
@@ -219,16 +225,26 @@ impl MonthsBuilder {
             panel.requests.push(RequestSpan { client, kind: RequestKind::Update, key, invoked, returned });
             let who = ["Ana", "Ben"][usize::from(client)];
             let got = |style, expression| Speech::with_value("Got", each, style, expression);
+            let reply = match outcome {
+                Withdrawal::Paid(_) if paid + each > BALANCE => Reply::Stale,
+                Withdrawal::Paid(_) | Withdrawal::Declined(..) => Reply::Correct,
+                Withdrawal::Refused(_) => Reply::Refused,
+                Withdrawal::TimedOut(_) => Reply::TimedOut,
+            };
+            let (server, returned) = (HOMES[usize::from(client)], from + outcome.at());
+            self.responses[bank].push(Response { client, server, is_read: true, invoked, returned, reply });
             let (speech, term, clause) = match outcome {
-                Withdrawal::Paid(_) if paid + each > BALANCE => (
+                Withdrawal::Paid(_) if reply == Reply::Stale => (
                     got(ValueStyle::Anomalous, Expression::Bad),
                     Some(&labels::STALE_READ),
                     format!("paid {who} {each} from a stale balance"),
                 ),
                 Withdrawal::Paid(_) => (got(ValueStyle::Latest, Expression::Good), None, format!("paid {who} {each}")),
-                Withdrawal::Declined(_, left) => {
-                    (Speech::from_text(DECLINED, Expression::Calm), None, format!("declined {who} (only {left} left)"))
-                }
+                Withdrawal::Declined(_, left) => (
+                    Speech::from_text("Declined", Expression::Calm),
+                    None,
+                    format!("declined {who} (only {left} left)"),
+                ),
                 Withdrawal::Refused(_) => (
                     Speech::from_text("Refused", Expression::Bad),
                     Some(&UNAVAILABLE),
@@ -246,17 +262,12 @@ impl MonthsBuilder {
             builder.say(client, from + outcome.at(), Speech { term, ..speech });
         }
         let returned = from + month.withdrawals.map(Withdrawal::at).into_iter().max().unwrap_or_default();
-        let (sum, overdraft, n_refused) = &mut self.totals[bank];
-        *sum += paid;
-        *overdraft += (paid - BALANCE).max(0);
-        *n_refused += n_failed;
-        let rest = match (*overdraft, *n_refused) {
-            (0, 0) => "paid out".to_owned(),
-            (0, 1) => "paid out · 1 failed request".to_owned(),
-            (0, n) => format!("paid out · {n} failed requests"),
-            (overdraft, _) => format!("paid out · overdrawn by {overdraft}"),
-        };
-        panel.tally.push(settled, (sum.to_string(), rest, *overdraft > 0));
+        let mut payments: Vec<Tick> =
+            month.withdrawals.iter().filter(|it| matches!(it, Withdrawal::Paid(_))).map(|it| it.at()).collect();
+        payments.sort_unstable();
+        for (n, at) in (0..).zip([Tick::ZERO].into_iter().chain(payments)) {
+            panel.tally.push(from + at, tally(n * each));
+        }
         let status = match paid {
             0 => OpStatus::Failed,
             paid if paid > BALANCE => OpStatus::Anomaly,
@@ -283,14 +294,15 @@ impl MonthsBuilder {
 
     /// Builds the view model of the banks in `shown`.
     fn build(self, shown: &[Side]) -> LiveViewModel {
-        let MonthsBuilder { panels, mut results, traces, .. } = self;
-        let panel = |((panel, builder), side): ((Panel, SpeechBuilder), Side)| {
+        let MonthsBuilder { panels, mut results, responses, traces } = self;
+        let panel = |(((panel, builder), responses), side): (((Panel, SpeechBuilder), Vec<Response>), Side)| {
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
-            (panel.lab_data, panel.server_names) = (Responses::from_speech(&panel.speech), SERVER_NAMES);
+            (panel.lab_data, panel.server_names) = (Responses::lab_data(side, &HOMES, responses), SERVER_NAMES);
             sort_by_time(&mut panel.hops, |hop| hop.sent);
             panel
         };
-        let panels = panels.into_iter().zip(BANKS).filter(|(_, side)| shown.contains(side)).map(panel).collect();
+        let panels = panels.into_iter().zip(responses).zip(BANKS);
+        let panels = panels.filter(|(_, side)| shown.contains(side)).map(panel).collect();
         results.retain_mut(|(result, _)| {
             let row = shown.iter().position(|side| *side == BANKS[usize::from(result.row)]);
             row.inspect(|row| result.row = *row as u8).is_some()

@@ -1,16 +1,14 @@
-//! The CAP lab's controls beside the picture: the system, the network, and what the theorem says about them.
+//! The CAP lab's controls beside the picture: the system and the network.
 
 use faultline_model::scenario::Action;
 use yew::prelude::*;
 
 use super::settings::{CapConfig, Show, Side, Workload};
-use super::triangle::is_partitioned;
+use super::verdict::{has_cut_link, is_partitioned};
 use crate::lab_kit::controls::{basic_fields, wrapper_classes};
-use crate::lab_kit::live::{Participant, UserActionKind};
+use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::session::Session;
-use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
-use crate::viz::cluster::actions::is_link_down;
 use crate::viz::cluster::view_model::NEVER;
 
 /// Renders the controls.
@@ -19,8 +17,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     let is_live = config.scenario.live.until.is_some();
     let n_servers = if is_live { 3 } else { config.nodes };
     let is_split = is_partitioned(actions, NEVER, n_servers);
-    let servers = || (0..n_servers).map(Participant::Server);
-    let is_healthy = !servers().any(|one| servers().any(|other| is_link_down(actions, NEVER, one, other)));
+    let is_healthy = !has_cut_link(actions, NEVER, n_servers);
     let sides = if is_live { config.show.live_sides() } else { config.show.sides() };
     let system = |name, value: &'static str, show: Show| {
         let session = session.clone();
@@ -44,21 +41,12 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
         network("Healthy", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
         network("Partitioned", is_split, Action::Partition(partition)),
     ];
-    let (choice, reason) = match (is_split, sides) {
-        (false, _) if is_healthy => ("C and A", "Without a partition, a system can offer both."),
-        (false, _) => ("C and A", "A link is cut, but the running servers are still connected."),
-        (true, [Side::Cp]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and may lose A."),
-        (true, [Side::Ap]) => ("C or A", "During a [partition](term:network-partition), AP keeps A and may lose C."),
-        (true, [Side::Cp, _]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and AP keeps A."),
-        (true, _) => ("C or A", "During a [partition](term:network-partition), no system can guarantee both."),
-    };
     let amount = (is_live && config.workload == Workload::Bank).then(|| basic_fields(session, "", &["each"]));
     html! {
         <>
             <div class={wrapper_classes(session, "side")} data-setting="side" data-key="side">{ switch("System", systems) }</div>
             <div class="setting" data-key="do">{ switch("Network", networks) }</div>
             <div>{ for amount }</div>
-            <p class={classes!("working", is_split.then_some("lit"))}><b>{ choice }</b><span>{ with_terms(reason) }</span></p>
         </>
     }
 }

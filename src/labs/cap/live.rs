@@ -8,13 +8,14 @@ use yew::Html;
 
 use super::layout::cluster_layout;
 use super::settings::{CapConfig, Side, Workload};
-use super::triangle::{self, is_partitioned};
-use super::{bank, register, strings};
+use super::verdict::is_partitioned;
+use super::{bank, register, rule, strings, triangle};
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Counter, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     combined_fingerprint, streak, trace_fingerprint,
 };
-use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::canvas::{Canvas, OverlayContext};
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 
 const GUARANTEES: &[Guarantee] = &[
@@ -43,6 +44,7 @@ const BANK: LiveStrings = LiveStrings {
 
 impl LiveLab for CapConfig {
     const STRINGS: &'static LiveStrings = &REGISTER;
+    const RULE: Option<fn(&Canvas, Tick) -> Html> = Some(rule::rule_box);
     const SETTING_KEYS: &'static [&'static str] = &["each"];
     const COUNTERS: &'static [Counter] = &[
         ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
@@ -100,22 +102,32 @@ impl LiveLab for CapConfig {
         (format!("From next month, Ana and Ben each withdraw {value}."), format!("{value} each"))
     }
 
-    fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        let count = |matches: fn(&&ClientResult) -> bool| results.iter().filter(matches).count();
-        let problems = [
-            (count(|result| result.has_refusal), "failed request", "cp"),
-            (count(|result| result.status == OpStatus::Anomaly), "stale read", "stale-read"),
-        ];
-        let mut parts = Vec::new();
-        for (n, noun, term) in problems {
-            parts.extend((!parts.is_empty()).then(|| (" · ".to_owned(), false)));
-            parts.push(match n {
-                0 => (format!("no {noun}s"), false),
-                n => (format!("[{n} {noun}{}](term:{term})", if n == 1 { "" } else { "s" }), true),
-            });
+    fn summariser(&self) -> Summarise {
+        match (self.workload, self.scenario.live.until) {
+            (Workload::Bank, Some(_)) => |months, _| {
+                let failed = ["month with a failed request", "months with a failed request"];
+                counters(months, [failed, ["overdraft", "overdrafts"]])
+            },
+            _ => |results, _| counters(results, [["refusal", "refusals"], ["stale read", "stale reads"]]),
         }
-        parts
     }
+}
+
+/// Counts the failures and the anomalies. Each has a noun in the singular and the plural.
+fn counters(results: &[ClientResult], [failures, anomalies]: [[&str; 2]; 2]) -> Vec<(String, bool)> {
+    let part = |matches: fn(&&ClientResult) -> bool, [one, many]: [&str; 2], term: &str| match results
+        .iter()
+        .filter(matches)
+        .count()
+    {
+        0 => (format!("no {many}"), false),
+        n => (format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true),
+    };
+    vec![
+        part(|result| result.has_refusal, failures, "cp"),
+        (" · ".to_owned(), false),
+        part(|result| result.status == OpStatus::Anomaly, anomalies, "stale-read"),
+    ]
 }
 
 /// Returns the index of the system with this title, if it is displayed.

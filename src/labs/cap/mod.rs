@@ -13,11 +13,13 @@ mod live;
 mod numbers;
 mod panels;
 mod register;
+mod rule;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
 mod triangle;
+mod verdict;
 mod view;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};

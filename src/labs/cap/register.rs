@@ -14,7 +14,8 @@ use faultline_model::world::Setup;
 use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use super::strings;
-use super::triangle::{Responses, UNAVAILABLE};
+use super::triangle::UNAVAILABLE;
+use super::verdict::{Reply, Response, Responses};
 use crate::lab_kit::live::{
     ClientResult, CompletedOp, Essential, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel,
     Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
@@ -102,11 +103,11 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
     };
     let hops = essential_hops(&trace).into_iter().filter(is_shown).collect();
     let title = strings::heading(side);
-    let (lab_data, server_names) = (Responses::from_speech(&speech), SERVER_NAMES);
+    let lab_data = Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect());
     let panel = Panel {
         title,
         lab_data,
-        server_names,
+        server_names: SERVER_NAMES,
         hops,
         servers,
         newest: history.newest,
@@ -115,6 +116,17 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
         ..Panel::default()
     };
     SystemRun { side, panel, ops, trace: Rc::new(trace) }
+}
+
+fn response((op, result): &(CompletedOp, ClientResult)) -> Response {
+    let reply = match op.status {
+        OpStatus::Ok => Reply::Correct,
+        OpStatus::Anomaly => Reply::Stale,
+        OpStatus::Failed if result.has_refusal => Reply::Refused,
+        OpStatus::Failed => Reply::TimedOut,
+    };
+    let (client, &ClientResult { is_read, invoked, returned, .. }) = (op.client, result);
+    Response { client, server: COORDINATORS[usize::from(client)], is_read, invoked, returned, reply }
 }
 
 /// Returns the workload: a slot for Ana's write, then a slot for Ben's read.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::{Command, Outcome};
+use faultline_model::history::{Command, Operation, Outcome};
 use yew::prelude::*;
 
 use super::controls::controls;
@@ -11,18 +11,16 @@ use super::run::{CapRun, SideRun};
 use super::settings::{CapConfig, Side};
 use super::strings;
 use super::tabs;
-use super::triangle::{Response, Responses};
+use super::verdict::{Reply, Response, Responses};
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::live::TimeSeries;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
-use crate::viz::cluster::view_model::LabData;
 
 cluster_spec! {
     pub static PAGE: CapConfig = {
@@ -37,42 +35,39 @@ cluster_spec! {
 
 /// Runs a finite scenario, and makes room in each layout for the C/A/P diagram.
 pub fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
-    let mut finite = FiniteRun::new(systems(config, &CapRun::new(config)), *is_narrow);
+    let run = CapRun::new(config);
+    let mut finite = FiniteRun::new(systems(config, &run), *is_narrow);
     let is_beside = finite.layouts.len() == 1 && !is_narrow;
     let (width, height) = if is_beside { Arrangement::Beside } else { Arrangement::Below }.extra_size();
     for layout in &mut finite.layouts {
         let size = &mut Rc::make_mut(layout).size;
         *size = (size.0 + width, size.1 + height);
     }
-    for (index, system) in finite.systems.clone().iter().enumerate() {
-        finite.panel_mut(index).lab_data = LabData::new(responses(&system.experiment));
+    for (index, system) in run.sides.iter().enumerate() {
+        finite.panel_mut(index).lab_data = Responses::lab_data(system.side, &[], responses(&system.stats.experiment));
     }
     finite
 }
 
 /// Returns what each response of a finished run says about consistency and availability.
-fn responses(experiment: &Experiment) -> Responses {
-    let (operations, violating) = (experiment.recording.operations(), experiment.violating_ops());
-    let mut events = Vec::new();
-    for operation in operations {
-        let Some(returned) = operation.returned else { continue };
-        let is_refused = matches!(operation.outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
-        events.push((returned, operation.client, if is_refused { Response::Refused } else { Response::Harmless }));
-        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && operation.outcome.is_answer()) {
-            let response = if matches!(operation.action, Command::Read | Command::Withdraw(_)) {
-                Response::Stale
-            } else {
-                Response::LostWrite
-            };
-            events.push((returned.max(*at), operation.client, response));
+fn responses(experiment: &Experiment) -> Vec<Response> {
+    let (mut responses, violating) = (Vec::new(), experiment.violating_ops());
+    for operation in experiment.recording.operations() {
+        let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
+        let reply = match &operation.outcome {
+            Outcome::Refused { .. } | Outcome::Failed { .. } => Reply::Refused,
+            outcome if outcome.is_answer() => Reply::Correct,
+            _ => Reply::TimedOut,
+        };
+        let is_read = matches!(operation.action, Command::Read | Command::Withdraw(_));
+        let response = Response { client, server, is_read, invoked, returned, reply };
+        responses.push(response);
+        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && reply == Reply::Correct) {
+            let reply = if is_read { Reply::Stale } else { Reply::LostWrite };
+            responses.push(Response { returned: returned.max(*at), reply, ..response });
         }
     }
-    events.sort_by_key(|(at, ..)| *at);
-    let mut clients = vec![TimeSeries::default(); experiment.recording.n_clients().into()];
-    for (at, client, response) in events {
-        clients[usize::from(client)].push(at, response);
-    }
-    Responses(clients)
+    responses
 }
 
 /// Returns the displayed systems.

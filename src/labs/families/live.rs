@@ -25,6 +25,7 @@ use crate::lab_kit::live::{
     combined_fingerprint, essential_hops, participant_name, single_value_server, trace_fingerprint,
 };
 use crate::lab_kit::sim::live_params::config_at;
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::ClusterRun;
 
@@ -116,8 +117,8 @@ impl LiveLab for FamiliesConfig {
         }
     }
 
-    fn summarise_results(_: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        vec![("Each server is in its own data centre.".to_owned(), false)]
+    fn summariser(&self) -> Summarise {
+        |_, _| vec![("Each server is in its own data centre.".to_owned(), false)]
     }
 }
 

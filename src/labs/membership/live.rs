@@ -23,6 +23,7 @@ use crate::lab_kit::live::{
 };
 use crate::ui::format::milliseconds;
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::time_order::sort_by_time;
@@ -161,15 +162,20 @@ impl LiveLab for MembershipConfig {
         }]
     }
 
-    fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        let latest = results.iter().rev().find_map(|result| result.values[0]);
-        let detection = latest.map_or_else(|| "No crash detected".to_owned(), |ms| format!("Detection time {ms} ms"));
-        let false_positives = match results.iter().filter(|result| result.status == OpStatus::Anomaly).count() {
-            0 => ("no false positives".to_owned(), false),
-            n => (format!("[{n} false positive{}](term:false-positive)", if n == 1 { "" } else { "s" }), true),
-        };
-        vec![(detection + " · ", false), false_positives]
+    fn summariser(&self) -> Summarise {
+        summarise
     }
+}
+
+/// Gives the latest detection time, and counts the false positives.
+fn summarise(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
+    let latest = results.iter().rev().find_map(|result| result.values[0]);
+    let detection = latest.map_or_else(|| "No crash detected".to_owned(), |ms| format!("Detection time {ms} ms"));
+    let false_positives = match results.iter().filter(|result| result.status == OpStatus::Anomaly).count() {
+        0 => ("no false positives".to_owned(), false),
+        n => (format!("[{n} false positive{}](term:false-positive)", if n == 1 { "" } else { "s" }), true),
+    };
+    vec![(detection + " · ", false), false_positives]
 }
 
 /// Returns whether a result is a crash that was detected with a timeout of three to four heartbeat intervals.

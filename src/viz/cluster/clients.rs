@@ -163,6 +163,9 @@ fn describe_response(op: &CompletedOp) -> (Speech, String) {
     }
 }
 
+/// Summarises client results up to a time as fragments, each flagged if it reports an anomaly.
+pub type Summarise = fn(&[ClientResult], Tick) -> Vec<(String, bool)>;
+
 /// Counts the requests and what went wrong with them. Each fragment may link a glossary term, and is flagged if it
 /// reports an anomaly.
 pub fn summarise_ops(results: &[ClientResult], now: Tick) -> Vec<(String, bool)> {

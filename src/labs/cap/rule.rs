@@ -1,0 +1,53 @@
+//! The rule box beside the picture, which says what the triangles show.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::verdict::{Corner, Network, Reply, Verdict};
+use crate::ui::memo::memo;
+use crate::ui::term::with_terms;
+use crate::viz::cluster::canvas::Canvas;
+
+/// Renders the rule for the systems on screen.
+pub fn rule_box(canvas: &Canvas, at: Tick) -> Html {
+    let instant = &canvas.instant(at);
+    let systems = canvas.run.model.panels.iter().zip(&canvas.layouts);
+    let verdicts = systems.filter_map(|(panel, layout)| Verdict::at(instant, panel, layout.servers.len() as u8));
+    let verdicts: Vec<Verdict> = verdicts.collect();
+    let is_split = verdicts.iter().any(|verdict| verdict.network == Network::Partitioned);
+    memo((rule(&verdicts), is_split), |&((title, reason), is_split)| {
+        html! { <p class={classes!("working", is_split.then_some("lit"))}><b>{ title }</b><span>{ with_terms(reason) }</span></p> }
+    })
+}
+
+/// Returns the title and the reason. Of several systems, it describes the harm that any of them has done.
+fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
+    let inconsistent = verdicts.iter().find(|it| matches!(it.consistency, Corner::Lost(..)));
+    let unavailable = verdicts.iter().find(|it| matches!(it.availability, Corner::Lost(..)));
+    let network = inconsistent.or(unavailable).or(verdicts.first()).map(|verdict| verdict.network);
+    let keeps_both = |it: &Verdict| it.consistency == Corner::Kept && it.availability == Corner::Kept;
+    match (inconsistent, unavailable, network.unwrap_or(Network::Connected)) {
+        (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system has refused and been wrong too."),
+        (Some(_), Some(_), _) => ("C or A", "One system has refused, and the other has been wrong."),
+        (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
+        (None, Some(_), Network::Healed) => ("A lost", "The request began before the partition healed."),
+        (None, Some(_), Network::Crashed(2..)) => {
+            ("A lost", "To the servers that are left, crashes look like a partition.")
+        }
+        (None, Some(_), _) => ("A lost", "A running server could not reach enough of the others in time."),
+        (None, None, Network::Partitioned) => {
+            ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")
+        }
+        _ if verdicts.iter().all(keeps_both) => ("C and A", "Without a partition, a system can offer both."),
+        (None, None, Network::Crashed(_)) => ("Not tested", "A crash is not a partition. Only running servers count."),
+        _ => ("Not tested", "Further requests will show what holds."),
+    }
+}
+
+fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
+    match (corner, network) {
+        (Corner::Lost(_, Reply::LostWrite), _) => "An acknowledged write has been lost.",
+        (_, Network::Partitioned | Network::Healed) => "A server answered without hearing from the other side.",
+        _ => "No partition: a server answered before the write had reached it.",
+    }
+}

@@ -1,0 +1,247 @@
+//! Which of C, A and P a system shows at one instant. The triangle and the rule box both ask here.
+//!
+//! A failure counts if its request ended after the last fault or repair, and a success only if it also began after
+//! it. In a live run, each client's latest request is judged; in a finite one, all of them.
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+
+use super::settings::Side;
+use crate::lab_kit::live::{Panel, Participant, UserActionKind};
+use crate::viz::cluster::actions::{UserAction, fault_labels, is_link_down};
+use crate::viz::cluster::instant::Instant;
+use crate::viz::cluster::view_model::LabData;
+use crate::viz::time_order::sort_by_time;
+
+/// How a request ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reply {
+    Correct,
+    Stale,
+    /// The write was acknowledged, and has now been lost.
+    LostWrite,
+    Refused,
+    TimedOut,
+}
+
+/// A finished request.
+#[derive(Debug, Clone, Copy)]
+pub struct Response {
+    pub client: u8,
+    pub server: u8,
+    /// Whether the answer depends on the stored value.
+    pub is_read: bool,
+    pub invoked: Tick,
+    pub returned: Tick,
+    pub reply: Reply,
+}
+
+/// What a system has done with its requests. It is the lab data of a panel.
+pub struct Responses {
+    side: Side,
+    /// The server of each client of a live run. Empty for a finite run.
+    homes: &'static [u8],
+    /// Sorted by the time of the response.
+    all: Vec<Response>,
+}
+
+impl Responses {
+    pub fn lab_data(side: Side, homes: &'static [u8], mut all: Vec<Response>) -> LabData {
+        sort_by_time(&mut all, |response| response.returned);
+        LabData::new(Responses { side, homes, all })
+    }
+
+    /// Returns the responses that count at an instant, latest first.
+    fn judged(&self, instant: &Instant) -> Vec<Response> {
+        let so_far = &self.all[..self.all.partition_point(|response| response.returned <= instant.at)];
+        let mut judged: Vec<Response> = Vec::new();
+        for response in so_far.iter().rev().take_while(|response| !instant.has_changed_since(response.returned)) {
+            if self.homes.is_empty() || judged.iter().all(|later| later.client != response.client) {
+                judged.push(*response);
+            }
+            if judged.len() == self.homes.len() {
+                break;
+            }
+        }
+        judged
+    }
+}
+
+/// The state of consistency or availability.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Corner {
+    Untested,
+    /// Nobody has been harmed, but a request to the cut-off side would be.
+    AtRisk,
+    Kept,
+    /// With the client that was harmed, and how.
+    Lost(u8, Reply),
+}
+
+/// The state of the network.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Network {
+    Connected,
+    /// A link is cut, but there is a way round it.
+    CutLink,
+    /// So many servers are down, and the rest are connected.
+    Crashed(u8),
+    /// A partition is over, but the harm on screen comes from it.
+    Healed,
+    Partitioned,
+}
+
+/// The three corners of one system.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Verdict {
+    pub network: Network,
+    pub consistency: Corner,
+    pub availability: Corner,
+}
+
+impl Verdict {
+    /// Judges the system in `panel`, which has `n_servers`. Returns `None` if the panel has no [`Responses`].
+    pub fn at(instant: &Instant, panel: &Panel, n_servers: u8) -> Option<Verdict> {
+        let (responses, actions, at) = (panel.lab_data.get::<Responses>()?, &instant.run.actions[..], instant.at);
+        let judged = responses.judged(instant);
+        let tested = || judged.iter().filter(|response| !instant.has_changed_since(response.invoked));
+        // The theorem sets no time limit, so it does not count a slow server.
+        let should_answer = |it: &Response| {
+            is_up(actions, at, it.server)
+                && fault_labels(actions, at, it.server).is_empty()
+                && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
+        };
+        let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
+        let refused = judged.iter().find(|it| it.reply == Reply::Refused);
+        let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
+        let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
+        let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
+        let is_served = answered().count() > 0 && homes.all(|(client, _)| answered().any(|it| it.client == client));
+        let is_split = is_partitioned(actions, at, n_servers);
+        let corner = |harmed: Option<&Response>, is_tested: bool, is_given_up: bool| match harmed {
+            Some(response) => Corner::Lost(response.client, response.reply),
+            None if !is_tested => Corner::Untested,
+            None if is_split && is_given_up => Corner::AtRisk,
+            None => Corner::Kept,
+        };
+        let answers_alone = matches!(responses.side, Side::Ap | Side::Weak | Side::Eventual);
+        let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
+        Some(Verdict {
+            network: match inconsistent.into_iter().chain(unanswered).any(was_split) && !is_split {
+                true => Network::Healed,
+                false => network(actions, at, n_servers),
+            },
+            consistency: corner(inconsistent, answered().any(|it| it.is_read), answers_alone),
+            availability: corner(unanswered, is_served, !answers_alone),
+        })
+    }
+}
+
+fn network(actions: &[UserAction], at: Tick, n_servers: u8) -> Network {
+    match (0..n_servers).filter(|server| !is_up(actions, at, *server)).count() as u8 {
+        _ if is_partitioned(actions, at, n_servers) => Network::Partitioned,
+        0 if has_cut_link(actions, at, n_servers) => Network::CutLink,
+        0 => Network::Connected,
+        n_down => Network::Crashed(n_down),
+    }
+}
+
+fn is_up(actions: &[UserAction], at: Tick, server: u8) -> bool {
+    let latest = actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match action.kind {
+        UserActionKind::Step(Action::Crash(target)) if target == server => Some(false),
+        UserActionKind::Step(Action::Restart(target)) if target == server => Some(true),
+        _ => None,
+    });
+    latest.unwrap_or(true)
+}
+
+/// Returns whether any link between servers is cut at `at`.
+pub fn has_cut_link(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
+    let servers = || (0..n_servers).map(Participant::Server);
+    servers().any(|one| servers().any(|other| is_link_down(actions, at, one, other)))
+}
+
+/// Returns whether some running servers cannot reach each other by any route at `at`.
+pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
+    let mut unreached: Vec<u8> = (0..n_servers).filter(|server| is_up(actions, at, *server)).collect();
+    let mut frontier: Vec<u8> = unreached.pop().into_iter().collect();
+    while let Some(from) = frontier.pop() {
+        let is_linked = |to: &mut u8| !is_link_down(actions, at, Participant::Server(from), Participant::Server(*to));
+        frontier.extend(unreached.extract_if(.., is_linked));
+    }
+    !unreached.is_empty()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use super::super::settings::CapConfig;
+    use super::Corner::{AtRisk, Kept, Lost, Untested};
+    use super::*;
+    use crate::lab_kit::live::{LiveLab, user_actions};
+    use crate::lab_kit::page_state::scene;
+    use crate::viz::cluster::instant::RunKind;
+    use crate::viz::cluster::view_model::{ClusterRun, NEVER};
+
+    fn live_run(workload: &str, steps: &str) -> ClusterRun {
+        let config: CapConfig = scene::parse(&format!("live=1s&workload={workload}&lat=3ms&timeout=14ms&do={steps}"));
+        let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(400_000)));
+        let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
+        ClusterRun { model, actions, stale_from: NEVER, kind }
+    }
+
+    /// Returns the network, C and A of the CP and the AP system.
+    fn corners(run: &ClusterRun, ms: u64) -> [(Network, Corner, Corner); 2] {
+        let instant = Instant::at(run, Tick(ms * 1_000), false);
+        let verdict = |system: usize| Verdict::at(&instant, &run.model.panels[system], 3).expect("it has responses");
+        [0, 1].map(verdict).map(|it| (it.network, it.consistency, it.availability))
+    }
+
+    #[test]
+    fn a_partition_costs_cp_availability_and_ap_consistency_until_it_heals() {
+        let (run, split) = (live_run("value", "47 partition r0 r1 | r2;144 heal"), Network::Partitioned);
+        assert_eq!(corners(&run, 0), [(Network::Connected, Untested, Untested); 2]);
+        assert_eq!(corners(&run, 46), [(Network::Connected, Kept, Kept); 2]);
+        assert_eq!(corners(&run, 70), [(split, Untested, Untested); 2]);
+        let lost = [(split, Kept, Lost(1, Reply::Refused)), (split, Lost(1, Reply::Stale), Kept)];
+        assert_eq!(corners(&run, 95), lost);
+        // Ben's next read is in flight.
+        assert_eq!(corners(&run, 124), lost);
+        assert_eq!(corners(&run, 145), [(Network::Connected, Untested, Untested); 2]);
+        assert_eq!(corners(&run, 190), [(Network::Connected, Kept, Kept); 2]);
+    }
+
+    #[test]
+    fn a_refusal_that_arrives_after_the_repair_is_blamed_on_the_partition() {
+        let run = live_run("value", "47 partition r0 r1 | r2;92 heal");
+        assert_eq!(corners(&run, 95)[0], (Network::Healed, Untested, Lost(1, Reply::Refused)));
+    }
+
+    #[test]
+    fn faults_that_harm_nobody_or_are_no_partition_are_told_apart() {
+        let settled = |steps| corners(&live_run("value", steps), 300);
+        let split = Network::Partitioned;
+        assert_eq!(settled("47 partition r1 | r0 r2"), [(split, Kept, AtRisk), (split, AtRisk, Kept)]);
+        assert_eq!(settled("47 partition r0 | r2")[0], (Network::CutLink, Kept, Kept));
+        assert_eq!(settled("47 partition r0 | r2;47 crash r1")[0].0, split);
+        assert_eq!(settled("47 crash r2"), [(Network::Crashed(1), Untested, Kept); 2]);
+        assert_eq!(settled("47 crash r0;47 crash r1")[0], (Network::Crashed(2), Kept, Lost(1, Reply::Refused)));
+    }
+
+    #[test]
+    fn no_combination_of_cuts_and_crashes_lights_all_three_corners() {
+        let faults =
+            ["partition r0 | r1", "partition r0 | r2", "partition r1 | r2", "crash r0", "crash r1", "crash r2"];
+        for (workload, chosen) in ["value", "bank"].into_iter().flat_map(|it| (0..64).map(move |chosen| (it, chosen))) {
+            let steps = (0..6).filter(|nth| chosen >> nth & 1 == 1).map(|nth| format!("47 {}", faults[nth]));
+            let steps = steps.collect::<Vec<_>>().join(";");
+            let run = live_run(workload, &steps);
+            for ms in (0..300).step_by(7) {
+                let [cp, ap] = corners(&run, ms);
+                assert!(![cp, ap].contains(&(Network::Partitioned, Kept, Kept)), "{workload} {steps} at {ms}");
+                assert!(!matches!(cp.1, Lost(..)) && !matches!(ap.2, Lost(..)), "{workload} {steps} at {ms}");
+            }
+        }
+    }
+}

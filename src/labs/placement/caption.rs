@@ -20,7 +20,7 @@ const FEW_SHARDS: u32 = 3;
 pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -> String {
     let outcome = run.outcome(config.strategy);
     let (node, most) = busiest_node(run, outcome, measure);
-    let (load, most) = (strings::measure(measure).to_lowercase(), factor(most));
+    let load = strings::measure(measure).to_lowercase();
     let work = run.amplification(outcome, measure);
     if work > AMPLIFIED {
         let cause = match config.strategy {
@@ -30,9 +30,15 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
         return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(work));
     }
     if run.skew(outcome, measure, node) >= HOT {
-        let (server, cause) = (node_label(node as u16), cause_of_skew(config, run, outcome, measure));
+        let (server, most, cause) =
+            (node_label(node as u16), factor(most), cause_of_skew(config, run, outcome, measure));
         return format!("Server {server} gets {most} times its fair share of the {load}, because {cause}.");
     }
+    if run.nodes.n() == 1 {
+        return format!("The only server gets all the {load}.");
+    }
+    // As precise as a goal's check.
+    let most = fixed(f64::from(most) / 1_000.0, 2);
     let cost = match run.n_nodes_queried(outcome, QueryKind::Next) {
         _ if config.n_hot > 0 => {
             format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts)
@@ -40,7 +46,7 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
         0 | 1 => "A [range query](term:range-query) needs only one server.".to_owned(),
         n => format!("But a [range query](term:range-query) must ask {n} servers."),
     };
-    format!("The load is nearly even: no server gets more than {most} times its fair share of the {load}. {cost}")
+    format!("The load is nearly even: the busiest server gets {most} times its fair share of the {load}. {cost}")
 }
 
 fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
@@ -53,26 +59,32 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
     // A key counts as hot if it alone is enough to overload its server.
     let has_hot_key =
         hottest * u64::from(n_nodes) * 1_000 >= run.total(measure) * u64::from(HOT - 1_000) && hottest > 0;
+    // With many servers, such a key may still be a small part of the overload.
+    let excess = run.skew(outcome, measure, busiest_node(run, outcome, measure).0).saturating_sub(1_000);
+    let explains_most = hottest * u64::from(n_nodes) * 2_000 >= run.total(measure) * u64::from(excess);
+    // A remainder of shards explains a server that holds one more, but not several times that load.
+    let is_beyond_remainder =
+        u64::from(excess + 1_000) * u64::from(n_shards) > 2_000 * u64::from(n_shards.div_ceil(n_nodes) * n_nodes);
     let is_salted = config.n_hot > 0;
     let cause = match outcome.strategy {
         Strategy::RangeFixed if run.skew(outcome, Measure::Data, busiest_node(run, outcome, measure).0) >= HOT => {
             "the ranges were fixed in advance, and many keys fall into its range"
         }
-        _ if has_hot_key && !is_salted => {
+        _ if has_hot_key && explains_most && !is_salted => {
             return format!(
                 "one [hot key](term:hot-key) receives {} of them",
                 format::percent_of(hottest, run.total(measure))
             );
         }
-        _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) => {
+        _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) && !is_beyond_remainder => {
             return format!("{n_nodes} servers cannot share {} equally", pluralise_large(n_shards.into(), "shard"));
         }
         Strategy::RangeFixed | Strategy::RangeAdapted
-            if has_hot_key && config.salt_position == SaltPosition::Behind =>
+            if has_hot_key && is_salted && config.salt_position == SaltPosition::Behind =>
         {
             "the sub-keys of the hot key are adjacent and stay in one range"
         }
-        _ if has_hot_key => "it holds more than its share of the hot key’s sub-keys",
+        _ if has_hot_key && is_salted => "it holds more than its share of the hot key’s sub-keys",
         Strategy::RangeFixed | Strategy::RangeAdapted if measure == Measure::Data => "its ranges hold more data",
         Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
         Strategy::Compound => "all keys with the same prefix stay on one shard",
@@ -99,6 +111,11 @@ mod tests {
             ("data=sensors&access=uniform&show=random", Measure::Reads, "6 times as many reads"),
             ("data=users&access=uniform&show=range", Measure::Data, "fixed in advance"),
             ("data=users&access=uniform&shards=8", Measure::Data, "6 servers cannot share 8 shards"),
+            ("data=sensors&access=uniform&show=adapted&nodes=64", Measure::Writes, "because the busiest keys"),
+            ("data=sensors&access=uniform&show=hash&nodes=64", Measure::Writes, "cannot share 48 shards"),
+            ("data=users&access=celebrity&hot=1", Measure::Writes, "the busiest server gets 1.24"),
+            ("access=celebrity&show=compound&nodes=64", Measure::Writes, "the same prefix"),
+            ("nodes=1", Measure::Reads, "The only server gets all the reads."),
             ("data=users&access=celebrity", Measure::Reads, "hot key"),
             ("data=users&access=celebrity&hot=1&show=adapted", Measure::Writes, "adjacent and stay in one range"),
         ] {

@@ -71,12 +71,12 @@ pub fn more(session: &PlacementSession) -> Html {
 }
 
 /// Renders the buttons that select which measure of the load is shown.
-pub fn measure_choice(label: &'static str, (selected, setter): &(Measure, UseStateSetter<Option<Measure>>)) -> Html {
+pub fn measure_choice(label: &'static str, session: &PlacementSession, selected: Measure) -> Html {
     let button = |measure: Measure| {
-        let setter = setter.clone();
-        let onclick = Callback::from(move |_| setter.set(Some(measure)));
+        let session = session.clone();
+        let onclick = Callback::from(move |_| session.update_view_state(move |config| config.measure = Some(measure)));
         html! {
-            <button key={strings::measure(measure)} type="button" {onclick} aria-pressed={(measure == *selected).to_string()}>
+            <button key={strings::measure(measure)} type="button" {onclick} aria-pressed={(measure == selected).to_string()}>
                 { strings::measure(measure) }
             </button>
         }

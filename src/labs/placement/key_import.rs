@@ -131,12 +131,12 @@ pub fn missing_notice(state: &PlacementState) -> Html {
     if !is_missing(config) {
         return placeholder();
     }
-    let text = if config.import_fingerprint.is_empty() {
-        strings::NO_IMPORT.to_owned()
+    let (title, text) = if config.import_fingerprint.is_empty() {
+        (strings::IMPORT, strings::NO_IMPORT.to_owned())
     } else {
-        strings::import_unavailable(&config.import_fingerprint)
+        (strings::IMPORT_MISSING, strings::import_unavailable(&config.import_fingerprint))
     };
-    notice(strings::IMPORT_MISSING, html! { <p>{ text }</p> })
+    notice(title, html! { <p>{ text }</p> })
 }
 
 /// Renders the import panel with a summary of the imported keys.

@@ -7,6 +7,7 @@ use faultline_model::placement::routing::{CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWron
 use faultline_model::placement::salt::{SaltPosition, Salting};
 use faultline_model::placement::strategy::{Nodes, Strategy};
 
+use super::run::Measure;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TextSetting,
@@ -49,6 +50,12 @@ pub const SOURCES: Choices<Source> = &[
 pub const ACCESSES: Choices<AccessKind> =
     &[("uniform", AccessKind::Uniform), ("zipf", AccessKind::Zipf), ("celebrity", AccessKind::Celebrity)];
 const SALT_POSITIONS: Choices<SaltPosition> = &[("behind", SaltPosition::Behind), ("front", SaltPosition::InFront)];
+const MEASURES: Choices<Option<Measure>> = &[
+    ("auto", None),
+    ("data", Some(Measure::Data)),
+    ("reads", Some(Measure::Reads)),
+    ("writes", Some(Measure::Writes)),
+];
 const STRATEGIES: Choices<Strategy> = &[
     ("range", Strategy::RangeFixed),
     ("adapted", Strategy::RangeAdapted),
@@ -117,6 +124,8 @@ pub struct PlacementConfig {
     pub salt_position: SaltPosition,
     /// The selected strategy.
     pub strategy: Strategy,
+    /// The load in the picture, or `None` for the most telling one.
+    pub measure: Option<Measure>,
     pub sizes: SizingInputs,
     /// Routing settings. Their nodes, shards and seed are overridden by the fields of this struct.
     pub routing: Routing,
@@ -153,6 +162,7 @@ impl Default for PlacementConfig {
             salts: 10,
             salt_position: SaltPosition::Behind,
             strategy: Strategy::Hash,
+            measure: None,
             sizes: SizingInputs { gb: 200, mb_s: 100, overhead_mb: 40 },
             routing: Routing::DEFAULT,
             seed: 1,
@@ -198,6 +208,7 @@ impl PlacementConfig {
             n_nodes: 1,
             weights: Vec::new(),
             strategy: Strategy::Hash,
+            measure: None,
             sizes: SizingInputs { gb: 0, mb_s: 0, overhead_mb: 0 },
             routing: Routing::DEFAULT,
             trace: None,
@@ -273,6 +284,14 @@ impl Config for PlacementConfig {
             "show",
             strings::STRATEGY,
             &ChoiceSetting { lens: lens!(strategy), choices: STRATEGIES, name: strings::strategy },
+        ),
+        state_row(
+            "load",
+            &ChoiceSetting {
+                lens: lens!(measure),
+                choices: MEASURES,
+                name: |measure| measure.map_or("", strings::measure),
+            },
         ),
         row("gb", strings::GB, &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
         row("mbs", strings::MB_S, &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
@@ -399,7 +418,7 @@ mod tests {
                 nodes: expected a number from 1 to 64, not `0`; used 6 instead
                 weights: expected weights from 1 to 100, one per server, such as 1 1 2, not `0`; ignored
                 shards: expected a whole number from 1 to 1024, not `0`; used 48 instead
-                color: this page has no such setting and ignored it; it knows data, own, keys, n, access, zipf, percent, nodes, weights, shards, hot, m, salt, show, gb, mbs, overhead, seed, rr, rm, rc, rw, trace"#]],
+                color: this page has no such setting and ignored it; it knows data, own, keys, n, access, zipf, percent, nodes, weights, shards, hot, m, salt, show, load, gb, mbs, overhead, seed, rr, rm, rc, rw, trace"#]],
         );
     }
 

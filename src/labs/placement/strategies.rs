@@ -14,7 +14,7 @@ use crate::ui::widgets::{dynamic_text, hint, placeholder};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(props: &PlacementTabProps) -> Html {
-    let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure: (measure, _), .. } = props;
+    let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure, .. } = props;
     let (run, is_phone) = (&state.run, viewport.is_narrow && !viewport.is_low);
     let layout = match viewport.is_narrow {
         true if is_phone => Layout::NARROW,
@@ -26,7 +26,7 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
     html! {
         <section class="panel" aria-label={strings::STRATEGIES_LABEL}>
             <h2>{ strings::STRATEGIES }</h2>
-            { if is_phone { measure_choice(strings::MEASURES_COMPARED, &props.measure) } else { placeholder() } }
+            { if is_phone { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
             { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">

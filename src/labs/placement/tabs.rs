@@ -22,8 +22,8 @@ use crate::ui::widgets::client_only;
 #[derive(Clone)]
 pub struct PlacementTabProps {
     pub state: PlacementState,
-    /// The measure shown in the visualisation, and its setter.
-    pub measure: (Measure, UseStateSetter<Option<Measure>>),
+    /// The measure shown in the visualisation.
+    pub measure: Measure,
     pub layout: LabLayout,
     /// Whether the run belongs to the current settings.
     pub is_settled: bool,

@@ -51,14 +51,13 @@ lazy_view! { static LAZY_TABS: PlacementTabProps = placement_tabs::placement_tab
 #[component]
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
-    let measure = use_state(|| None);
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, job.output.clone());
     let state = run.map(|run| PlacementState { session: session.clone(), run });
-    let active_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
-    let measure = (active_measure, measure.setter());
+    let active_measure =
+        session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
     let visualisation = state.as_ref().map(|state| {
         let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
         let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, active_measure) };
@@ -66,7 +65,7 @@ pub fn PlacementLab() -> Html {
             <>
                 <div class="squared">
                     { render_servers(config, run, state.selected(), active_measure, layout.viewport.is_narrow, is_asking) }
-                    { measure_choice(strings::MEASURES, &measure) }
+                    { measure_choice(strings::MEASURES, &session, active_measure) }
                 </div>
                 <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
             </>
@@ -75,7 +74,7 @@ pub fn PlacementLab() -> Html {
     let render_tabs = |state: PlacementState| {
         tabs.render(&PlacementTabProps {
             state,
-            measure,
+            measure: active_measure,
             layout: layout.clone(),
             is_settled: job.is_settled,
             offload: job.offload.clone(),

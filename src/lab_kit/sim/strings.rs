@@ -351,6 +351,7 @@ pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
     match relation {
         "" if value == now => format!("{name}: {value}"),
         "" => format!("{name}: {value} (now {now})"),
+        AT_MOST if value == "0" => format!("{name}: none (now {now})"),
         _ => format!("{name}: {relation} {value} (now {now})"),
     }
 }

@@ -2,16 +2,17 @@
 
 use faultline_model::two_phase_commit::{CommitRun, DecisionStore, InDoubtPolicy, Plan, STEPS, TxnState};
 
-/// Returns the index of the first run that violates atomicity.
-pub fn focus(runs: &[CommitRun]) -> Option<usize> {
-    runs.iter().position(|run| !run.is_atomic())
+/// Returns the index of the first run that violates atomicity. If a bank refuses, it is the last, which shows that vote.
+pub fn focus(plan: &Plan, runs: &[CommitRun]) -> Option<usize> {
+    let violates = |run: &CommitRun| !run.is_atomic();
+    if plan.has_refusal { runs.iter().rposition(violates) } else { runs.iter().position(violates) }
 }
 
 /// Explains the runs in one or two sentences, which may link to the glossary.
 pub fn caption(plan: &Plan, runs: &[CommitRun]) -> String {
     let n_blocked = runs.iter().filter(|run| run.has_waiting()).count();
     let blocked = format!("{n_blocked} of the {} crash points", STEPS.len());
-    if let Some(at) = focus(runs) {
+    if let Some(at) = focus(plan, runs) {
         let [commits, aborts] = if runs[at].fates[0] == TxnState::Changed { ["A", "B"] } else { ["B", "A"] };
         let cause = match plan.silence {
             InDoubtPolicy::Abort => format!("bank {commits} is told to commit, but bank {aborts} times out and aborts"),

@@ -15,6 +15,7 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
             let max = value.parse().ok()?;
             (strings::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
         }
+        "crash" => (strings::GOAL_CRASH.to_owned(), config.has_crash),
         "together" => (strings::ATOMICITY.to_owned(), runs.iter().all(CommitRun::is_atomic)),
         "half" => (strings::goal_not_atomic(), !runs.iter().all(CommitRun::is_atomic)),
         "alone" => {

@@ -134,8 +134,13 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
 }
 
 /// Describes the challenge condition that limits the number of blocking runs.
+pub const GOAL_CRASH: &str = "The coordinator can crash";
+
 pub fn goal_waiting(n: usize) -> String {
-    format!("Crash points that block a bank: at most {n}")
+    match n {
+        0 => "No bank is blocked, wherever the coordinator may crash".to_owned(),
+        n => format!("Of the points where the coordinator may crash, at most {n} block a bank"),
+    }
 }
 
 pub fn goal_not_atomic() -> String {

@@ -66,7 +66,7 @@ const NARROW: Geometry = Geometry {
 /// Renders the table of runs. The outcomes are left out if `is_asking`.
 pub fn render(plan: &Plan, runs: &[CommitRun], is_narrow: bool, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let focus = focus(runs).filter(|_| !is_asking);
+    let focus = focus(plan, runs).filter(|_| !is_asking);
     let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(runs) };
     let row = |(at, run)| geometry.row(plan, run, at, focus == Some(at), is_asking);
     html! {
@@ -83,7 +83,7 @@ impl Geometry {
     fn headings(&self, plan: &Plan) -> Html {
         let ([x, a, b, _], size) = (self.columns, self.font_sizes[0]);
         let (upper, lower) = (self.head - size - 7, self.head - 5);
-        let phases = strings::PHASES.into_iter().zip([x - self.step * 7 / 4, x, x + self.step * 3 / 2]);
+        let phases = strings::PHASES.into_iter().zip([x - self.step * 15 / 8, x, x + self.step * 3 / 2]);
         let replicas = if plan.keeper == DecisionStore::Majority { strings::REPLICAS } else { "" };
         html! {
             <g>

@@ -4,9 +4,10 @@ use faultline_model::delivery_semantics::{DeliveryEventKind as Kind, DeliveryRun
 
 use super::strings::{charged, unit};
 
-/// Returns the index of the first run that does not charge exactly once.
+/// Returns the index of the first run whose number of charges is furthest from one, unless all charge once.
 pub fn focus(runs: &[DeliveryRun]) -> Option<usize> {
-    runs.iter().position(|run| run.n_paid != 1)
+    let worst = runs.iter().map(|run| run.n_paid.abs_diff(1)).max().filter(|worst| *worst > 0)?;
+    runs.iter().position(|run| run.n_paid.abs_diff(1) == worst)
 }
 
 /// Explains the runs in one sentence, which may link to the glossary.
@@ -16,7 +17,7 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun]) -> String {
         Some(at) => format!("After a crash before “{}”", unit(&plan.units()[at])),
         None => "Even without a crash".to_owned(),
     };
-    let cause = if run.n_paid == 0 { cause_of_loss(run) } else { cause_of_duplicate(plan, run) };
+    let cause = if run.n_paid == 0 { cause_of_loss(run) } else { cause_of_duplicate(plan, run, &runs[0]) };
     format!("{when}, Ana is {}: {cause}.", charged(run.n_paid))
 }
 
@@ -46,10 +47,13 @@ fn cause_of_loss(run: &DeliveryRun) -> &'static str {
     }
 }
 
-fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun) -> &'static str {
+fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun, without_crash: &DeliveryRun) -> &'static str {
     let has_stored_key = run.events.iter().any(|event| event.server == 0 && event.what == Kind::Did(Step::Note));
     match plan.numbered {
         _ if run.crash.is_none() => "the charge outlasts the visibility timeout, so the message is redelivered",
+        _ if without_crash.n_paid > 1 => {
+            "the charge outlasts the visibility timeout, so the message is redelivered to one consumer after another"
+        }
         KeyScope::Nothing => "the message is redelivered and has no [idempotency key](term:idempotency-key)",
         KeyScope::Try => "the redelivered message has a new key, so it looks like a new payment",
         KeyScope::Payment if has_stored_key => "the key has expired by the time the message is redelivered",
@@ -71,6 +75,7 @@ mod tests {
             ("order=done-pay-note", "already acknowledged"),
             ("order=note-pay-done", "the key was stored first"),
             ("work=40s", "outlasts the visibility timeout"),
+            ("work=40s", "times"),
             ("tie=pay-note", "always charged once"),
             ("tie=pay-note&number=try", "has a new key"),
             ("tie=pay-note&wait=25h", "has expired"),

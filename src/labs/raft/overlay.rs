@@ -208,7 +208,7 @@ fn legend((x, y): Point) -> Html {
     html! {
         <g>
             { key("log-entry committed", x) }{ label(x + 20.0, "committed") }
-            { key("log-entry", x + 93.0) }{ label(x + 113.0, "not known to be committed") }
+            { key("log-entry", x + 93.0) }{ label(x + 113.0, "not known as committed") }
             <path class="commit-marker" d={commit_marker((x + 275.0, y - 1.0), 16.0)} />{ label(x + 282.0, "commit index") }
         </g>
     }

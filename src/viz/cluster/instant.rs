@@ -152,6 +152,10 @@ impl<'a> Instant<'a> {
             let is_incidental = follows_fault && matches!(self.run.kind, RunKind::Live { .. });
             return !is_incidental && self.pending(panel, client).is_some();
         }
-        !follows_fault && panel.requests.next_after(self.at).is_some_and(|next| next.is_read() && next.client == client)
+        // A question that pauses on a client's result starts from that result.
+        let is_premise = panel.requests.latest_of(client, self.at).is_some_and(|it| it.returned == Some(self.at));
+        !follows_fault
+            && !is_premise
+            && panel.requests.next_after(self.at).is_some_and(|next| next.is_read() && next.client == client)
     }
 }

@@ -74,6 +74,7 @@ fn bubble(bubble: Bubble, Utterance { speech, value }: &Utterance, expression_cl
     let Bubble { corner: (x, y), size: (width, height), font_size, tail } = bubble;
     let cards: Vec<ValueCard> = speech.cards.iter().copied().flatten().collect();
     let size = font_size * if cards.len() > 1 { 1.2 } else { 1.45 };
+    let size = if speech.second_line == SecondLine::None { size } else { size.min(height * 0.47) };
     let text_width = speech.text.chars().count() as f64 * font_size * 0.52;
     let value_size =
         (width - 18.0 - text_width * 0.75, size * if speech.second_line == SecondLine::None { 1.0 } else { 0.8 });

@@ -171,6 +171,8 @@ fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Htm
         } else {
             0.66
         };
+    // The server's name keeps its room.
+    let space = if layout.is_narrow { space } else { space.min(width - edge - 36.0) };
     let size = ((space - gap * n_cards) / n_cards).min(height * if layout.is_narrow { 0.5 } else { 0.48 });
     let step = size + gap;
     let render_slot = |(nth, entry): (usize, &Option<ValueCard>)| {

@@ -22,7 +22,13 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
     let sentence = match event.what {
         EventKind::Sent(message) => Some(message_sentence(recording, message)),
         EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].deed, names)),
-        EventKind::Leads { replica, term } => Some(format!("{} becomes the leader for term {term}", server(replica))),
+        EventKind::Leads { replica, term } => {
+            let mut earlier = recording.events().iter().take_while(|other| other.at < event.at);
+            Some(match earlier.any(|other| other.what == event.what) {
+                true => format!("{} still believes that it is the leader for term {term}", server(replica)),
+                false => format!("{} becomes the leader for term {term}", server(replica)),
+            })
+        }
         EventKind::Follows { replica } => Some(format!("{} steps down as leader", server(replica))),
         EventKind::Delivered(message) => Some(message_that(message, "arrives")),
         EventKind::Lost(message) => Some(message_that(message, "is lost")),

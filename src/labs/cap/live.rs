@@ -49,9 +49,9 @@ impl LiveLab for CapConfig {
     const COUNTERS: &'static [Counter] = &[
         ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
         ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),
-        ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), 1)),
+        ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), true)),
         ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
-        ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), 0)),
+        ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), false)),
         ("ap_refusals", |context| {
             let row = panel_index(context, strings::bank_heading(Side::Ap));
             u32::from(context.results().any(|result| Some(usize::from(result.row)) == row && result.has_refusal))
@@ -135,23 +135,38 @@ fn panel_index(context: &GoalContext, title: &str) -> Option<usize> {
     context.model.panels.iter().position(|panel| panel.title == title)
 }
 
-/// Counts the good results in a row that a system gave during a partition. The systems' rows begin at `first_row`.
-fn streak_in_partition(context: &GoalContext, title: &str, first_row: usize) -> u32 {
+/// Counts the good results in a row that a system gave during a partition: Ben's reads, or else a bank's months.
+fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32 {
     let Some(index) = panel_index(context, title) else { return 0 };
-    streak(context.results().filter(|result| usize::from(result.row) == first_row + index).map(|result| {
-        is_partitioned(context.actions, result.invoked, 3) && result.status == OpStatus::Ok && !result.has_refusal
-    }))
+    // Ana's writes have a row above those of the reads.
+    let row = usize::from(is_read) + index;
+    streak(context.results().filter(|result| usize::from(result.row) == row && result.is_read == is_read).map(
+        |result| {
+            is_partitioned(context.actions, result.invoked, 3) && result.status == OpStatus::Ok && !result.has_refusal
+        },
+    ))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
+    use crate::lab_kit::live::user_actions;
+    use crate::lab_kit::page_state::scene;
     use crate::lab_kit::setting::Config;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<CapConfig>();
+    }
+
+    #[test]
+    fn refusals_of_ana_do_not_interrupt_the_answers_to_ben() {
+        let config: CapConfig = scene::parse("live=1s&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 | r1 r2");
+        let (now, actions) = (Tick(250_000), user_actions(&config));
+        let model = CapConfig::simulate(&[(Tick::ZERO, config)], now);
+        let context = GoalContext { model: &model, actions: &actions, since: Tick(48_000), now };
+        assert_eq!(streak_in_partition(&context, strings::heading(Side::Cp), true), 4);
     }
 
     #[test]

@@ -49,10 +49,14 @@ impl LiveLab for LeaderConfig {
                 let accepts_writes = attempt
                     .results()
                     .any(|result| !result.is_read && result.status == OpStatus::Ok && result.invoked > at);
-                was_leader
-                    && accepts_writes
-                    && !attempt.has_lost_write(at)
-                    && attempt.value_at(at, "acks").is_some_and(|acks| acks != "0")
+                let waits_at = |at| attempt.value_at(at, "acks").is_some_and(|acks| acks != "0");
+                let has_safe_write = attempt.results().any(|result| {
+                    !result.is_read
+                        && result.status == OpStatus::Ok
+                        && waits_at(result.invoked)
+                        && result.returned <= at
+                });
+                was_leader && accepts_writes && has_safe_write && waits_at(at) && !attempt.has_lost_write(at)
             };
             u32::from(attempt.crashes().any(is_survived))
         }),

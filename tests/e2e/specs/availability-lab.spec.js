@@ -509,3 +509,11 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
     await expect(result).toContainText("98.01 %");
   });
 });
+
+test("the working stays hidden until a prediction is answered", async ({ page }) => {
+  await open(page, "labs/availability/?challenge=all-of-three");
+  await expect(page.getByRole("button", { name: /^97\.03/ })).toBeVisible();
+  await expect(page.locator(".calculation")).toBeHidden();
+  await page.getByRole("button", { name: /^97\.03/ }).click();
+  await expect(page.locator(".calculation")).toBeVisible();
+});

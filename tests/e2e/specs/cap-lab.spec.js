@@ -60,11 +60,13 @@ test("a partition costs CP availability and AP consistency, until it heals", asy
 
   await lab.story.follow("Neither", "Look at the CP system");
   await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Availability: lost: Ben was refused");
+  await expect(lab.working).toContainText("A lost");
   await page.getByRole("radio", { name: "AP", exact: true }).check();
   await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Consistency: lost: Ben got a stale value");
 
   await page.getByRole("radio", { name: "Healthy" }).click();
   await expect(lab.story.caption).toContainText("CAP theorem");
+  await expect(lab.working).toContainText("C and A");
   await expect(corners(lab, "\\w+: lost")).toHaveCount(0);
 });
 

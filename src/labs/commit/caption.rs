@@ -23,6 +23,10 @@ pub fn caption(plan: &Plan, runs: &[CommitRun]) -> String {
     match (runs.len(), plan.keeper) {
         (1, _) if plan.has_refusal => "Bank B votes no, so the coordinator tells both banks to abort.".to_owned(),
         (1, _) => "Both banks vote yes, so the coordinator tells both banks to commit.".to_owned(),
+        (_, DecisionStore::Majority) if plan.silence != InDoubtPolicy::Wait => {
+            "With a [majority](term:majority), replica 2 can take over. Here it does so before any bank times out, so the banks’ policy is never used."
+                .to_owned()
+        }
         (_, DecisionStore::Majority) => {
             "No bank is blocked: a [majority](term:majority) stores the votes and the decision, so replica 2 can take over."
                 .to_owned()
@@ -53,6 +57,7 @@ mod tests {
             ("silence=commit", "bank A times out and commits"),
             ("silence=abort&refuse=on", "abort is the only possible decision"),
             ("silence=abort&keeper=majority", "replica 2 can take over"),
+            ("silence=commit&keeper=majority", "policy is never used"),
         ] {
             let config = CommitConfig::from_query(query).0;
             let caption = caption(&config.plan, &runs(&config));

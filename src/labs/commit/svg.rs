@@ -102,7 +102,7 @@ impl Geometry {
         let baseline = y + self.font_sizes[2] / 3;
         let has_refused = plan.has_refusal && run.crash.is_none_or(|at| at > 1);
         let is_replicated = plan.keeper == DecisionStore::Majority;
-        let takes_over = is_replicated && run.crash.is_some();
+        let takes_over = is_replicated && run.crash.is_some() && !is_asking;
         html! {
             <g key={at} class={format!("row{at}")}>
                 if is_focus {

@@ -216,12 +216,18 @@ impl Geometry {
             let position = [left + size / 2 + at * (size + size / 6), y - size / 3];
             html! { <g key={at} class={(at > 0).then_some("lost")}>{ icon(Step::Pay, position, size, StepStatus::Done) }</g> }
         };
+        // If the charges do not all fit, the last place counts the rest.
+        let n_cards = if vm.n_paid > self.paid_max { self.paid_max - 1 } else { vm.n_paid };
+        let rest = (n_cards < vm.n_paid).then(|| {
+            let at = [left + i32::from(n_cards) * (size + size / 6), y - size / 3 + self.font_sizes[2] / 3];
+            self.text(paid_class, at, 2, format!("+{}", vm.n_paid - n_cards))
+        });
         html! {
             <>
                 <g class={classes!("person", "ana", mood.class())} transform={format!("translate({} {y})", self.ana)}>
                     <g transform={self.scale}>{ face(0, mood) }</g>
                 </g>
-                { for (0..i32::from(vm.n_paid.min(self.paid_max))).map(card) }
+                { for (0..i32::from(n_cards)).map(card).chain(rest) }
                 { if vm.n_paid == 0 { self.nothing_paid([left, y - size / 3 - size / 2]) } else { Html::default() } }
                 { self.text(paid_class, [left, y + size / 3 + self.font_sizes[2] * 5 / 6], 2, strings::paid(vm.n_paid)) }
             </>

@@ -1,12 +1,13 @@
 //! The caption of the sharding lab: how the chosen strategy spreads the load in the picture, and why.
 
+use faultline_model::placement::dataset::DataKind;
 use faultline_model::placement::ring::node_label;
 use faultline_model::placement::salt::SaltPosition;
 use faultline_model::placement::strategy::Strategy;
 
 use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::server_load::HOT;
-use super::settings::PlacementConfig;
+use super::settings::{AccessKind, PlacementConfig};
 use super::strings::{self, busiest_node};
 use crate::ui::format::pluralise_large;
 use crate::ui::format::{self, fixed};
@@ -42,6 +43,9 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     let cost = match run.n_nodes_queried(outcome, QueryKind::Next) {
         _ if config.n_hot > 0 => {
             format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts)
+        }
+        _ if config.access == AccessKind::Celebrity && run.placed.kind.is_some_and(DataKind::is_appended) => {
+            "With this kind of data the celebrity has many keys, so no single key is hot.".to_owned()
         }
         0 | 1 => "A [range query](term:range-query) needs only one server.".to_owned(),
         n => format!("But a [range query](term:range-query) must ask {n} servers."),
@@ -86,6 +90,14 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
         }
         _ if has_hot_key && is_salted => "it holds more than its share of the hot key’s sub-keys",
         Strategy::RangeFixed | Strategy::RangeAdapted if measure == Measure::Data => "its ranges hold more data",
+        Strategy::RangeFixed | Strategy::RangeAdapted
+            if measure == Measure::Writes && run.placed.kind == Some(DataKind::Sensors) =>
+        {
+            "new readings have the latest timestamps, which all fall into its range"
+        }
+        Strategy::Hash | Strategy::Random if n_shards < n_nodes => {
+            return format!("only {n_shards} of the {n_nodes} servers have a shard, and chance loads those unevenly");
+        }
         Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
         Strategy::Compound => "all keys with the same prefix stay on one shard",
         Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
@@ -106,15 +118,17 @@ mod tests {
     #[test]
     fn caption_names_the_measure_and_the_cause() {
         for (query, measure, expected) in [
-            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "of the writes, because the busiest keys"),
+            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "of the writes, because new readings"),
             ("data=sensors&access=uniform&show=hash", Measure::Writes, "must ask 6 servers"),
             ("data=sensors&access=uniform&show=random", Measure::Reads, "6 times as many reads"),
             ("data=users&access=uniform&show=range", Measure::Data, "fixed in advance"),
             ("data=users&access=uniform&shards=8", Measure::Data, "6 servers cannot share 8 shards"),
-            ("data=sensors&access=uniform&show=adapted&nodes=64", Measure::Writes, "because the busiest keys"),
+            ("data=sensors&access=uniform&show=adapted&nodes=64", Measure::Writes, "because new readings"),
             ("data=sensors&access=uniform&show=hash&nodes=64", Measure::Writes, "cannot share 48 shards"),
             ("data=users&access=celebrity&hot=1", Measure::Writes, "the busiest server gets 1.24"),
             ("access=celebrity&show=compound&nodes=64", Measure::Writes, "the same prefix"),
+            ("data=sensors&access=celebrity", Measure::Reads, "the celebrity has many keys"),
+            ("access=uniform&nodes=64", Measure::Writes, "48 of the 64 servers"),
             ("nodes=1", Measure::Reads, "The only server gets all the reads."),
             ("data=users&access=celebrity", Measure::Reads, "hot key"),
             ("data=users&access=celebrity&hot=1&show=adapted", Measure::Writes, "adjacent and stay in one range"),

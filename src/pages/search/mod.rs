@@ -15,7 +15,7 @@ use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// How many results are listed until the user asks for all. Rendering a thousand takes seconds on a phone.
 const FIRST_RESULTS: usize = 100;
@@ -46,11 +46,13 @@ pub fn Search() -> Html {
         }
     });
     let listed = if is_expanded { results.entries.len() } else { FIRST_RESULTS };
-    let show_all = (listed < results.entries.len()).then(|| {
+    // Always rendered: a change in the number of children would make Yew rebuild the field that is being typed in.
+    let show_all = {
         let search_text = search_text.clone();
         let onclick = Callback::from(move |_| expanded_for.set(Some(search_text.clone())));
-        html! { <p><button type="button" {onclick}>{ format!("Show all {}", results.entries.len()) }</button></p> }
-    });
+        let n = results.entries.len();
+        html! { <p hidden={listed >= n}><button type="button" {onclick}>{ dynamic_text(format!("Show all {n}")) }</button></p> }
+    };
     let summary =
         if results.entries.is_empty() && !is_loaded { String::new() } else { hits_sentence(&results, &search_text) };
     html! {

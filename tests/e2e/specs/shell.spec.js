@@ -111,6 +111,9 @@ test("a long list of results shows its first hundred, and the rest when asked", 
   await page.getByRole("button", { name: /^Show all \d+$/ }).click();
   await expect(found.nth(100).getByRole("link")).toBeFocused();
   expect(await found.count()).toBeGreaterThan(500);
+  // The button comes and goes while the field keeps the focus.
+  await page.getByLabel("Topics, terms and cards that mention").pressSequentially("satellites");
+  await expect(page).toHaveURL(/\?q=satellites$/);
 });
 
 test("search results and definitions link to their term in the glossary", async ({ page }) => {

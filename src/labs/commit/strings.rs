@@ -133,9 +133,9 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
     [fixed(in_doubt(config.rate, span), 2), plain_percent(any_in_doubt(config.rate, span), 1)]
 }
 
-/// Describes the challenge condition that limits the number of blocking runs.
 pub const GOAL_CRASH: &str = "The coordinator can crash";
 
+/// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
     match n {
         0 => "No bank is blocked, wherever the coordinator may crash".to_owned(),

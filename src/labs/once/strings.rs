@@ -129,13 +129,13 @@ pub fn last_server_note(run: &DeliveryRun, last: u8) -> String {
     let has_charged = |server| {
         run.events.iter().any(|event| event.server == server && event.what == DeliveryEventKind::Did(Step::Pay))
     };
-    let deed = if (1..last).all(has_charged) { "charged Ana" } else { "received it" };
+    let action = if (1..last).all(has_charged) { "charged Ana" } else { "received it" };
     let note = match last {
         0 if run.crash.is_some() => "Not redelivered".to_owned(),
         1 if is_early => "A was still working".to_owned(),
         0 | 1 => String::new(),
-        2 => format!("B also {deed}"),
-        n => format!("B to {} also {deed}", server(n - 1)),
+        2 => format!("B also {action}"),
+        n => format!("B to {} also {action}", server(n - 1)),
     };
     match run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside) {
         true if note.is_empty() => "Then dead-lettered".to_owned(),

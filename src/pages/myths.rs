@@ -73,7 +73,7 @@ pub fn myth_view(myth: &'static Myth, is_requested: bool) -> Html {
             data-asked={is_requested.then_some("")}>
             <div class="says">
                 <dt>{ "You may have heard" }</dt>
-                <dd>{ &myth.claim }{ " " }<cite>{ &myth.source }</cite></dd>
+                <dd>{ &myth.claim }</dd>
             </div>
             <div class="holds">
                 <dt>{ "In fact" }</dt>

@@ -2,25 +2,53 @@
 //!
 //! The query string holds the card (`?card=nines-week`), so a question can be shared and the Back button works. It also
 //! holds the deck (`?deck=week-3`), which exists only in this browser. `?page=summary` ends the set.
+//! `?round=quorum` limits a topic to five cards that follow up on that lab's story.
 
 use yew::prelude::*;
 
 use super::card_view::set::{Mark, key_terms, set_header};
 use super::card_view::{CardMode, CardView};
-use crate::content::{self, Card, ListEntry, TextBundle, Texts, Topic};
+use crate::content::{self, Card, Lab, ListEntry, TextBundle, Texts, Topic};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::route::Route;
+use crate::platform::route::{ROUND_KEY, Route};
 use crate::study::decks::{self, StorageStatus, use_decks};
 use crate::study::progress::{Mastery, Review, use_progress};
-use crate::ui::next_link::next_link;
+use crate::ui::next_link::{after_story_link, next_link};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{client_only, placeholder};
 
 /// The value of `page=` that shows the summary of the set.
 const SUMMARY: &str = "summary";
+
+const ROUND_LENGTH: usize = 5;
+
+/// The rounds of the core labs. Their topics' first cards assume the lesson, and these need only the story.
+const CORE_ROUNDS: [(&str, [&str; ROUND_LENGTH]); 3] = [
+    (
+        "quorum",
+        [
+            "leaderless-back-with-old-data",
+            "leaderless-which-answer",
+            "quorum-half-and-half",
+            "quorum-w-equals-n",
+            "quorum-two-and-two-of-five",
+        ],
+    ),
+    ("cap", ["interview-cap", "cp-who-is-served", "ap-accepts-what", "cap-in-a-sound-network", "pacelc-stale"]),
+    (
+        "availability",
+        [
+            "series-two-at-three-nines",
+            "parallel-two-at-three-nines",
+            "nines-three-a-year",
+            "predict-doubled-web-server",
+            "parallel-same-database",
+        ],
+    ),
+];
 
 /// Renders the browser for one topic's cards.
 pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -68,13 +96,16 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     let deck = deck_from_query(&site.location.query).filter(|_| is_all_cards);
     let user_topic = deck.as_deref().and_then(|id| decks.topic(id));
     let listing = use_text_bundles(if is_all_cards && deck.is_none() { vec![TextBundle::Lists] } else { Vec::new() });
-    let available = match (user_topic, &deck) {
-        (Some(topic), _) => deck_prompts(topic),
-        (None, None) if is_all_cards => all_prompts(),
+    let round =
+        QueryParams::parse(&site.location.query).take_text(ROUND_KEY).and_then(|id| round_lab(&id, &props.route));
+    let available = match (user_topic, &deck, round) {
+        (Some(topic), _, _) => deck_prompts(topic),
+        (None, None, _) if is_all_cards => all_prompts(),
+        (_, _, Some(lab)) => round_prompts(lab, &props.prompts),
         _ => Vec::new(),
     };
-    let order = if is_all_cards { &available } else { &props.prompts };
-    let (requested, warnings) = card_from_query(&site.location.query, order, is_all_cards);
+    let order = if is_all_cards || round.is_some() { &available } else { &props.prompts };
+    let (requested, warnings) = card_from_query(&site.location.query, order, &props.route);
     let at = requested.unwrap_or(0);
     let current_id = order.get(at).map(|prompt| prompt.id.as_str()).unwrap_or_default();
     let loading = use_text_bundles(content::topic_of_card(current_id).map(TextBundle::Cards).into_iter().collect());
@@ -108,7 +139,8 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
         };
     }
     let location = |key: &'static str, value: &str| {
-        let pairs: Vec<_> = deck.iter().map(|deck| ("deck", deck.clone())).chain([(key, value.to_owned())]).collect();
+        let set = deck.clone().map(|deck| ("deck", deck)).or_else(|| round.map(|lab| (ROUND_KEY, lab.id.to_owned())));
+        let pairs: Vec<_> = set.into_iter().chain([(key, value.to_owned())]).collect();
         Location { route: props.route.clone(), query: query::write(&pairs) }
     };
     let go_to = |location: Location| site.push_in_page.reform(move |_: MouseEvent| location.clone());
@@ -172,7 +204,11 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
                     event
                 })
             });
-            summary(&props.route, &ids, &marks, on_retry)
+            let next = match round {
+                Some(lab) => after_story_link(lab.id, "button primary"),
+                None => next_link(&props.route),
+            };
+            summary(next, &ids, &marks, on_retry)
         }
         Some(card) => {
             let last_answered = last_answered.setter();
@@ -204,7 +240,7 @@ fn close_card_list() -> Option<()> {
 }
 
 /// Renders the end of the set: the score by each card's latest answer, the terms, a retry and the next step.
-fn summary(route: &Route, ids: &[&str], marks: &[Mark], on_retry: Option<Callback<MouseEvent>>) -> Html {
+fn summary(next: Html, ids: &[&str], marks: &[Mark], on_retry: Option<Callback<MouseEvent>>) -> Html {
     let answered = ids.iter().zip(marks).filter(|(_, mark)| **mark != Mark::Open);
     let results: Vec<(&str, bool)> = answered.map(|(id, mark)| (*id, *mark == Mark::Correct)).collect();
     let n_correct = results.iter().filter(|(_, is_right)| *is_right).count();
@@ -220,7 +256,7 @@ fn summary(route: &Route, ids: &[&str], marks: &[Mark], on_retry: Option<Callbac
             <div>
                 <h2 class="prompt" tabindex="-1">{ format!("{n_correct} of {} correct", ids.len()) }</h2>
                 <p class="lead">{ note }</p>
-                <p class="actions">{ next_link(route) }{ for retry }</p>
+                <p class="actions">{ next }{ for retry }</p>
                 <p><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
             </div>
             { key_terms(&results) }
@@ -245,6 +281,23 @@ fn deck_from_query(query: &str) -> Option<String> {
     QueryParams::parse(query).take_text("deck")
 }
 
+/// Returns the lab with this id, if `route` shows the cards of its topic.
+fn round_lab(id: &str, route: &Route) -> Option<&'static Lab> {
+    content::lab(id).filter(|_| matches!(route, Route::TopicCards(topic) if topic.labs.contains(&id)))
+}
+
+/// Selects a lab's round from its topic's questions, preferring the cards whose evidence runs in that lab.
+fn round_prompts(lab: &Lab, prompts: &[ListEntry]) -> Vec<ListEntry> {
+    if let Some((_, ids)) = CORE_ROUNDS.iter().find(|(core, _)| *core == lab.id) {
+        return ids.iter().filter_map(|id| prompts.iter().find(|prompt| prompt.id == *id)).cloned().collect();
+    }
+    let is_about_lab = |prompt: &&ListEntry| {
+        content::card(&prompt.id).and_then(|card| card.evidence.as_ref()).is_some_and(|evidence| evidence.lab == lab.id)
+    };
+    let others = prompts.iter().filter(|prompt| !is_about_lab(prompt));
+    prompts.iter().filter(is_about_lab).chain(others).take(ROUND_LENGTH).cloned().collect()
+}
+
 /// Lists the questions of a user-created deck.
 fn deck_prompts(topic: &'static Topic) -> Vec<ListEntry> {
     let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
@@ -265,11 +318,16 @@ pub fn card_query(id: &str) -> String {
 }
 
 /// Returns the index in `order` of the card named by the query, and any query warnings.
-fn card_from_query(query: &str, order: &[ListEntry], allows_deck: bool) -> (Option<usize>, Vec<QueryWarning>) {
+fn card_from_query(query: &str, order: &[ListEntry], route: &Route) -> (Option<usize>, Vec<QueryWarning>) {
     let mut params = QueryParams::parse(query);
-    if allows_deck {
+    if *route == Route::Cards {
         params.take_text("deck");
     }
+    params.take_known(
+        ROUND_KEY,
+        |id| round_lab(id, route),
+        |id| format!("there is no round `{id}` here; these are all the cards"),
+    );
     params.take_known("page", |page| (page == SUMMARY).then_some(()), |page| format!("there is no page `{page}`"));
     let find = |id: &str| order.iter().position(|prompt| prompt.id == id);
     let at = params.take_known("card", find, |id| format!("there is no card `{id}` here; this is the first one"));
@@ -294,10 +352,27 @@ mod tests {
     #[test]
     fn unknown_card_warns_and_falls_back_to_the_first() {
         let prompts = content::prompts();
-        let (at, warnings) = card_from_query(&card_query(&prompts[2].id), prompts, false);
+        let (at, warnings) = card_from_query(&card_query(&prompts[2].id), prompts, &Route::Cards);
         assert_eq!((at, warnings.len()), (Some(2), 0));
-        let (at, warnings) = card_from_query("card=no-such&colour=red", prompts, false);
+        let (at, warnings) = card_from_query("card=no-such&colour=red", prompts, &Route::Cards);
         assert_eq!((at, warnings.len()), (None, 2));
+    }
+
+    #[test]
+    fn every_lab_has_a_round_of_five_cards() {
+        for topic in content::published_topics() {
+            for id in topic.labs {
+                let lab = round_lab(id, &Route::TopicCards(topic)).expect("a lab of the topic");
+                assert_eq!(round_prompts(lab, &deck_prompts(topic)).len(), ROUND_LENGTH, "{id}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_round_of_another_topic_warns() {
+        let route = Route::parse("cards/cap/");
+        assert!(card_from_query("round=cap", &[], &route).1.is_empty());
+        assert_eq!(card_from_query("round=quorum", &[], &route).1.len(), 1);
     }
 
     #[test]

@@ -103,9 +103,10 @@ impl Path<'_> {
         let progress = self.activity.lab(lab);
         let note = match progress.step {
             Some(step) => format!("Step {step} of {}", progress.n_steps),
-            None if progress.is_finished && progress.n_challenges > 0 => {
-                format!("{} of {} challenges", progress.n_solved, progress.n_challenges)
+            None if progress.is_finished && progress.n_solved > 0 => {
+                format!("Story done · {} of {} challenges", progress.n_solved, progress.n_challenges)
             }
+            None if progress.is_finished => "Story done".to_owned(),
             None => format!("Lab · {} min", lab.summary().minutes),
         };
         let query = progress.query();

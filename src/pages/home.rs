@@ -9,12 +9,12 @@ use super::lab_tile::lab_tile;
 use super::sketches;
 use super::thumbnail::thumbnail;
 use crate::content::{self, Lab, rows};
+use crate::platform::course_path::CORE_LABS;
 use crate::platform::navigation::Link;
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::{CardCounts, use_progress};
 
-const CORE_LABS: [&Lab; 3] = [&rows::QUORUM, &rows::CAP, &rows::AVAILABILITY];
 const MORE_LABS: [&Lab; 6] =
     [&rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED, &rows::BALANCING];
 
@@ -33,7 +33,7 @@ pub fn Home() -> Html {
                 <Link to={Route::Course}>{ "Or take the whole course" }</Link>
             </header>
             <div class="tiles start">
-                { for CORE_LABS.map(|lab| lab_tile(lab, &activity, false)) }
+                { for CORE_LABS.map(|(lab, _)| lab_tile(lab, &activity, false)) }
                 { quiz_tile(cards) }
             </div>
             <header class="shelf-head">

@@ -3,8 +3,12 @@
 //! The parts in `content/topics.toml` give the order. That of its topic rows differs, because exam links and the order
 //! of new cards depend on it.
 
-use crate::content::{self, Lab, PARTS, Part, Topic};
+use crate::content::{self, Lab, PARTS, Part, Topic, rows};
 use crate::platform::route::Route;
+
+/// The "Start here" labs in order, each with a name that is short enough for a button on a phone.
+pub const CORE_LABS: [(&Lab, &str); 3] =
+    [(&rows::QUORUM, "Quorums"), (&rows::CAP, "CAP"), (&rows::AVAILABILITY, "Availability")];
 
 /// Returns a part's published topics in course order.
 pub fn topics_in(part: &'static Part) -> impl Iterator<Item = &'static Topic> {
@@ -41,6 +45,24 @@ pub fn next(route: &Route) -> Option<Route> {
     steps.next()
 }
 
+/// Returns the page to open after a lab's story, and a short label for its link.
+///
+/// The core labs form a cycle, because a student may start with any of them. Any other lab leads to the next lab or
+/// lesson of the course.
+pub fn after_story(lab: &str) -> (Route, String) {
+    if let Some(at) = CORE_LABS.iter().position(|(core, _)| core.id == lab) {
+        let (next, name) = CORE_LABS[(at + 1) % CORE_LABS.len()];
+        return (Route::Lab(next), format!("Next: {name}"));
+    }
+    let current = Route::lab(lab);
+    let mut later = steps().skip_while(|step| *step != current).skip(1);
+    match later.find(|step| !matches!(step, Route::TopicCards(_))) {
+        Some(to @ Route::Lab(_)) => (to, "Next lab".to_owned()),
+        Some(to) => (to, "Next lesson".to_owned()),
+        None => (Route::Course, "Next: Course".to_owned()),
+    }
+}
+
 /// Returns the name of a step for a link such as "Next: Raft consensus lab". Any other route is named as the course.
 pub fn label(route: &Route) -> String {
     match route {
@@ -64,6 +86,22 @@ mod tests {
         visited.sort();
         all.sort();
         assert_eq!(visited, all);
+    }
+
+    #[test]
+    fn a_core_story_leads_to_the_next_core_lab() {
+        assert_eq!(after_story("quorum"), (Route::lab("cap"), "Next: CAP".to_owned()));
+        assert_eq!(after_story("cap").0, Route::lab("availability"));
+        assert_eq!(after_story("availability").0, Route::lab("quorum"));
+    }
+
+    #[test]
+    fn every_story_leads_on_with_a_short_label() {
+        for lab in content::LABS {
+            let (to, label) = after_story(lab.id);
+            assert!(to != Route::Lab(lab) && !matches!(to, Route::TopicCards(_)), "{}", lab.id);
+            assert!(label.len() <= 18, "{label}");
+        }
     }
 
     #[test]

@@ -12,6 +12,10 @@ pub const CLI_RUN: [&str; 2] = ["given", "given.run"];
 /// The query that scrolls [`Route::Course`] to its table of pillars.
 pub const PILLARS_QUERY: &str = "show=pillars";
 
+/// The query key that limits [`Route::TopicCards`] to a round of five cards. Its value is the id of one of the topic's
+/// labs.
+pub const ROUND_KEY: &str = "round";
+
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Route {

@@ -110,6 +110,8 @@ impl Activity {
                 let point = point(content::topic_of_lab(lab.id), lab.title, note);
                 Some(ResumePoint { lab: Some(lab), query: done.query(), ..point })
             }
+            // A student who started with a lab has not passed the lesson, and the cards test it.
+            Route::TopicCards(topic) if !self.has_read(topic) => self.resume_at(&Route::Topic(topic), progress),
             // Knowing a card takes days of reviews, so the course moves on once every card has been tried.
             Route::TopicCards(topic) => {
                 let cards = content::card_ids(topic.id);
@@ -169,10 +171,12 @@ mod tests {
     }
 
     #[test]
-    fn continue_leads_through_a_topics_cards_to_the_next_lesson() {
+    fn continue_leads_through_an_unread_lesson_and_its_cards_to_the_next_lesson() {
         let cards = content::card_ids("cap");
         let labs = content::topic("cap").expect("a topic").labs;
         let finished = labs.iter().map(|lab| format!("story,{lab},,1")).collect::<Vec<_>>().join(" ");
+        assert_eq!(resumes_at(&finished, &[]).as_deref(), Some("topics/cap/?"));
+        let finished = format!("lesson,cap,,1 {finished}");
         assert_eq!(resumes_at(&finished, &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
         assert_eq!(resumes_at(&finished, cards), Some(after("cards/cap/")));
     }

@@ -1,0 +1,44 @@
+// From a lesson or a story to the next step: the first screen, the round of five cards and Continue.
+import { cardPage } from "../pages/cards.js";
+import { openLab } from "../pages/lab.js";
+import { expect, follow, open, STILL, seedStorage, test } from "../support/faultline.js";
+
+test.use(STILL);
+
+for (const topic of ["quorums", "cap", "reliability"]) {
+  test(`the ${topic} lesson starts with its text and marks its advanced part`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await open(page, `topics/${topic}/`);
+    await expect(page.getByText(/^\d+ min read, plus \d+ min of advanced topics$/)).toBeInViewport();
+    await expect(page.locator(".define > p").nth(1)).toBeInViewport({ ratio: 0.5 });
+    await page.locator("summary", { hasText: "On this page" }).click();
+    await page.getByRole("link", { name: "Advanced topics" }).click();
+    await expect(page.getByRole("heading", { name: "Advanced topics" })).toBeInViewport();
+  });
+}
+
+test("myths show no internal labels", async ({ page }) => {
+  await open(page, "doubts/");
+  await expect(page.getByRole("main")).not.toContainText(/interview-qa|reliability-vs-performance/);
+});
+
+test("a finished story reads Story done, and Continue opens the unread lesson", async ({ page }) => {
+  await seedStorage(page, "faultline.activity", "faultline-activity,1\nstory,availability,,1764000110000\n");
+  await open(page, "course/");
+  await expect(page.getByRole("link", { name: /Availability in series.*Story done$/ })).toBeVisible();
+  await follow(page, page.getByRole("link", { name: /^Continue: / }), "**/topics/reliability/");
+});
+
+test("a core story leads through five cards to the next core lab", async ({ page }) => {
+  const lab = await openLab(page, "quorum");
+  await lab.story.goToSummary();
+  await follow(page, page.getByRole("link", { name: "Try five cards" }), /cards\/quorums\/\?round=quorum$/);
+  const { button } = cardPage(page);
+  for (const nth of [1, 2, 3, 4, 5]) {
+    await expect(page.locator(".set-header .card-place")).toHaveText(`${nth} of 5`);
+    await button("I don’t know").click();
+    await button(nth < 5 ? "Next card" : "Finish").click();
+  }
+  await expect(page.getByRole("heading", { name: "0 of 5 correct" })).toBeVisible();
+  await follow(page, page.getByRole("link", { name: "Next: CAP" }), "**/labs/cap/**");
+});

@@ -10,7 +10,9 @@ mod user_topics;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-pub use faultline_content::exercise::{Answer, Exercise, LabExercises, N_LISTED, Requirement, Scene, exercises_file};
+pub use faultline_content::exercise::{
+    Answer, Exercise, LabExercises, N_LISTED, Outcome, Requirement, Scene, exercises_file,
+};
 pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
     Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,

@@ -25,7 +25,7 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
     let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
     match (mode, segment(C::LAB, mode)) {
         // On every render, because a slow run arrives later and may be longer than the one before.
-        (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() => {
+        (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() || mode.is_prediction() => {
             playhead.jumped(start_time(exercise), false)
         }
         _ if !is_new => playhead,
@@ -44,15 +44,15 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
 /// Returns the part of the run that a mode plays. A finite step lasts as long as its caption takes to read, and a live
 /// run has its own pace.
 pub fn segment(lab: &str, mode: &Mode) -> Option<PlaySegment> {
-    let (exercise, phase) = mode.exercise()?;
+    let (exercise, (_, phase)) = (mode.shown()?, mode.exercise()?);
     let is_live = exercise.scene.query.contains("live=");
     let lasts_ms = match (mode, phase) {
         (&Mode::Story { index, step, .. }, _) => {
             let before = index.checked_sub(1).map(|before| &content::exercises(lab).story[before]);
-            if step.is_question() && before.is_some_and(|before| before.scene.query == step.scene.query) {
+            if mode.is_asking() && before.is_some_and(|before| before.scene.query == step.scene.query) {
                 return None;
             }
-            READING_BASE_MS + step.prompt.split_whitespace().count() as u64 * READING_PER_WORD_MS
+            READING_BASE_MS + exercise.prompt.split_whitespace().count() as u64 * READING_PER_WORD_MS
         }
         (_, Phase::Answered(_)) if mode.is_prediction() => ANSWER_MS,
         _ => return None,

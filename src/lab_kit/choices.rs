@@ -2,16 +2,36 @@
 
 use yew::prelude::*;
 
+use super::autoplay::end_time;
 use super::page_state::Move;
 use crate::content::Exercise;
 use crate::study::shuffle::shuffled;
 use crate::ui::flashcard::shortcuts::{Shortcut, shortcut_for};
 use crate::ui::icon::{self, icon};
+use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::Playhead;
 
-/// Returns the display order of a question's choices.
+/// Returns the display order of a question's choices. Only those of a prediction are shuffled.
 pub fn choice_order(question: &Exercise) -> Vec<usize> {
-    shuffled(question.choices().len(), &question.prompt)
+    let n_choices = question.choices().len();
+    if question.correct().is_some() { shuffled(n_choices, &question.prompt) } else { (0..n_choices).collect() }
+}
+
+/// Renders a sentence, followed in bold by a question or task unless that is empty.
+pub fn say_and_ask(sentence: &str, ask: &str) -> Html {
+    html! {
+        <p class="say" tabindex="-1">
+            { with_terms(sentence) }{ " " }<strong class="ask" hidden={ask.is_empty()}>{ with_terms(ask) }</strong>
+        </p>
+    }
+}
+
+/// Renders the button that ends the playback of an exercise's run.
+pub fn skip_button(exercise: &Exercise, playhead: &Playhead) -> Html {
+    let (playhead, until) = (playhead.clone(), end_time(exercise, playhead));
+    let onclick = Callback::from(move |_| playhead.seek(until));
+    html! { <button type="button" class="" {onclick}>{ dynamic_text("Skip to the result") }</button> }
 }
 
 /// Renders a button for each choice.
@@ -48,5 +68,10 @@ pub fn verdict(question: &Exercise, choice: usize, has_played: bool) -> Html {
 
 /// Renders the announcement that a goal has been reached.
 pub fn goal_reached() -> Html {
-    html! { <p class="verdict right"><span>{ icon(icon::TICK) }</span>{ dynamic_text("Goal reached.") }</p> }
+    praise("Goal reached.")
+}
+
+/// Renders a few words with a tick.
+pub fn praise(words: &str) -> Html {
+    html! { <p class="verdict right"><span>{ icon(icon::TICK) }</span>{ dynamic_text(words.to_owned()) }</p> }
 }

@@ -45,6 +45,9 @@ fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Cont
     let (field, control) = Field::new(session, key);
     match session.is_brought(key) {
         true => html! { <div key={field.key} hidden=true></div> },
+        false if session.is_fixed(key) => html! {
+            <fieldset key={field.key} class="setting fixed" disabled=true>{ render(field.clone(), control, &session.drag) }</fieldset>
+        },
         false => wrapper(field.key, wrapper_classes(session, key), render(field, control, &session.drag)),
     }
 }

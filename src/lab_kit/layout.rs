@@ -24,7 +24,7 @@ use super::presenter::{self, PresenterMode};
 use super::session::Session;
 use super::setting::Config;
 use super::story::story_panel;
-use super::tabs::Tab;
+use super::tabs::{TABS_ID, Tab};
 use crate::content::{self, Exercise};
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::navigation::{Site, use_site};
@@ -97,10 +97,17 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
+    let open_tab = use_state(|| None);
+    // A tab opens below the screen. Scrolling in an embed would move the host's page.
+    use_effect_with(*open_tab, |tab: &Option<Tab>| {
+        if tab.is_some() && !embed::is_embedded() {
+            browser::scroll_to(TABS_ID);
+        }
+    });
     LabLayout {
         lab: C::LAB,
         viewport: use_viewport(),
-        open_tab: use_state(|| None),
+        open_tab,
         mode: state.mode().clone(),
         on_move: session.on_move(),
         is_presented: state.is_presented,
@@ -121,11 +128,12 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
 #[hook]
 fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     const MAIN_BUTTON: &str = ".beside > .guide .moves > :not([hidden])";
-    let (is_asking, is_summary) = (mode.is_asking(), *mode == Mode::Summary);
+    let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
+    let is_summary = *mode == Mode::Summary;
     use_effect_with(n_cues, move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.
-        () if is_asking => browser::focus(".beside > .guide .say"),
+        () if is_unanswered => browser::focus(".beside > .guide .say"),
         // On a phone, the summary is taller than a step.
         () if is_summary => browser::focus_into_view(MAIN_BUTTON),
         () => browser::focus_if_lost(MAIN_BUTTON),
@@ -176,7 +184,9 @@ impl LabLayout {
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
         html! {
             <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={self.mode_name()}
-                data-asking={self.is_asking().then_some("")} onkeydown={undo_keys(&self.on_move)}>
+                data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
+                data-view={self.mode.shown().map(|shown| shown.view.join(" ")).filter(|view| !view.is_empty())}
+                onkeydown={undo_keys(&self.on_move)}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }

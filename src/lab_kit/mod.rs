@@ -6,9 +6,9 @@
 //! - [`page_state`]: what the page shows, and its reducer. [`session`] is the views' handle to it, [`address_bar`] keeps
 //!   the URL in step with it, and [`autoplay`] the playhead
 //! - [`setting`], [`controls`], [`service_inputs`]: declarative settings and their controls
-//! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
+//! - [`layout`], [`tabs`], [`theory`]: the page layout, the tabs below the visualisation, and the Theory tab's chapters
 //! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
-//! - `story`, [`presenter`], `choices`: the guided opening, presenter mode, and the questions of both
+//! - `story`, `step_text`, [`presenter`], `choices`: the guided opening, presenter mode, and the questions of both
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
 //! - [`drag_surface`], [`editor_controls`], [`exam_question`]: for labs whose picture is an editor
@@ -45,6 +45,8 @@ pub mod session;
 pub mod setting;
 pub mod share;
 pub(crate) mod sim;
+mod step_text;
 mod story;
 pub mod tabs;
+pub mod theory;
 pub mod timeline_page;

@@ -73,6 +73,11 @@ impl<C: Config> Session<C> {
         self.highlighted.contains(&key)
     }
 
+    /// Returns whether the story's task is to be solved with other controls than this setting's.
+    pub fn is_fixed(&self, key: &str) -> bool {
+        self.mode().task().is_some_and(|task| !task.controls.is_empty() && task.controls.iter().all(|it| it != key))
+    }
+
     /// Returns whether the open goal has brought this setting's control beside the picture.
     pub fn is_brought(&self, key: &str) -> bool {
         self.mode().brought_controls().iter().any(|brought| brought == key)
@@ -86,7 +91,10 @@ impl<C: Config> Session<C> {
             config.to_query()
         });
         let (highlighted, brought) = (self.highlighted.join(" "), self.mode().brought_controls().join(" "));
-        format!("{settings} {} {} {highlighted}, {brought}", self.can_undo, self.can_redo)
+        let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
+        let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
+        let place = (self.can_undo, self.can_redo, self.mode().task().is_some());
+        format!("{settings} {place:?} {highlighted}, {brought}, {view}")
     }
 
     /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
@@ -183,7 +191,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         Mode::Story { step, .. } if state.mode().exercise().is_some() => Some(step),
         _ => None,
     };
-    let steps = step.into_iter().chain(state.next_step().map(|(_, next)| next));
+    let steps = step.into_iter().chain(state.next_step().map(|(_, next)| next).filter(|next| !next.is_task()));
     Session {
         config: state.scene().clone(),
         can_undo: state.can_undo(),

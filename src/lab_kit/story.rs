@@ -1,16 +1,17 @@
 //! The story beside the picture: step numbers, the step's text and its buttons, and the summary at the end.
 //!
-//! Authors write each step as a sentence and a query string in `content/<topic>/stories.toml`. A step may ask the user
-//! to predict the next run: choosing an answer advances, and the run shows the result.
+//! Authors write each step as a sentence and a query string in `content/<topic>/stories.toml`. A step may ask for a
+//! prediction, a decision or a change. [`super::step_text`] has the text and the buttons of each kind.
 
 use yew::prelude::*;
 
-use super::autoplay::has_played;
-use super::choices::{choice_buttons, choice_keys, goal_reached, verdict};
-use super::layout::{LabLayout, next_link};
+use super::choices::choice_keys;
+use super::layout::LabLayout;
 use super::page_state::{Mode, Move, Phase};
-use crate::content::{self, Exercise};
+use super::step_text::StepView;
+use crate::content;
 use crate::ui::icon::{self, icon};
+use crate::ui::next_link::story_links;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
@@ -18,28 +19,18 @@ use crate::viz::playback::Playhead;
 pub const LEARNED: &str = "What you learned";
 const REPLAY: &str = "Replay";
 const RETURN: &str = "Back to the story";
-const TRY_CHALLENGE: &str = "Try a challenge";
 
 /// Renders the open step or the summary. `playhead` drives the picture, if it is animated.
 pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
-    let main_button = |name: &str, to| vec![layout.move_button("primary", name, Move::OpenStep(to))];
     let (text, buttons) = match layout.mode {
-        Mode::Story { index, phase: Phase::TakenOver, .. } => (taken_over(index), main_button(RETURN, index)),
-        Mode::Story { step, .. } if step.is_question() => {
-            let text = html! { <p class="say" tabindex="-1">{ with_terms(&step.prompt) }</p> };
-            (text, choice_buttons(step, &layout.on_move))
+        Mode::Story { index, phase: Phase::TakenOver, .. } => {
+            (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
-        Mode::Story { index, step, phase } => {
-            let question = index.checked_sub(1).map(|before| &content::exercises(layout.lab).story[before]);
-            (step_text(step, phase, question, playhead), main_button(&step.next, index + 1))
-        }
-        _ => {
-            let buttons = vec![next_link(layout.lab), layout.move_button("", TRY_CHALLENGE, Move::ListChallenges)];
-            (summary(layout.lab), buttons)
-        }
+        Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
+        _ => (summary(layout.lab), story_links(layout.lab)),
     };
     let step = layout.mode.exercise().map(|(step, _)| step);
-    let onkeydown = step.filter(|step| step.is_question()).map(|question| choice_keys(question, &layout.on_move));
+    let onkeydown = step.filter(|_| layout.mode.awaits_answer()).map(|question| choice_keys(question, &layout.on_move));
     let on_replay = step.and(playhead).map(|_| layout.on_move.reform(|_| Move::Replay));
     html! {
         <section class={classes!("guide", "story", layout.is_asking().then_some("asks"))} aria-label="Story" {onkeydown}>
@@ -89,20 +80,6 @@ pub fn summary(lab: &str) -> Html {
             <ol>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
         </div>
     }
-}
-
-/// Renders a step's sentence. Its outcome follows once the run has played, or once the student has done what it asks.
-fn step_text(step: &Exercise, phase: Phase, question: Option<&Exercise>, playhead: Option<&Playhead>) -> Html {
-    let has_played = has_played(step, playhead);
-    let (above, is_shown) = match phase {
-        Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),
-        Phase::Answered(Some(choice)) => {
-            (question.map(|question| verdict(question, choice, has_played)), has_played && !step.is_goal())
-        }
-        _ => (None, has_played),
-    };
-    let takeaway = if is_shown { step.takeaway.as_str() } else { "" };
-    html! { <><div>{ for above }</div><p class="say">{ with_terms(&step.prompt) }{ " " }{ with_terms(takeaway) }</p></> }
 }
 
 fn taken_over(index: usize) -> Html {

@@ -31,6 +31,8 @@ pub enum Tab {
     Share,
 }
 
+/// DOM id of the tab bar with its panels.
+pub const TABS_ID: &str = "tabs";
 pub const REAL_SYSTEM: &str = "On a real system";
 /// Each tab with its DOM id and its name.
 const TABS: [(Tab, &str, &str); 5] = [
@@ -183,7 +185,7 @@ impl LabLayout {
             html! { <div key={id} {id} class={classes!("drawer", self.is_open(tab).then_some("open"))}>{ contents(Some(tab)) }</div> }
         };
         html! {
-            <section class="drawers" aria-label="More about this lab">
+            <section id={TABS_ID} class="drawers" aria-label="More about this lab">
                 <ul class="drawer-names">{ for tabs().map(button) }</ul>
                 <div>{ for tabs().map(panel) }</div>
                 { challenge_panel(self, judge, contents(None)) }

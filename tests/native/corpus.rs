@@ -58,7 +58,8 @@ fn known_links() -> BTreeSet<(String, String)> {
     for descriptor in DESCRIPTORS {
         let id = descriptor.lab.id;
         let exercises = content::exercises(id);
-        let all = exercises.story.iter().chain([&exercises.play]).chain(&exercises.challenges);
+        let outcomes = exercises.story.iter().flat_map(|step| &step.outcomes).map(|outcome| &outcome.shown);
+        let all = exercises.story.iter().chain(outcomes).chain([&exercises.play]).chain(&exercises.challenges);
         let queries = all.flat_map(|exercise| std::iter::once(&exercise.scene.query).chain(&exercise.solution));
         links.extend(queries.map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
         links.extend(descriptor.pinned_links().map(|query| (id.to_owned(), query.to_owned())));

@@ -7,7 +7,8 @@ use faultline::content::{self, Block, Card, CardKind, Evidence, Figure, Inline, 
 use faultline::labs::{self, LabDescriptor, Report};
 use faultline::platform::query;
 use faultline::study::practice::NumericQuestion;
-use faultline_content::schema::{Story, StoryStep};
+use faultline_content::outcomes::complete_outcomes;
+use faultline_content::schema::{AnswerKind, Story, StoryStep};
 use faultline_content::term_links::strip_terms;
 use faultline_content::types::Catalog;
 
@@ -84,12 +85,18 @@ fn stories() -> impl Iterator<Item = (String, &'static Story)> {
     })
 }
 
-/// Returns a story step's claims, for its own setting value and each value in `enough`. A question has none.
+/// Returns a story step's claims, for its own setting value, each value in `enough` and each outcome.
 fn step_claims<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
-    step.scenario.iter().flat_map(move |base| {
+    let own = step.scenario.iter().flat_map(move |base| {
         let others = step.enough.iter().map(move |value| with_setting(base, &step.control, Some(value)));
         std::iter::once(base.clone()).chain(others).map(move |scenario| step_claim(lab, step, scenario))
-    })
+    });
+    own.chain(complete_outcomes(step).into_iter().map(move |outcome| Evidence {
+        lab: lab.to_owned(),
+        scenario: outcome.scenario.unwrap_or_default(),
+        shows: outcome.shows,
+        never_shows: outcome.never_shows,
+    }))
 }
 
 /// Returns a step's assertions as a claim about `scenario`.
@@ -178,7 +185,8 @@ fn every_claim_holds() {
 #[test]
 fn story_questions_are_answered_by_the_next_run() {
     for (source, story) in stories() {
-        assert!(story.steps.iter().any(|step| !step.choices.is_empty()), "{source} has no question");
+        let is_question = |step: &StoryStep| !step.choices.is_empty() || step.answer == Some(AnswerKind::Prediction);
+        assert!(story.steps.iter().any(is_question), "{source} has no question");
         for (question, answer) in story.steps.iter().zip(&story.steps[1..]) {
             let Some(right) = question.choices.first() else { continue };
             let output = report(story.lab.get_ref(), answer.scenario.as_deref().unwrap_or_default()).text;
@@ -193,7 +201,13 @@ fn story_questions_are_answered_by_the_next_run() {
 fn every_story_names_its_key_terms_and_ends_with_a_summary() {
     let problems = stories().flat_map(|(source, story)| {
         let lab = authored().labs.iter().find(|lab| lab.id.get_ref() == story.lab.get_ref()).expect("the lab exists");
-        let texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]).chain(&story.learned);
+        let of_outcomes = story.steps.iter().flat_map(|step| &step.outcomes).map(|outcome| &outcome.then);
+        let texts = story
+            .steps
+            .iter()
+            .flat_map(|step| [&step.say, &step.then, &step.common.then])
+            .chain(of_outcomes)
+            .chain(&story.learned);
         let text = texts.map(|text| strip_terms(text).to_lowercase()).collect::<Vec<_>>().join("\n");
         let missing = lab.terms.iter().filter(|term| !text.contains(&term.to_lowercase()));
         let mut problems: Vec<String> = missing.map(|term| format!("never says “{term}”")).collect();

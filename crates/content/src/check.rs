@@ -10,6 +10,7 @@ use crate::card_kinds;
 use crate::diagnostic::{Diagnostics, line_at};
 use crate::load::{Content, TopicContent};
 use crate::markdown::parse_inline;
+use crate::outcomes::complete_outcomes;
 use crate::schema::*;
 use crate::term_links::split_terms;
 use crate::types::{Block, Evidence, Inline, Target};
@@ -190,8 +191,12 @@ impl<'a> Checker<'a, '_> {
         for story in &content.stories {
             let at = SourceSpan::new(file, &story.lab);
             self.lab(&at, story.lab.get_ref());
-            if !(1..=6).contains(&story.steps.len()) {
-                self.error(&at, "needs one to six steps");
+            if !(1..=7).contains(&story.steps.len()) {
+                self.error(&at, "needs one to seven steps");
+            }
+            let ids = || content.presets.iter().map(|it| &it.id).chain(content.challenges.iter().map(|it| &it.id));
+            for id in story.listed.iter().filter(|id| ids().all(|other| other.get_ref() != *id)) {
+                self.error(&at, format!("lists `{id}`, which is not in presets.toml"));
             }
             let step_texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]);
             for text in step_texts.chain(&story.learned).chain([&story.play]) {
@@ -201,6 +206,9 @@ impl<'a> Checker<'a, '_> {
                 if !step.choices.is_empty() {
                     self.question(&at, nth, story);
                     continue;
+                }
+                if !step.outcomes.is_empty() {
+                    self.outcomes(&at, nth, story);
                 }
                 if step.scenario.is_none() || step.next.is_empty() {
                     self.error(&at, format!("needs both `scenario` and `next` in step {nth}"));
@@ -225,13 +233,43 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
+    /// Checks the outcomes of a step that has some.
+    fn outcomes(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
+        let (step, outcomes) = (&story.steps[nth - 1], complete_outcomes(&story.steps[nth - 1]));
+        let n_right = outcomes.iter().filter(|outcome| outcome.right).count();
+        let n_labelled = outcomes.iter().filter(|outcome| !outcome.choice.is_empty()).count();
+        let has_buttons = n_labelled == outcomes.len() && (2..=4).contains(&n_labelled);
+        let has_changes = n_labelled == 0 && outcomes.iter().all(|outcome| outcome.change.contains('='));
+        let (is_valid, needs) = match step.answer {
+            Some(AnswerKind::Prediction) => (has_buttons && n_right == 1, "two to four choices, one of them `right`"),
+            Some(AnswerKind::Decision) => (has_buttons && n_right == 0, "two to four choices, none of them `right`"),
+            Some(AnswerKind::Task) => {
+                ((has_buttons || has_changes) && n_right > 0, "a `choice` or a `change` in each, and one `right`")
+            }
+            None => (n_labelled == 0, "`answer`, because they have choices"),
+        };
+        if !is_valid {
+            self.error(at, format!("has outcomes in step {nth} that need {needs}"));
+        }
+        let n_next = story.steps.get(nth).map_or(0, |next| complete_outcomes(next).len());
+        for outcome in &outcomes {
+            self.term_links(at, &outcome.then);
+            if outcome.shows.is_empty() && outcome.never_shows.is_empty() {
+                self.error(at, format!("has an outcome without assertions in step {nth}: add `shows`"));
+            }
+            if outcome.leads_to.is_some_and(|index| index >= n_next) {
+                self.error(at, format!("has a `leads_to` in step {nth} that is no outcome of the next step"));
+            }
+        }
+    }
+
     /// Checks a question step. It must come between two runs, and its own run must not state an outcome.
     fn question(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
         let step = &story.steps[nth - 1];
         if !(2..=4).contains(&step.choices.len()) {
             self.error(at, format!("has {} choices in step {nth}; a question has two to four", step.choices.len()));
         }
-        if nth == 1 || story.steps.get(nth).is_none_or(|answer| !answer.choices.is_empty()) {
+        if nth == 1 || story.steps.get(nth).is_none_or(|it| !it.choices.is_empty() || !it.outcomes.is_empty()) {
             self.error(at, format!("asks a question in step {nth}, which needs a run before and after it"));
         }
         let texts = [&step.then, &step.next, &step.control];
@@ -391,6 +429,9 @@ impl<'a> Checker<'a, '_> {
         self.lab_or_first(at, preset.lab.as_deref());
         if !(2..=4).contains(&preset.choices.len()) || preset.correct >= preset.choices.len() {
             self.error(at, "needs two to four choices, and `correct` is the index of one of them, from 0");
+        }
+        if !preset.mistakes.is_empty() && preset.mistakes.len() != preset.choices.len() {
+            self.error(at, "needs an entry in `mistakes` for each choice, which is empty for the correct one");
         }
         if preset.shows.is_empty() && preset.never_shows.is_empty() {
             self.error(at, "has a claim with no assertions: add `shows` or `never_shows`");

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Requirement, Scene};
+use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Outcome, Requirement, Scene};
 use crate::load::{Content, TopicContent};
-use crate::schema::{Challenge, Preset, StoryStep};
+use crate::outcomes::complete_outcomes;
+use crate::schema::{AnswerKind, Challenge, Preset, StepOutcome, StoryStep};
 
 /// Returns a lab's exercises.
 pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
@@ -15,11 +16,12 @@ pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
         let presets = entry.presets.iter().filter(|preset| lab_or_first(&preset.lab, entry) == lab);
         predictions.extend(presets.map(|preset| prediction(preset, content)));
     }
-    let challenges = in_list_order(goals, predictions);
+    let mut challenges = in_list_order(goals, predictions);
     let mut stories = content.topics.iter().flat_map(|entry| &entry.stories);
     let Some(story) = stories.find(|story| story.lab.get_ref() == lab) else {
         return LabExercises { challenges, ..LabExercises::default() };
     };
+    challenges.sort_by_key(|challenge| story.listed.iter().position(|id| *id == challenge.id).unwrap_or(usize::MAX));
     // A question without a scenario shows the previous step's run.
     let mut query = "";
     let steps = story.steps.iter().map(|step| {
@@ -43,37 +45,80 @@ fn in_list_order(mut goals: Vec<Exercise>, mut predictions: Vec<Exercise>) -> Ve
 }
 
 fn story_step(step: &StoryStep, query: &str) -> Exercise {
-    let choices: Vec<String> = step.choices.iter().map(|choice| prose(&choice.text)).collect();
-    let answer = match (choices.is_empty(), step.goal.is_empty()) {
-        (false, _) => Answer::Choice { choices, correct: 0, misconception: String::new() },
-        (true, false) => requirements(&step.goal, &[]),
-        (true, true) => Answer::None,
-    };
+    let outcomes = complete_outcomes(step);
     Exercise {
+        title: prose(&step.title),
         scene: Scene { from_ms: step.from_ms.into(), ..scene(query) },
-        prompt: prose(&step.say),
-        answer,
-        controls: step.control.split_whitespace().map(str::to_owned).collect(),
+        prompt: prose(&format!("{} {}", step.say, step.ask)),
+        ask: prose(&step.ask),
+        answer: step_answer(step, &outcomes),
+        controls: words(&step.control),
         other_values: step.enough.clone(),
         solution: step.solution.as_deref().map(one_line),
         takeaway: prose(&step.then),
         next: prose(&step.next),
+        outcomes: outcomes.into_iter().map(outcome).collect(),
+        view: words(&step.view),
+        caption: prose(&step.caption),
+        table: step.table.clone(),
+        opened_by: step.opened_by.clone(),
+        former_query: one_line(&step.former_scenario),
         ..Exercise::default()
     }
 }
 
+fn step_answer(step: &StoryStep, outcomes: &[StepOutcome]) -> Answer {
+    let labels = outcomes.iter().map(|outcome| &outcome.choice).chain(step.choices.iter().map(|choice| &choice.text));
+    let choices: Vec<String> = labels.filter(|label| !label.is_empty()).map(|label| prose(label)).collect();
+    let correct = outcomes.iter().position(|outcome| outcome.right).unwrap_or_default();
+    match step.answer {
+        Some(AnswerKind::Decision) => Answer::Decision { choices },
+        Some(AnswerKind::Task) => Answer::Task { choices, praise: prose(&step.praise) },
+        _ if !choices.is_empty() => Answer::Choice { choices, correct, mistakes: Vec::new() },
+        _ if !step.goal.is_empty() => requirements(&step.goal, &[]),
+        _ => Answer::None,
+    }
+}
+
+fn outcome(outcome: StepOutcome) -> Outcome {
+    let text = |text: Option<String>| prose(&text.unwrap_or_default());
+    let shown = Exercise {
+        title: text(outcome.title),
+        scene: Scene {
+            from_ms: outcome.from_ms.unwrap_or_default().into(),
+            ..scene(&outcome.scenario.unwrap_or_default())
+        },
+        prompt: text(outcome.say),
+        takeaway: prose(&outcome.then),
+        next: text(outcome.next),
+        view: words(&outcome.view.unwrap_or_default()),
+        caption: text(outcome.caption),
+        table: outcome.table,
+        ..Exercise::default()
+    };
+    Outcome { shown, change: outcome.change, is_right: outcome.right, leads_to: outcome.leads_to }
+}
+
 fn prediction(preset: &Preset, content: &Content) -> Exercise {
+    let belief = preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default();
+    let mistake = |choice: usize| match preset.mistakes.get(choice) {
+        _ if choice == preset.correct => String::new(),
+        Some(own) => format!("A common mistake: {}", prose(own)),
+        None => belief.clone(),
+    };
     Exercise {
         id: preset.id.get_ref().clone(),
         title: one_line(&preset.title),
         scene: Scene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
-        prompt: prose(&preset.question),
+        prompt: prose(&format!("{} {}", preset.premise, preset.question)),
+        ask: if preset.premise.is_empty() { String::new() } else { prose(&preset.question) },
         answer: Answer::Choice {
             choices: preset.choices.iter().map(|choice| prose(choice)).collect(),
             correct: preset.correct,
-            misconception: preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default(),
+            mistakes: (0..preset.choices.len()).map(mistake).collect(),
         },
         takeaway: prose(&preset.claim),
+        view: words(&preset.view),
         ..Exercise::default()
     }
 }
@@ -117,6 +162,10 @@ fn scene(query: &str) -> Scene {
     Scene { query: one_line(query), ..Scene::default() }
 }
 
+fn words(text: &str) -> Vec<String> {
+    text.split_whitespace().map(str::to_owned).collect()
+}
+
 /// Collapses the whitespace of a TOML string that may span several lines.
 fn one_line(text: &str) -> String {
     text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
@@ -124,7 +173,8 @@ fn one_line(text: &str) -> String {
 
 /// Like [`one_line`], with non-breaking spaces that keep an equation on one line.
 fn prose(text: &str) -> String {
-    one_line(text).replace(" = ", "\u{a0}=\u{a0}")
+    let unbroken = |text: String, sign: &&str| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
+    ["=", "+", ">"].iter().fold(one_line(text), unbroken).replace(" %", "\u{a0}%").replace(" …", "\u{a0}…")
 }
 
 fn lab_or_first<'a>(lab: &'a Option<String>, entry: &'a TopicContent) -> &'a str {

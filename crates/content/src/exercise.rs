@@ -7,12 +7,14 @@ use serde::{Deserialize, Serialize};
 pub struct Exercise {
     /// Its name in URLs and saved progress. Empty for a story step, which is known by its number.
     pub id: String,
-    /// Its name in the list of challenges.
+    /// Its name in the list of challenges. In a story, the picture's heading, or empty for the lab's own.
     pub title: String,
     /// The run that it opens.
     pub scene: Scene,
     /// The sentence, question or task. Like the hint and the takeaway, it may link glossary terms.
     pub prompt: String,
+    /// The question or task with which the prompt ends, if the prompt also has a premise.
+    pub ask: String,
     /// What counts as an answer.
     pub answer: Answer,
     /// The keys of the settings that it needs. A story step highlights them, and a goal brings them beside the picture.
@@ -27,6 +29,31 @@ pub struct Exercise {
     pub takeaway: String,
     /// The label of the button that leaves a story step.
     pub next: String,
+    /// What a story step shows for each answer. Without any, the next step answers its question.
+    pub outcomes: Vec<Outcome>,
+    /// Options for the lab's picture and controls, such as `no-rule`.
+    pub view: Vec<String>,
+    /// Replaces the picture's caption, unless it is empty.
+    pub caption: String,
+    /// The rows of a small table below the text.
+    pub table: Vec<Vec<String>>,
+    /// The fault or repair that opens this story step from the one before, if its run does not continue that one's.
+    pub opened_by: String,
+    /// The query that earlier links have for the story step with this number, or empty.
+    pub former_query: String,
+}
+
+/// What a story step shows after one of its answers.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Outcome {
+    /// The run and its text. The prompt shows while the run plays, and the takeaway then replaces it.
+    pub shown: Exercise,
+    /// The change in the picture or the controls that gives this answer, such as `r=2`, or empty.
+    pub change: String,
+    /// Whether it is the correct prediction, or solves the task.
+    pub is_right: bool,
+    /// Index of the outcome with which the next step opens.
+    pub leads_to: Option<usize>,
 }
 
 /// A run, and the part of it that an exercise plays.
@@ -52,8 +79,20 @@ pub enum Answer {
         choices: Vec<String>,
         /// Index into `choices`.
         correct: usize,
-        /// The belief that the run refutes, as a sentence that marks it as false, or empty.
-        misconception: String,
+        /// For each choice, the mistake behind it, in words that mark it as false. It may be empty.
+        mistakes: Vec<String>,
+    },
+    /// One of a few courses of action, none of which is wrong.
+    Decision {
+        /// The buttons' labels.
+        choices: Vec<String>,
+    },
+    /// One change that solves a problem. The student may try again, and each attempt starts afresh.
+    Task {
+        /// The buttons' labels. Empty if the change is made in the picture or with a control.
+        choices: Vec<String>,
+        /// What is said to a student who has solved it, or empty.
+        praise: String,
     },
     /// Whatever the class says. The lecturer then reveals the run.
     Spoken,
@@ -96,9 +135,35 @@ pub struct LabExercises {
 pub const N_LISTED: usize = 8;
 
 impl Exercise {
-    /// Returns whether the student predicts its outcome.
+    /// Returns whether the student answers before seeing its outcome.
     pub fn is_question(&self) -> bool {
-        matches!(self.answer, Answer::Choice { .. } | Answer::Spoken)
+        matches!(self.answer, Answer::Choice { .. } | Answer::Decision { .. } | Answer::Spoken)
+    }
+
+    /// Returns whether the student tries changes until one works.
+    pub fn is_task(&self) -> bool {
+        matches!(self.answer, Answer::Task { .. })
+    }
+
+    /// Returns the prompt without its `ask`.
+    pub fn premise(&self) -> &str {
+        self.prompt.strip_suffix(self.ask.as_str()).unwrap_or(&self.prompt)
+    }
+
+    /// Returns the outcome of an answer. Without a choice, that is the right one, or else the first.
+    pub fn outcome(&self, choice: Option<usize>) -> Option<&Outcome> {
+        let right = || self.outcomes.iter().position(|outcome| outcome.is_right).unwrap_or_default();
+        self.outcomes.get(choice.unwrap_or_else(right))
+    }
+
+    /// Returns the number of possible answers.
+    pub fn n_answers(&self) -> usize {
+        self.choices().len().max(self.outcomes.len())
+    }
+
+    /// Returns whether `view` has this option.
+    pub fn has_view(&self, option: &str) -> bool {
+        self.view.iter().any(|other| other == option)
     }
 
     /// Returns whether the student must bring about a run.
@@ -106,9 +171,12 @@ impl Exercise {
         matches!(self.answer, Answer::Requirements(_) | Answer::Count { .. })
     }
 
-    /// Returns a prediction's choices.
+    /// Returns the labels of the buttons that answer it.
     pub fn choices(&self) -> &[String] {
-        if let Answer::Choice { choices, .. } = &self.answer { choices } else { &[] }
+        match &self.answer {
+            Answer::Choice { choices, .. } | Answer::Decision { choices } | Answer::Task { choices, .. } => choices,
+            _ => &[],
+        }
     }
 
     /// Returns the index of a prediction's correct choice.

@@ -43,6 +43,8 @@ mod load;
 #[cfg(feature = "compile")]
 mod markdown;
 #[cfg(feature = "compile")]
+pub mod outcomes;
+#[cfg(feature = "compile")]
 mod output;
 #[cfg(feature = "compile")]
 pub mod schema;

@@ -147,6 +147,9 @@ pub struct Story {
     /// The summary after the last step: two or three sentences fit for an exam.
     #[serde(default)]
     pub learned: Vec<String>,
+    /// The ids of the challenges that are listed before "More", in order. By default, the first goals and predictions.
+    #[serde(default)]
+    pub listed: Vec<String>,
     /// The steps, in order.
     pub steps: Vec<StoryStep>,
 }
@@ -190,6 +193,88 @@ pub struct StoryStep {
     pub goal: std::collections::BTreeMap<String, toml::Value>,
     /// A query string that meets `goal`.
     pub solution: Option<String>,
+    /// The question or task that follows `say`, in a step with `outcomes`.
+    #[serde(default)]
+    pub ask: String,
+    /// How the student chooses among `outcomes`. If it is left out, the step before chooses with `leads_to`.
+    pub answer: Option<AnswerKind>,
+    /// What is said when the student has solved a task.
+    #[serde(default)]
+    pub praise: String,
+    /// What all `outcomes` have in common.
+    #[serde(default)]
+    pub common: StepOutcome,
+    /// What the step shows for each answer.
+    #[serde(default)]
+    pub outcomes: Vec<StepOutcome>,
+    /// The picture's heading.
+    #[serde(default)]
+    pub title: String,
+    /// Options for the lab's picture and controls, separated by spaces.
+    #[serde(default)]
+    pub view: String,
+    /// Replaces the picture's caption.
+    #[serde(default)]
+    pub caption: String,
+    /// The rows of a small table below the text.
+    #[serde(default)]
+    pub table: Vec<Vec<String>>,
+    /// The fault or repair that opens this step from the one before, such as `crash r1`. A live run that continues
+    /// the one before needs none.
+    #[serde(default)]
+    pub opened_by: String,
+    /// The scenario that earlier links have for the step with this number. Such a link opens the step as it is now.
+    #[serde(default)]
+    pub former_scenario: String,
+}
+
+/// The way in which a story step asks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum AnswerKind {
+    /// One choice is correct.
+    Prediction,
+    /// No choice is marked.
+    Decision,
+    /// The student tries again until an attempt works.
+    Task,
+}
+
+/// What a story step shows for one answer. What is left out comes from the step's `common`, or else from the step.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct StepOutcome {
+    /// The label of the button that gives this answer.
+    pub choice: String,
+    /// The changes that give it instead, separated by spaces: `r=2`, or `n=4..9` for one outcome with each value.
+    /// `{key}` and `{value}` stand for the change in `scenario` and `say`, where the key is in capitals.
+    pub change: String,
+    /// Whether it is the correct prediction, or solves the task.
+    pub right: bool,
+    /// The lab's query string, unencoded.
+    pub scenario: Option<String>,
+    /// The time at which playback starts, in milliseconds.
+    pub from_ms: Option<u32>,
+    /// The sentence while the run plays.
+    pub say: Option<String>,
+    /// The sentence afterwards. That of `common` follows it.
+    pub then: String,
+    /// The label of the "next" button.
+    pub next: Option<String>,
+    /// The index of the outcome with which the next step opens, from 0.
+    pub leads_to: Option<usize>,
+    /// The picture's heading.
+    pub title: Option<String>,
+    /// Options for the lab's picture and controls, separated by spaces.
+    pub view: Option<String>,
+    /// Replaces the picture's caption.
+    pub caption: Option<String>,
+    /// The rows of a small table below the text.
+    pub table: Vec<Vec<String>>,
+    /// Report lines that prove the text, in addition to those of `common`.
+    pub shows: Vec<String>,
+    /// Lines that the report must not contain, in addition to those of `common`.
+    pub never_shows: Vec<String>,
 }
 
 /// A choice in a story's question.
@@ -475,6 +560,9 @@ pub struct Preset {
     pub ask_ms: u64,
     /// The time of the decisive event, at which the run then stops. Defaults to the end of the run.
     pub stop_ms: Option<u64>,
+    /// What the student needs to know. It precedes the question, which is then set in bold.
+    #[serde(default)]
+    pub premise: String,
     /// The prediction question.
     pub question: String,
     /// The answers to choose from.
@@ -489,6 +577,12 @@ pub struct Preset {
     pub never_shows: Vec<String>,
     /// The id of the myth or misconception that it refutes.
     pub belief: Option<String>,
+    /// For each choice, the mistake behind it, in place of `belief`: "thinking that …. In fact, …". Empty if correct.
+    #[serde(default)]
+    pub mistakes: Vec<String>,
+    /// Options for the lab's picture, separated by spaces.
+    #[serde(default)]
+    pub view: String,
 }
 
 /// A goal that the lab page checks automatically.

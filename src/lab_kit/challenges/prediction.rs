@@ -4,15 +4,14 @@ use yew::prelude::*;
 
 use super::list::{heading, onward};
 use crate::content::{Answer, Exercise};
-use crate::lab_kit::autoplay::{end_time, has_played};
-use crate::lab_kit::choices::{choice_buttons, choice_keys, verdict};
+use crate::lab_kit::autoplay::has_played;
+use crate::lab_kit::choices::{choice_buttons, choice_keys, say_and_ask, skip_button, verdict};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Move, Phase};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
-const SKIP: &str = "Skip to the result";
 const REPLAY: &str = "Replay";
 const EXPLORE: &str = "Explore this run";
 
@@ -20,10 +19,7 @@ const EXPLORE: &str = "Explore this run";
 pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
     let (feedback, buttons) = match (phase, playhead) {
         (Phase::Answered(choice), Some(playhead)) if !has_played(question, Some(playhead)) => {
-            let (playhead, until) = (playhead.clone(), end_time(question, playhead));
-            let onclick = Callback::from(move |_| playhead.seek(until));
-            let skip = html! { <button type="button" class="" {onclick}>{ dynamic_text(SKIP) }</button> };
-            (choice.map(|choice| verdict(question, choice, false)), vec![skip])
+            (choice.map(|choice| verdict(question, choice, false)), vec![skip_button(question, playhead)])
         }
         (Phase::Answered(choice), _) => {
             let replay = playhead.map(|_| layout.move_button("", REPLAY, Move::Replay));
@@ -40,7 +36,7 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
             aria-label={super::CHALLENGES} {onkeydown}>
             { heading(layout, question) }
             <div class="words" aria-live="polite">
-                <p class="say" tabindex="-1">{ with_terms(&question.prompt) }</p>
+                { say_and_ask(question.premise(), &question.ask) }
                 <div>{ for feedback }</div>
             </div>
             <div class="moves">{ for buttons }</div>
@@ -50,15 +46,15 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
 
 fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
     let is_wrong = choice.is_some() && choice != question.correct();
-    let misconception = match &question.answer {
-        Answer::Choice { misconception, .. } if is_wrong => misconception.as_str(),
+    let mistake = match (&question.answer, choice) {
+        (Answer::Choice { mistakes, .. }, Some(choice)) => mistakes.get(choice).map_or("", String::as_str),
         _ => "",
     };
     html! {
         <div class={classes!("takeaway", is_wrong.then_some("wrong"))}>
             <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
             <p>{ with_terms(&question.takeaway) }</p>
-            <p class="belief" hidden={misconception.is_empty()}>{ dynamic_text(misconception.to_owned()) }</p>
+            <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Applies a user action (a fault or a setting change) to the live run at the playhead.
 
-use faultline_model::scenario::{Action, STEPS_MAX, Step};
+use faultline_model::scenario::{Action, STEPS_MAX, Step, parse_steps};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::user_actions;
@@ -20,7 +20,11 @@ pub struct Moment {
 
 /// Returns the action that the story's main button would take.
 pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> {
-    let next = user_actions(&scene::parse::<C>(&state.next_step()?.1.scene.query));
+    let (_, next) = state.next_step()?;
+    if let Some(step) = parse_steps(&format!("0 {}", next.opened_by)).0.pop() {
+        return Some(UserActionKind::Step(step.deed));
+    }
+    let next = user_actions(&scene::parse::<C>(&next.scene.query));
     next.into_iter().nth(user_actions(state.scene()).len()).map(|action| action.kind)
 }
 
@@ -34,6 +38,11 @@ pub fn live_actions<C: SimConfig>(
 ) -> Vec<page_state::Action<C>> {
     if let Some((next, _)) = state.next_step().filter(|_| suggestion(state).as_ref() == Some(&kind)) {
         return vec![page_state::Action::Move(Move::OpenStep(next))];
+    }
+    if let UserActionKind::Set(key, value) = &kind
+        && let Some(attempt) = state.mode().attempt(key, value)
+    {
+        return vec![page_state::Action::Move(attempt)];
     }
     let at = next_tenth(moment.at);
     // Record the current time first, so that undo returns to it.

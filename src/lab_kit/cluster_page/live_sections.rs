@@ -10,7 +10,7 @@ use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{ClusterRun, MessageHop, Panel, Participant};
+use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Expression, MessageHop, OpStatus, Panel, Participant};
 use crate::viz::strings::format_time_rounded;
 
 /// The interval that the diagram shows, for a time scale of 1.
@@ -29,6 +29,8 @@ pub struct LiveRunView<'a> {
     pub at: Tick,
     pub is_narrow: bool,
     pub strings: &'static LiveStrings,
+    /// Each system's name with its row of results, if several are side by side.
+    pub rows_of_systems: &'static [(&'static str, u8)],
     pub describe_change: fn(&str, &str) -> (String, String),
 }
 
@@ -44,11 +46,11 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         (0..).zip(&layout.clients).filter(|(_, slot)| slot.is_some()).map(|(nth, _)| Participant::Client(nth));
     let servers = (0..layout.servers.len() as u8).map(Participant::Server);
     let lanes: Vec<Participant> = clients.next().into_iter().chain(servers).chain(clients).collect();
-    let (width, height) = (if view.is_narrow { 340.0 } else { 1_180.0 }, LANE * lanes.len() as f64 + 20.0);
+    let (width, height) = (if view.is_narrow { 340.0 } else { 1_180.0 }, LANE * lanes.len() as f64 + 30.0);
     let window = Tick(WINDOW.0 * view.strings.time_scale / if view.is_narrow { 2 } else { 1 });
     let from = Tick(view.at.0.saturating_sub(window.0));
     let x = |at: Tick| LEFT + (at.0 - from.0) as f64 / window.0 as f64 * (width - LEFT - 8.0);
-    let y = |participant: Participant| Some(LANE * (lanes.iter().position(|lane| *lane == participant)? as f64 + 0.5));
+    let y = |participant: Participant| Some(LANE * (lanes.iter().position(|lane| *lane == participant)? as f64 + 0.7));
     let lane = |participant: &Participant| {
         let y = y(*participant).unwrap_or_default();
         html! {
@@ -62,10 +64,29 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         let (ends, start) = (hop.lost.unwrap_or(hop.due).min(view.at), y(hop.from)?);
         let progress = ends.0.checked_sub(hop.sent.0)? as f64 / (hop.due.0 - hop.sent.0).max(1) as f64;
         let (end_x, end_y) = (coord(x(ends)), coord(start + (y(hop.to)? - start) * progress.min(1.0)));
-        let cross = if hop.lost == Some(ends) { "m-5-5l10 10m0-10-10 10" } else { "" };
-        let d = format!("M{} {}L{end_x} {end_y}{cross}", coord(x(hop.sent)), coord(start));
+        let tip = match hop.lost == Some(ends) {
+            true => "m-5-5l10 10m0-10-10 10".to_owned(),
+            false => arrowhead(x(hop.due.max(from)) - x(hop.sent), y(hop.to)? - start),
+        };
+        let d = format!("M{} {}L{end_x} {end_y}{tip}", coord(x(hop.sent)), coord(start));
         Some(html! { <path class={if hop.is_write { "trail write" } else { "trail" }} {d} /> })
     };
+    // The first client's lane is at the top, and the other clients' lanes are at the bottom.
+    let remark = |client: u8, at: Tick| {
+        let speech = system.speech.get(usize::from(client))?.at(at)?;
+        let values = speech.cards.iter().flatten().map(|card| format!(" {}", card.value));
+        let text = speech.text.to_owned() + &values.collect::<String>();
+        let is_result = system.requests.latest_of(client, at).is_some_and(|request| !request.is_pending(at));
+        let y = y(Participant::Client(client))? + if client == 0 { -7.0 } else { 17.0 };
+        let class = classes!((!is_result).then_some("soft"), (speech.expression == Expression::Bad).then_some("wrong"));
+        // A phone has room only for the results.
+        (is_result || !view.is_narrow).then(
+            || html! { <text {class} x={coord(x(at).min(width - 34.0))} y={coord(y)} font-size="14">{ text }</text> },
+        )
+    };
+    let remarks = (0..).zip(&system.speech).flat_map(|(client, speech)| {
+        speech.times().filter(move |at| (from..=view.at).contains(at)).filter_map(move |at| remark(client, at))
+    });
     html! {
         <figure class="message-diagram">
             <figcaption>{ system.title }</figcaption>
@@ -73,11 +94,21 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
                 aria-label="The latest messages over time. The log describes their results in words.">
                 <g>{ for lanes.iter().map(lane) }</g>
                 <g>{ for system.hops_near(view.at, window).filter_map(arrow) }</g>
+                <g>{ for remarks }</g>
                 <text class="start soft" x={coord(LEFT)} y={coord(height - 3.0)} font-size="14">{ format_time_rounded(from) }</text>
                 <text class="end soft" x={coord(width)} y={coord(height - 3.0)} font-size="14">{ format_time_rounded(from + window) }</text>
             </svg>
         </figure>
     }
+}
+
+/// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
+fn arrowhead(dx: f64, dy: f64) -> String {
+    let length = (dx * dx + dy * dy).sqrt().max(1.0);
+    let (dx, dy) = (dx / length * 8.0, dy / length * 8.0);
+    let barb = |side: f64| (-dx + side * dy * 0.45, -dy - side * dx * 0.45);
+    let [(x1, y1), (x2, y2)] = [barb(1.0), barb(-1.0)];
+    format!("m{} {}l{} {}l{} {}", coord(x1), coord(y1), coord(-x1), coord(-y1), coord(x2), coord(y2))
 }
 
 /// Renders what each row of the history chart has experienced so far, and the latest events.
@@ -88,8 +119,9 @@ pub fn guarantees_and_log(view: &LiveRunView) -> Html {
 fn guarantees(view: &LiveRunView) -> Html {
     let model = &view.run.model;
     let results = &model.results[..model.n_results(view.at)];
-    let verdict = |(name, is_violation): &Guarantee| {
-        let (class, sign, text) = match results.iter().rposition(|result| is_violation(result, view.at)) {
+    let verdict = |(name, is_violation): &Guarantee, row: Option<u8>| {
+        let violates = |result: &ClientResult| row.is_none_or(|row| row == result.row) && is_violation(result, view.at);
+        let (class, sign, text) = match results.iter().rposition(violates) {
             Some(latest) => ("broken", "✗", format!("Violated. {}", model.explain_at(latest, view.at))),
             None => ("holds", "✓", "Holds so far.".to_owned()),
         };
@@ -100,16 +132,30 @@ fn guarantees(view: &LiveRunView) -> Html {
             </li>
         }
     };
-    let list = html! { <ul class="verdicts">{ for view.strings.guarantees.iter().map(verdict) }</ul> };
-    panel("guarantees", "Guarantees", vec![list])
+    let list =
+        |row| html! { <ul class="verdicts">{ for view.strings.guarantees.iter().map(|it| verdict(it, row)) }</ul> };
+    let column = |&(name, row): &(&'static str, u8)| html! { <div><h3>{ name }</h3>{ list(Some(row)) }</div> };
+    let content = match view.rows_of_systems {
+        [] => list(None),
+        systems => html! { <div class="beside-systems">{ for systems.iter().map(column) }</div> },
+    };
+    panel("guarantees", "Guarantees", vec![content])
 }
 
 fn log(view: &LiveRunView) -> Html {
     let ClusterRun { model, actions, .. } = view.run;
     let n_results = model.n_results(view.at);
+    // Systems side by side share one row of writes, so it is the narration that says how each of them answered.
+    let narration = model.panels.first().map(|panel| &panel.narration);
+    let narration = narration.filter(|it| !view.rows_of_systems.is_empty() && it.times().next().is_some());
     let results = (n_results.saturating_sub(N_ENTRIES)..n_results)
+        .filter(|nth| narration.is_none() || model.results[*nth].status != OpStatus::Ok)
         .map(|nth| (model.results[nth].returned, model.explain_at(nth, view.at)));
     let mut entries: Vec<(Tick, String)> = results.collect();
+    for at in narration.iter().flat_map(|narration| narration.times()).filter(|at| *at <= view.at) {
+        let sentence = narration.and_then(|narration| narration.at(at)).cloned().unwrap_or_default();
+        entries.insert(entries.partition_point(|(other, _)| *other <= at), (at, sentence));
+    }
     for action in actions.iter().filter(|action| action.at <= view.at) {
         let sentence = match &action.kind {
             UserActionKind::Step(action) => describe_action_among(model.server_names(), action),

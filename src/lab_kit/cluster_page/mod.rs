@@ -37,7 +37,7 @@ use crate::ui::memo::{Memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{hint, placeholder, select, tool_button};
 use crate::viz::cluster::actions::UserActionKind;
-use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};
+use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press, Staging};
 use crate::viz::cluster::caption::{CaptionOptions, caption};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{ClusterRun, Participant};
@@ -66,6 +66,9 @@ impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
 pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
     let mut session = use_session::<C>();
     let layout = use_layout(&session);
+    if let Some(config) = session.config.for_phone().filter(|_| layout.viewport.is_narrow) {
+        session.config = config;
+    }
     let suggested = suggestion(&session.state);
     if let Some(UserActionKind::Set(key, _)) = suggested {
         session.highlighted.push(key);
@@ -319,7 +322,9 @@ impl<C: LiveLab> Page<C> {
 
     fn canvas(&self, run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, input: Option<CanvasInput>) -> Canvas {
         let (label, is_asking) = (self.config().strings().label, self.layout.is_asking());
-        Canvas { run, layouts, label, overlay: C::overlay, input, is_asking }
+        let step = self.layout.mode.shown().filter(|_| self.layout.mode.is_story());
+        let staging = step.map(|step| Staging { heading: step.title.clone(), ..C::staging(step) }).unwrap_or_default();
+        Canvas { run, layouts, label, overlay: C::overlay, input, is_asking, staging }
     }
 
     fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>) -> Stage {
@@ -330,18 +335,21 @@ impl<C: LiveLab> Page<C> {
         let options = CaptionOptions {
             hint: strings.hint,
             describe_change: C::describe_change,
+            prefers_latest: self.layout.mode.is_prediction(),
             explains_every_result: strings.explains_every_result
+                || self.layout.mode.is_prediction()
                 || !self.layout.mode.runs_on()
                 || !self.playhead.is_playing,
         };
         let is_full = scenario.steps.len() >= STEPS_MAX || scenario.live.changes.len() >= CHANGES_MAX;
+        let scripted = self.layout.mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         Stage {
             canvas: self.canvas(run.clone(), layouts, input),
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
             caption: Rc::new(move |instant| match is_full || instant.at >= AT_MAX {
                 true => LIMIT_REACHED.to_owned(),
-                false => caption(instant, &options),
+                false => scripted.clone().unwrap_or_else(|| caption(instant, &options)),
             }),
             rows: strings.rows.into(),
             history: C::history(),

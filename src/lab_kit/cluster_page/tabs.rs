@@ -112,6 +112,7 @@ impl<C: LiveLab> SimPage<C> {
             at,
             is_narrow,
             strings: self.config().strings(),
+            rows_of_systems: self.config().rows_of_systems(),
             describe_change: C::describe_change,
         })
     }
@@ -123,7 +124,8 @@ impl<C: LiveLab> SimPage<C> {
         }
         let (runs, until): (Vec<_>, _) = match &self.live {
             Some(LivePart { run, rewound_from, .. }) => {
-                let titles = run.model.panels.iter().map(|panel| panel.title);
+                // A title may go on to describe its system.
+                let titles = run.model.panels.iter().filter_map(|panel| panel.title.split(':').next());
                 let operations = run.model.traces.iter().map(|trace| history_link::operations_of(&**trace));
                 (titles.zip(operations).collect(), self.playhead.at.max(*rewound_from))
             }

@@ -5,8 +5,9 @@ use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
 use super::counters::Counter;
+use crate::content::Exercise;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::viz::cluster::canvas::{Canvas, OverlayContext};
+use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use crate::viz::cluster::clients::{Summarise, summarise_ops};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::AnyTrace;
@@ -71,6 +72,21 @@ pub trait LiveLab: SimConfig {
 
     /// Renders a sentence under the controls about what the picture shows at a time.
     const RULE: Option<fn(&Canvas, Tick) -> Html> = None;
+
+    /// Returns how the picture presents a story step, apart from its heading.
+    fn staging(_: &Exercise) -> Staging {
+        Staging::default()
+    }
+
+    /// Returns what a phone shows instead, if it has no room for this configuration's picture.
+    fn for_phone(&self) -> Option<Self> {
+        None
+    }
+
+    /// Returns each system's name with its row of the history chart, if several are side by side.
+    fn rows_of_systems(&self) -> &'static [(&'static str, u8)] {
+        &[]
+    }
 
     /// Draws the lab's own elements into the picture, such as the corners of the CAP triangle.
     fn overlay(_: &OverlayContext) -> Html {

@@ -155,7 +155,7 @@ impl<C: Config> PageState<C> {
     /// Returns the step that the story's main button leads to, if there is such a button.
     pub fn next_step(&self) -> Option<(usize, &'static Exercise)> {
         match *self.mode() {
-            Mode::Story { index, step, phase } if phase != Phase::TakenOver && !step.is_question() => {
+            Mode::Story { index, phase, .. } if phase != Phase::TakenOver && !self.mode().awaits_answer() => {
                 Some((index + 1, Self::exercises().story.get(index + 1)?))
             }
             _ => None,
@@ -241,18 +241,23 @@ impl<C: Config> PageState<C> {
     }
 
     /// Doing by hand what a step's button says counts as pressing it. A scene that fits neither step is taken over.
+    /// Making the scene of one of a task's outcomes counts as that attempt.
     fn story_after_edit(index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
-        let stay =
-            Mode::Story { index, step, phase: if phase == Phase::TakenOver { Phase::start(step) } else { phase } };
-        let next = Self::exercises().story.get(index + 1).filter(|_| !step.is_question());
+        let in_phase = |phase| Mode::Story { index, step, phase };
+        let stay = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
+        let shown = stay.outcome().map_or(step, |outcome| &outcome.shown);
+        let next = Self::exercises().story.get(index + 1).filter(|_| !stay.awaits_answer());
         let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
         let is_own = |step: &Exercise| scene::is_same(scene, &scene::parse(&step.scene.query));
+        let attempt = step.outcomes.iter().position(|outcome| step.is_task() && is_own(&outcome.shown));
         match next {
-            _ if is_own(step) => stay,
+            _ if is_own(shown) => stay,
             Some(next) if is_own(next) => advance(next),
-            _ if scene::fits(scene, step) => stay,
+            _ if scene::fits(scene, shown) => stay,
+            _ if scene::fits(scene, step) => in_phase(Phase::start(step)),
+            _ if attempt.is_some() => in_phase(Phase::Answered(attempt)),
             Some(next) if !next.is_goal() && scene::fits(scene, next) => advance(next),
-            _ => Mode::Story { index, step, phase: Phase::TakenOver },
+            _ => in_phase(Phase::TakenOver),
         }
     }
 

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use crate::content::{Answer, Exercise};
+use crate::content::{Answer, Exercise, Outcome};
 
 /// The part of a lab that is open.
 #[derive(Debug, Clone, PartialEq)]
@@ -51,7 +51,8 @@ impl Deref for ExerciseRef {
 pub enum Phase {
     /// A step is playing, or a question waits for its answer.
     Open,
-    /// The run answers a question, with the index of the student's choice. In a story, the question was the step before.
+    /// The run answers a question, with the index of the student's choice. In a story step without outcomes of its
+    /// own, the question was the step before.
     Answered(Option<usize>),
     /// The student works on a goal.
     Attempt { help: Help, is_reached: bool },
@@ -79,7 +80,7 @@ pub enum Move {
     Explore,
     ListChallenges,
     OpenChallenge(&'static Exercise),
-    /// Answers the open question with the index of a choice, or with `None` just reveals its run.
+    /// Answers the open question or task with the index of a choice or outcome, or with `None` just reveals its run.
     Answer(Option<usize>),
     Replay,
     Hint,
@@ -116,6 +117,46 @@ impl Mode {
             Mode::Story { step, phase, .. } => Some((step, *phase)),
             Mode::Challenge { exercise, phase } => Some((exercise, *phase)),
         }
+    }
+
+    /// Returns the outcome that a story step shows.
+    pub fn outcome(&self) -> Option<&'static Outcome> {
+        if let Mode::Story { step, phase: Phase::Answered(choice), .. } = *self { step.outcome(choice) } else { None }
+    }
+
+    /// Returns the exercise whose run is on screen: a step's outcome if it shows one.
+    pub fn shown(&self) -> Option<&Exercise> {
+        self.outcome().map(|outcome| &outcome.shown).or(self.exercise().map(|(exercise, _)| exercise))
+    }
+
+    /// Returns whether the exercise on screen has this option for the picture and the controls.
+    pub fn has_view(&self, option: &str) -> bool {
+        self.shown().is_some_and(|shown| shown.has_view(option))
+    }
+
+    /// Returns the story's task, solved or not.
+    pub fn task(&self) -> Option<&Exercise> {
+        self.exercise().map(|(step, _)| step).filter(|step| step.is_task())
+    }
+
+    /// Returns the move that a changed setting makes, if it is an attempt at the story's task.
+    pub fn attempt(&self, key: &str, value: &str) -> Option<Move> {
+        let mut outcomes = self.task()?.outcomes.iter();
+        outcomes
+            .position(|outcome| outcome.change.split_once('=') == Some((key, value)))
+            .map(|nth| Move::Answer(Some(nth)))
+    }
+
+    /// Returns whether the story waits for an answer, or for a better attempt at its task.
+    pub fn awaits_answer(&self) -> bool {
+        self.is_asking() || self.task().is_some() && !self.outcome().is_some_and(|outcome| outcome.is_right)
+    }
+
+    /// Returns whether the text decides what is played, so that the user needs no player.
+    pub fn is_scripted(&self) -> bool {
+        matches!(self, Mode::Summary | Mode::ChallengeList)
+            || self.is_prediction()
+            || self.is_story() && self.exercise().is_some()
     }
 
     pub(super) fn phase_mut(&mut self) -> Option<&mut Phase> {

@@ -4,7 +4,7 @@ use faultline_model::tick::Tick;
 
 use super::mode::ExerciseRef;
 use super::{Cause, Help, Mode, Move, PageState, Phase, Screen, scene};
-use crate::content::Exercise;
+use crate::content::{Answer, Exercise};
 use crate::lab_kit::setting::Config;
 
 impl<C: Config> PageState<C> {
@@ -15,7 +15,7 @@ impl<C: Config> PageState<C> {
             Move::Hint => return self.give_hint(),
             Move::Ask(prompt) => return self.ask(prompt),
             Move::EndPresentation => return self.end_presentation(),
-            Move::OpenStep(index) => self.open_step(index, None),
+            Move::OpenStep(index) => self.open_step(index, self.outcome_led_to(index)),
             Move::ResumeStory => self.open_step(self.bookmark, None),
             Move::Play => self.play(),
             Move::Explore => self.open_in_play(self.scene().clone(), Cause::Move),
@@ -36,12 +36,21 @@ impl<C: Config> PageState<C> {
     }
 
     /// Returns the screen of the step with this index, or of the summary if there is no such step.
-    pub(super) fn step_screen(index: usize, guess: Option<usize>) -> Option<Screen<C>> {
+    /// `answer` is the choice in the step's own question, or else in that of the step before.
+    pub(super) fn step_screen(index: usize, answer: Option<Option<usize>>) -> Option<Screen<C>> {
         let story = &Self::exercises().story;
-        let scene = scene::parse(&story.get(index).or(story.last())?.scene.query);
-        let Some(step) = story.get(index) else { return Some(Screen { scene, mode: Mode::Summary }) };
-        let phase = if guess.is_some() { Phase::Answered(guess) } else { Phase::start(step) };
-        Some(Screen { scene, mode: Mode::Story { index, step, phase } })
+        let Some(step) = story.get(index) else {
+            return Some(Screen { scene: scene::parse(&story.last()?.scene.query), mode: Mode::Summary });
+        };
+        let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());
+        let mode = Mode::Story { index, step, phase: answer.map_or(Phase::start(step), Phase::Answered) };
+        Some(Screen { scene: scene::parse(&mode.shown()?.scene.query), mode })
+    }
+
+    /// Returns the answer with which a step opens, if it follows the outcome on screen and that outcome names one.
+    fn outcome_led_to(&self, next: usize) -> Option<Option<usize>> {
+        let follows = matches!(*self.mode(), Mode::Story { index, .. } if index + 1 == next);
+        self.mode().outcome().filter(|_| follows)?.leads_to.map(Some)
     }
 
     /// Returns the screen on which a challenge opens.
@@ -56,8 +65,8 @@ impl<C: Config> PageState<C> {
         }
     }
 
-    fn open_step(&mut self, index: usize, guess: Option<usize>) {
-        match Self::step_screen(index, guess).filter(|_| self.offers_story) {
+    fn open_step(&mut self, index: usize, answer: Option<Option<usize>>) {
+        match Self::step_screen(index, answer).filter(|_| self.offers_story) {
             // Undo leads back to what the student had made of a step.
             Some(screen) if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) => {
                 self.history.push(screen);
@@ -88,10 +97,15 @@ impl<C: Config> PageState<C> {
     }
 
     fn answer(&mut self, choice: Option<usize>) {
-        let Some((question, _)) = self.mode().exercise().filter(|_| self.mode().is_asking()) else { return };
-        let choice = choice.filter(|choice| *choice < question.choices().len());
+        let Some((question, _)) = self.mode().exercise() else { return };
+        if !(self.mode().is_asking() || matches!(question.answer, Answer::Decision { .. } | Answer::Task { .. })) {
+            return;
+        }
+        let choice = choice.filter(|choice| *choice < question.n_answers());
         match *self.mode() {
-            Mode::Story { index, .. } => self.open_step(index + 1, choice),
+            Mode::Story { index, step, .. } => {
+                self.open_step(index + usize::from(step.outcomes.is_empty()), Some(choice))
+            }
             _ => {
                 if choice.is_some() && choice == question.correct() {
                     self.mark_solved();

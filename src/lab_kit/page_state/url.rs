@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! (empty)                          the story's first step
-//! step=3&guess=2                   its third step, after the second choice in the question before it
+//! step=3&guess=2                   its third step, after the second choice in its question or the one before it
 //! step=summary                     "What you learned"
 //! r=1    mode=play                 Play, in this scene or in its starting scene
 //! mode=challenges                  the list of challenges
@@ -122,8 +122,10 @@ impl<C: Config> PageState<C> {
                 with_phase(Screen { scene, ..own }, params)
             }
             Target::Step(index) => {
-                let question = index.checked_sub(1).and_then(|before| Self::exercises().story.get(before));
-                let guess = question.and_then(|question| take_guess(params, question)).flatten();
+                let story = &Self::exercises().story;
+                let own = story.get(index).filter(|step| !step.outcomes.is_empty());
+                let before = || story.get(index.checked_sub(1)?).filter(|step| step.outcomes.is_empty());
+                let guess = own.or_else(before).and_then(|question| take_guess(params, question));
                 match Self::step_screen(index, guess) {
                     Some(own) => in_scene(own, given),
                     None => free(given, Mode::Play),
@@ -242,7 +244,7 @@ fn unknown(expected: &'static str) -> impl FnOnce(&str) -> String {
 fn take_guess(params: &mut QueryParams, question: &Exercise) -> Option<Option<usize>> {
     let choice = |text: &str| match text {
         NO_GUESS => Some(None),
-        number => number.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < question.choices().len()).map(Some),
+        number => number.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < question.n_answers()).map(Some),
     };
     params.take_known("guess", choice, unknown("the number of a choice"))
 }
@@ -267,8 +269,10 @@ fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
 /// Shows a step in the URL's scene. If the step's text is not true of that scene, the step has been taken over.
 fn in_scene<C: Config>(own: Screen<C>, given: Option<C>) -> Screen<C> {
     let Some(scene) = given else { return own };
+    let is_former = |query: &str| !query.is_empty() && scene::is_same(&scene, &scene::parse(query));
     match own.mode {
-        Mode::Story { step, .. } if scene::fits(&scene, step) => Screen { scene, ..own },
+        _ if own.mode.shown().is_some_and(|shown| scene::fits(&scene, shown)) => Screen { scene, ..own },
+        Mode::Story { step, .. } if is_former(&step.former_query) => own,
         Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
         // A link that was copied while the step was playing.
         _ if scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene) => own,

@@ -16,8 +16,9 @@ use super::votes::{self, Ballot};
 use super::wake_lock::use_wake_lock;
 use crate::content::{self, Exercise, LabExercises};
 use crate::lab_kit::autoplay;
-use crate::lab_kit::choices::choice_order;
+use crate::lab_kit::choices::{choice_buttons, choice_order};
 use crate::lab_kit::page_state::{Mode, Move, Phase};
+use crate::lab_kit::step_text::step_table;
 use crate::lab_kit::story::{step_numbers, summary};
 use crate::platform::browser;
 use crate::ui::term::with_terms;
@@ -76,8 +77,10 @@ fn SlideView(presentation: &Presentation) -> Html {
     let on_vote = Callback::from(move |()| rerender.force_update());
     let mode = &presentation.layout.mode;
     let content = match mode.exercise().filter(|_| mode.is_story() || mode.is_prediction()) {
-        Some((question, _)) if mode.is_asking() => presentation.question(question, &on_vote),
-        Some((exercise, _)) => presentation.run(exercise, &on_vote),
+        Some((question, _)) if mode.awaits_answer() && mode.outcome().is_none() => {
+            presentation.question(question, &on_vote)
+        }
+        Some((exercise, _)) => presentation.run(mode.shown().unwrap_or(exercise), &on_vote),
         None if *mode == Mode::Summary => presentation.summary(),
         None => presentation.custom(),
     };
@@ -96,8 +99,8 @@ impl Presentation {
     fn question(&self, question: &Exercise, on_vote: &Callback<()>) -> SlideContent {
         SlideContent {
             headline: headline(&question.prompt),
-            sidebar: self.ballot(false, on_vote).unwrap_or_else(placeholder),
-            class: "hall asks",
+            sidebar: self.ballot(false, on_vote).unwrap_or_else(|| self.table_and_choices(question)),
+            class: if question.is_task() { "hall" } else { "hall asks" },
             next: Some((SHOW_IT, self.go(Move::Answer(None)))),
             back: self.previous_slide(),
             pause: None,
@@ -112,19 +115,31 @@ impl Presentation {
         let next = match (run, mode) {
             (RunState::Playing, _) => Some((SKIP, self.skip_to_end())),
             (RunState::Paused, _) => Some((RESUME, self.resume())),
-            (_, &Mode::Story { index, step, .. }) => Some((step.next.as_str(), self.go(Move::OpenStep(index + 1)))),
+            _ if mode.awaits_answer() => Some((SHOW_IT, self.go(Move::Answer(None)))),
+            (_, &Mode::Story { index, step, .. }) => {
+                let label = &mode.outcome().map_or(step, |outcome| &outcome.shown).next;
+                Some((label.as_str(), self.go(Move::OpenStep(index + 1))))
+            }
             _ => self.next_question(),
         };
         let ballot = self.ballot(is_finished, on_vote);
         SlideContent {
             headline: cause_and_result(exercise, if exercise.is_goal() { mode.is_goal_reached() } else { is_finished }),
             class: if ballot.is_some() { "hall polls" } else { "hall" },
-            sidebar: ballot.unwrap_or_else(placeholder),
+            sidebar: ballot
+                .unwrap_or_else(|| if is_finished { self.table_and_choices(exercise) } else { placeholder() }),
             next,
             back: self.previous_slide(),
             pause: self.pause(run),
             rewind: self.rewind(),
         }
+    }
+
+    /// Renders a step's table, and the buttons of a decision or a task, on which the class does not vote.
+    fn table_and_choices(&self, shown: &Exercise) -> Html {
+        let step = self.layout.mode.exercise().map(|(step, _)| step).filter(|step| step.correct().is_none());
+        let buttons = step.map(|step| choice_buttons(step, &self.layout.on_move)).unwrap_or_default();
+        html! { <>{ step_table(&shown.table) }<p class="decisions">{ for buttons }</p></> }
     }
 
     fn summary(&self) -> SlideContent {
@@ -183,7 +198,10 @@ impl Presentation {
     fn ballot(&self, is_revealed: bool, on_vote: &Callback<()>) -> Option<Html> {
         let (question, id, index) = match self.layout.mode {
             Mode::Story { index, step, .. } if step.is_question() => (step, None, index),
-            Mode::Story { index, .. } => (self.exercises().story.get(index.checked_sub(1)?)?, None, index - 1),
+            Mode::Story { index, .. } => {
+                let before = self.exercises().story.get(index.checked_sub(1)?);
+                (before.filter(|before| before.outcomes.is_empty())?, None, index - 1)
+            }
             _ => self.prediction().map(|(_, prediction)| (prediction, Some(prediction.id.as_str()), 0))?,
         };
         let (order, correct) = (choice_order(question), question.correct()?);
@@ -213,6 +231,9 @@ impl Presentation {
     fn previous_slide(&self) -> Option<Callback<MouseEvent>> {
         let last_step = || Some(Move::OpenStep(self.exercises().story.len().checked_sub(1)?));
         let to = match (&self.layout.mode, self.prediction()) {
+            (Mode::Story { index, step, phase: Phase::Answered(_) }, _) if !step.ask.is_empty() => {
+                Move::OpenStep(*index)
+            }
             (Mode::Story { index, .. }, _) => Move::OpenStep(index.checked_sub(1)?),
             (Mode::Challenge { phase: Phase::Answered(_), .. }, Some((_, open))) => Move::OpenChallenge(open),
             (_, Some((at, _))) if at > 0 => Move::OpenChallenge(self.exercises().predictions().nth(at - 1)?),

@@ -42,6 +42,15 @@ pub fn with_terms(text: &str) -> Html {
     html! { <>{ for split_terms(text).map(piece) }</> }
 }
 
+/// Like [`with_terms`], and sets the text between asterisks in bold. Not for users' text.
+pub fn with_emphasis(text: &str) -> Html {
+    let piece = |(nth, piece): (usize, &str)| match nth % 2 {
+        0 => with_terms(piece),
+        _ => html! { <b>{ with_terms(piece) }</b> },
+    };
+    html! { <>{ for text.split('*').enumerate().map(piece) }</> }
+}
+
 /// The definition of the term that the user pressed last. Escape or a press elsewhere closes it.
 #[component]
 pub fn Definitions() -> Html {

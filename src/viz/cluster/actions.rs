@@ -2,7 +2,7 @@
 
 use faultline_model::ids::Endpoint;
 use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, Links};
+use faultline_model::scenario::{Action, HoldTarget, Links};
 use faultline_model::tick::Tick;
 
 use super::draw::{name_among, participant_name};
@@ -61,6 +61,15 @@ pub fn is_partitioned(history: &[UserAction], at: Tick, links: &Links) -> bool {
     let mut first = None;
     for_each_link(links, &mut |from, to| first = first.or(Some((from, to))));
     first.is_some_and(|(a, b)| is_link_down(history, at, to_participant(a), to_participant(b)))
+}
+
+/// Returns the ends of a link whose messages are being held at `at`.
+pub fn held_link(history: &[UserAction], at: Tick) -> Option<(Participant, Participant)> {
+    let latest = steps_until(history, at).rfind(|action| matches!(action, Action::Hold(_) | Action::Release(_)))?;
+    let Action::Hold(HoldTarget::Links(links)) = latest else { return None };
+    let mut first = None;
+    for_each_link(links, &mut |from, to| first = first.or(Some((to_participant(from), to_participant(to)))));
+    first
 }
 
 /// Describes a user action in a sentence.

@@ -15,6 +15,7 @@ use super::labels::{render_labels, visible_labels};
 use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
+use super::viewpoint;
 use crate::platform::browser::IS_BROWSER;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
@@ -32,6 +33,27 @@ pub struct Canvas {
     pub input: Option<CanvasInput>,
     /// Whether a question about the run is open.
     pub is_asking: bool,
+    pub staging: Staging,
+}
+
+/// How a story step presents the picture.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Staging {
+    /// Replaces the system's title, unless it is empty.
+    pub heading: String,
+    /// The server whose part the student plays.
+    pub role: Option<u8>,
+    /// Whether the picture shows only what that server can know.
+    pub is_fogged: bool,
+    /// Whether the lab's overlay times the latest read.
+    pub is_timed: bool,
+}
+
+impl Staging {
+    /// Returns the server that cannot see the others.
+    pub fn viewpoint(&self) -> Option<u8> {
+        self.role.filter(|_| self.is_fogged)
+    }
 }
 
 /// Draws a lab's own SVG elements, above the servers and below the messages.
@@ -44,6 +66,7 @@ pub struct OverlayContext<'a> {
     pub index: usize,
     pub layout: &'a ClusterLayout,
     pub snapshot: &'a ClusterSnapshot,
+    pub staging: &'a Staging,
     pub at: Tick,
 }
 
@@ -99,7 +122,7 @@ pub enum Press {
 impl Canvas {
     /// Creates a picture in which nothing can be pressed, with no question open.
     pub fn new(run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, label: &'static str, overlay: Overlay) -> Canvas {
-        Canvas { run, layouts, label, overlay, input: None, is_asking: false }
+        Canvas { run, layouts, label, overlay, input: None, is_asking: false, staging: Staging::default() }
     }
 
     pub fn instant(&self, at: Tick) -> Instant<'_> {
@@ -116,9 +139,10 @@ impl Canvas {
                     </p>
                 }
             });
+            let title = Some(self.title(index)).filter(|title| !title.is_empty());
             html! {
                 <div key={index} class="scene">
-                    <div>{ for (!panel.title.is_empty()).then(|| html! { <h2>{ panel.title }</h2> }) }{ for tally }</div>
+                    <div>{ for title.map(|title| html! { <h2>{ dynamic_text(title.to_owned()) }</h2> }) }{ for tally }</div>
                     { self.svg(index, at) }
                 </div>
             }
@@ -128,6 +152,10 @@ impl Canvas {
         html! { <div {class}>{ for panels.enumerate().map(scene) }</div> }
     }
 
+    fn title(&self, index: usize) -> &str {
+        if self.staging.heading.is_empty() { self.run.model.panels[index].title } else { &self.staging.heading }
+    }
+
     /// Returns whether each system needs a phone's full width.
     fn is_stacked(&self) -> bool {
         self.layouts.first().is_some_and(|layout| layout.is_narrow && (380.0..400.0).contains(&layout.size.0))
@@ -135,9 +163,8 @@ impl Canvas {
 
     /// Renders one system at `at`.
     pub fn svg(&self, index: usize, at: Tick) -> Html {
-        let panel = &self.run.model.panels[index];
         let help = if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" };
-        let title = if panel.title.is_empty() { self.label } else { panel.title };
+        let title = if self.title(index).is_empty() { self.label } else { self.title(index) };
         self.svg_as("group", format!("{title}.{help}"), index, at)
     }
 
@@ -197,11 +224,15 @@ impl Canvas {
         if panel.replay.is_some() {
             keep_side_bubbles(&mut utterances, layout);
         }
-        let snapshot = Rc::new(snapshot);
+        if let Some(server) = self.staging.viewpoint() {
+            messages = Some(viewpoint::restrict(server, (panel, layout, at), &mut snapshot, &mut utterances));
+        }
+        let (snapshot, staging) = (Rc::new(snapshot), &self.staging);
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
         let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), &snapshot, &speeches);
-        let overlay = (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, at });
+        let overlay =
+            (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, staging, at });
         // Nothing can be pressed in a prerendered page.
         let hit_layer =
             self.input.as_ref().filter(|_| IS_BROWSER).map(|input| {

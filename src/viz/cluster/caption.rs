@@ -20,6 +20,8 @@ pub struct CaptionOptions {
     pub describe_change: fn(&str, &str) -> (String, String),
     /// Whether to explain every result, not only anomalies and failures.
     pub explains_every_result: bool,
+    /// Whether the latest result takes precedence over an earlier problem, because a question is about it.
+    pub prefers_latest: bool,
 }
 
 /// Returns the caption. A result is its subject only while a bubble shows that result, and a problem takes precedence.
@@ -42,6 +44,7 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
     let follows_results = options.explains_every_result || after.iter().any(|nth| is_problem(&results[*nth]));
     let subject = recent()
         .find(|nth| results[*nth].lost_at >= Some(acted_at) && instant.is_loss_current(&results[*nth]))
+        .or_else(|| current(|_| true).filter(|_| options.prefers_latest))
         .or_else(|| current(|result| result.status == OpStatus::Anomaly))
         .or_else(|| current(is_problem))
         .or_else(|| after.first().copied().filter(|nth| follows_results && instant.is_current(&results[*nth])));
@@ -107,8 +110,12 @@ mod tests {
         let results = vec![result(1, 10, OpStatus::Failed), result(0, 20, OpStatus::Ok), result(1, 30, OpStatus::Ok)];
         let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
         let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
-        let options =
-            CaptionOptions { hint: "hint", describe_change: |_, _| Default::default(), explains_every_result: false };
+        let options = CaptionOptions {
+            hint: "hint",
+            describe_change: |_, _| Default::default(),
+            explains_every_result: false,
+            prefers_latest: false,
+        };
         let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &options));
         assert_eq!(captions, ["hint", "result at 10", "result at 10", "result at 30"]);
     }

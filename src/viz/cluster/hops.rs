@@ -22,7 +22,9 @@ pub fn message_hops<P: Protocol>(
             other => client_glyph(other, &trace.operations)?,
         };
         let (from, to, lost) = (to_participant(record.from), to_participant(record.to), lost_at(record, &trace.steps));
-        Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used: false })
+        // A message that was held arrives late.
+        let due = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).unwrap_or(record.due);
+        Some(MessageHop { from, to, sent: record.sent, due, lost, glyph, is_write, is_used: false })
     };
     trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
 }

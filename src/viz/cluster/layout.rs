@@ -14,6 +14,8 @@ pub type Point = (f64, f64);
 pub struct ClusterLayout {
     pub size: Point,
     pub is_narrow: bool,
+    /// Whether a narrow layout keeps the writer on the left and the reader on the right, as a wide one does.
+    pub is_across: bool,
     /// Indexed by client number; `None` for a client that is not drawn.
     pub clients: Vec<Option<ClientSlot>>,
     pub servers: Vec<Rect>,

@@ -25,3 +25,4 @@ pub mod recorded;
 pub mod requests;
 pub mod snapshot;
 pub mod view_model;
+mod viewpoint;

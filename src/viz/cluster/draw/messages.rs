@@ -18,10 +18,15 @@ const HEART: &str = "M0 7C-11 0-7-9 0-3.5 7-9 11 0 0 7Z";
 
 /// Renders the messages in flight.
 pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
+    messages_where(panel, layout, at, &|_| true)
+}
+
+/// Renders those messages in flight for which `is_shown` holds.
+pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown: &dyn Fn(&MessageHop) -> bool) -> Html {
     let scale = if layout.is_narrow { 0.82 } else { 1.05 };
     let time_scale = panel.time_scale.max(1);
     let visible = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter_map(|(key, hop)| {
-        let (link, is_reversed) = layout.find_link(hop.from, hop.to)?;
+        let (link, is_reversed) = layout.find_link(hop.from, hop.to).filter(|_| is_shown(hop))?;
         message(hop, (link, is_reversed), at, scale, time_scale, key)
     });
     html! { <g class="flying">{ for visible }</g> }

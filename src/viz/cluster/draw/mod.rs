@@ -12,7 +12,7 @@ mod topology;
 use yew::prelude::*;
 
 pub use self::clients::{Utterance, clients, clients_saying};
-pub use self::messages::{message_glyph, messages, trail};
+pub use self::messages::{message_glyph, messages, messages_where, trail};
 pub use self::servers::value_area;
 pub use self::topology::topology;
 use super::layout::Point;

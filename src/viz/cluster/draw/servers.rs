@@ -20,9 +20,10 @@ pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
 
 /// Renders the W and R tags of a server that confirmed the write or answered the read, on the writer's and the reader's
 /// side.
-pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, is_narrow: bool) -> Html {
+pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout: &ClusterLayout) -> Html {
     let (x, y) = rect.centre;
-    let (radius, [write_at, read_at]) = match is_narrow {
+    let (radius, [write_at, read_at]) = match layout.is_narrow {
+        true if layout.is_across => (11.0, [(rect.left() - 5.0, y), (rect.right() + 7.0, y)]),
         true => (11.0, [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)]),
         false => (14.0, [(rect.left(), y), (rect.right(), y)]),
     };

@@ -54,7 +54,7 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
         let server = memo(deps, move |(index, server, rect, tags, _)| {
             html! {
                 <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
-                    { server_box(*index, server, *rect, &all) }{ quorum_tags(*tags, *rect, all.is_narrow) }
+                    { server_box(*index, server, *rect, &all) }{ quorum_tags(*tags, *rect, &all) }
                 </g>
             }
         });

@@ -1,0 +1,115 @@
+//! The text and the buttons of a story step: a plain one, one that waits for an answer, and one that shows an outcome.
+
+use yew::prelude::*;
+
+use super::autoplay::has_played;
+use super::choices::{choice_buttons, goal_reached, praise, say_and_ask, skip_button, verdict};
+use super::layout::LabLayout;
+use super::page_state::{Move, Phase};
+use crate::content::{self, Answer, Exercise, Outcome};
+use crate::ui::term::with_emphasis;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::Playhead;
+
+const SHOW_ME: &str = "Show me";
+const TRY_ANOTHER: &str = "Try another slider. This one resets.";
+
+/// An open story step.
+pub struct StepView<'a> {
+    pub layout: &'a LabLayout,
+    pub index: usize,
+    pub step: &'a Exercise,
+    pub phase: Phase,
+    /// Drives the picture, if it is animated.
+    pub playhead: Option<&'a Playhead>,
+}
+
+impl StepView<'_> {
+    pub fn text_and_buttons(&self) -> (Html, Vec<Html>) {
+        let StepView { layout, step, .. } = *self;
+        match (self.phase, layout.mode.outcome()) {
+            (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
+            _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
+            _ => (self.plain_text(), vec![self.next_button(step)]),
+        }
+    }
+
+    /// Renders a step's sentence. Its result follows once the run has played, or once the student has done what it asks.
+    fn plain_text(&self) -> Html {
+        let (step, has_played) = (self.step, has_played(self.step, self.playhead));
+        let question = self.index.checked_sub(1).map(|before| &content::exercises(self.layout.lab).story[before]);
+        let (above, is_shown) = match self.phase {
+            Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),
+            Phase::Answered(Some(choice)) => {
+                (question.map(|question| verdict(question, choice, has_played)), has_played && !step.is_goal())
+            }
+            _ => (None, has_played),
+        };
+        let takeaway = if is_shown { step.takeaway.as_str() } else { "" };
+        words(above, format!("{} {takeaway}", step.prompt).trim_end(), "", &step.table)
+    }
+
+    fn outcome(&self, choice: Option<usize>, Outcome { shown, is_right, .. }: &Outcome) -> (Html, Vec<Html>) {
+        let StepView { layout, step, .. } = *self;
+        let playing = self.playhead.filter(|playhead| !has_played(shown, Some(playhead)));
+        let above = match (&step.answer, choice) {
+            (Answer::Choice { .. }, _) => Some(html! {
+                <>
+                    <p class="asked">{ dynamic_text(step.ask.clone()) }</p>
+                    { for choice.map(|choice| verdict(step, choice, playing.is_none())) }
+                </>
+            }),
+            (Answer::Task { praise: text, .. }, Some(_)) if *is_right && playing.is_none() && !text.is_empty() => {
+                Some(praise(text))
+            }
+            _ => None,
+        };
+        if let Some(playhead) = playing {
+            return (words(above, &shown.prompt, "", &[]), vec![skip_button(shown, playhead)]);
+        }
+        if layout.mode.awaits_answer() {
+            let ask = if step.controls.len() > 1 { TRY_ANOTHER } else { &step.ask };
+            return (words(None, &shown.takeaway, ask, &shown.table), self.answers());
+        }
+        let buttons = std::iter::once(self.next_button(shown)).chain(self.other_decisions(choice));
+        (words(above, &shown.takeaway, "", &shown.table), buttons.collect())
+    }
+
+    fn answers(&self) -> Vec<Html> {
+        match self.step.choices() {
+            [] => vec![self.layout.move_button("", SHOW_ME, Move::Answer(None))],
+            _ => choice_buttons(self.step, &self.layout.on_move),
+        }
+    }
+
+    /// Renders the decisions that were not taken, unless the story itself goes on to one of them.
+    fn other_decisions(&self, taken: Option<usize>) -> Vec<Html> {
+        let Answer::Decision { choices } = &self.step.answer else { return Vec::new() };
+        if self.step.outcomes.iter().any(|outcome| outcome.leads_to.is_some()) {
+            return Vec::new();
+        }
+        let others = choices.iter().enumerate().filter(|(nth, _)| *nth != taken.unwrap_or_default());
+        others.map(|(nth, label)| self.layout.move_button("", label, Move::Answer(Some(nth)))).collect()
+    }
+
+    fn next_button(&self, shown: &Exercise) -> Html {
+        self.layout.move_button("primary", &shown.next, Move::OpenStep(self.index + 1))
+    }
+}
+
+fn words(above: Option<Html>, sentence: &str, ask: &str, rows: &[Vec<String>]) -> Html {
+    html! { <><div>{ for above }</div>{ say_and_ask(sentence, ask) }{ step_table(rows) }</> }
+}
+
+/// Renders a step's table. Each row begins with its header, and a table of three columns also has a header row.
+pub fn step_table(rows: &[Vec<String>]) -> Html {
+    let row = |(nth, cells): (usize, &Vec<String>)| {
+        let cell = |(column, text): (usize, &String)| match (nth, column) {
+            (0, _) if cells.len() > 2 => html! { <th scope="col">{ with_emphasis(text) }</th> },
+            (_, 0) => html! { <th scope="row">{ with_emphasis(text) }</th> },
+            _ => html! { <td>{ with_emphasis(text) }</td> },
+        };
+        html! { <tr>{ for cells.iter().enumerate().map(cell) }</tr> }
+    };
+    html! { <table class="step-table" hidden={rows.is_empty()}><tbody>{ for rows.iter().enumerate().map(row) }</tbody></table> }
+}

@@ -1,0 +1,71 @@
+//! The parts of a Theory tab that explains its lab: numbered claims, each with one figure, and folded details.
+
+use yew::prelude::*;
+
+use crate::ui::term::with_emphasis;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::cluster::draw::{coord, view_box};
+use crate::viz::cluster::layout::Point;
+
+/// A claim with its explanation and its figure.
+pub struct Chapter {
+    /// The name by which an embed's `hide=` removes it, or empty.
+    pub part: &'static str,
+    pub title: &'static str,
+    /// They may link glossary terms, and mark bold text with asterisks. Empty ones are left out.
+    pub paragraphs: Vec<String>,
+    pub figure: Html,
+    /// A caveat or a source, in small type.
+    pub note: Html,
+}
+
+/// Renders the chapters below `controls`, which change the lab itself.
+pub fn chapters(controls: Html, all: [Chapter; 3]) -> Html {
+    let chapter = |(number, Chapter { part, title, paragraphs, figure, note }): (u8, Chapter)| {
+        let paragraphs = paragraphs.iter().filter(|text| !text.is_empty());
+        html! {
+            <section class={classes!("chapter", part)}>
+                <div>
+                    <h2><i>{ number.to_string() }</i>{ " " }{ title }</h2>
+                    { for paragraphs.map(|text| html! { <p>{ with_emphasis(text) }</p> }) }
+                </div>
+                <figure>{ figure }</figure>
+                <p class="source">{ note }</p>
+            </section>
+        }
+    };
+    html! { <div class="theory"><div class="tuners">{ controls }</div>{ for (1..).zip(all).map(chapter) }</div> }
+}
+
+/// Renders details that most readers do not need, folded under `summary`.
+pub fn folded(summary: &'static str, details: Html) -> Html {
+    html! { <details class="theory-details"><summary>{ summary }</summary>{ details }</details> }
+}
+
+/// Returns the width of a figure, in SVG units that are about a pixel.
+pub fn figure_width(is_narrow: bool) -> f64 {
+    if is_narrow { 350.0 } else { 700.0 }
+}
+
+/// Renders an SVG figure with its text alternative.
+pub fn drawing(size: Point, description: String, content: Html) -> Html {
+    html! { <svg class="people-picture" role="img" aria-label={description} viewBox={view_box(size)}>{ content }</svg> }
+}
+
+/// Renders a line of text in a figure. It is centred, unless `class` has `start` or `end`.
+pub fn label(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
+    let text: AttrValue = text.into();
+    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(font_size)}>{ text }</text> }
+}
+
+/// Renders a bar that fills a share of its row, followed by its value.
+pub fn bar(share: f64, value: String) -> Html {
+    html! {
+        <span class="bar">
+            <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+                <rect width={coord((share * 100.0).clamp(0.6, 100.0))} height="10" />
+            </svg>
+            { dynamic_text(value) }
+        </span>
+    }
+}

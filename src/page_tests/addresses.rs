@@ -116,7 +116,7 @@ fn the_undo_stack_is_bounded() {
 #[test]
 fn a_link_that_was_copied_during_a_live_step_opens_that_step() {
     let step = &content::exercises("quorum").story[2];
-    let copied = scene::parse::<quorum::Spec>(&step.scene.query.replace("live=69ms", "live=55ms")).to_query();
+    let copied = scene::parse::<quorum::Spec>(&step.scene.query.replace("live=55ms", "live=53ms")).to_query();
     assert!(open::<quorum::Spec>(&format!("step=3&{copied}&trace=2.aaaaaaa")).screen() == open("step=3").screen());
 }
 

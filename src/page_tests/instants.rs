@@ -190,7 +190,12 @@ fn value_read(operation: &Operation) -> i64 {
 
 /// A caption that explains a result needs a bubble with that result, and never explains one that is still to come.
 fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, context: &str) {
-    let options = CaptionOptions { hint: "hint", describe_change: C::describe_change, explains_every_result };
+    let options = CaptionOptions {
+        hint: "hint",
+        describe_change: C::describe_change,
+        explains_every_result,
+        prefers_latest: false,
+    };
     let (text, model, at) = (caption(instant, &options), &instant.run.model, instant.at);
     let subjects: Vec<_> = (0..model.results.len()).filter(|nth| model.explain_at(*nth, at) == text).collect();
     let bubbles: Vec<_> = model.panels.iter().flat_map(|panel| instant.utterances(panel, Vec::new())).collect();
@@ -218,15 +223,19 @@ fn check_counters(summarise: Summarise, instant: &Instant, history: &[Operation]
     let counters = summarise(instant.results(), at);
     assert_eq!(counters, summarise(&marks, at), "{context}");
     let ended = || history.iter().filter(|operation| operation.returned.is_some_and(|returned| returned <= at));
+    let n_refused = ended().filter(|it| matches!(it.outcome, Outcome::Refused { .. } | Outcome::Failed { .. })).count();
+    let counts_refusals = counters.iter().any(|(text, _)| text.contains("refusal"));
     for (text, _) in counters {
         let text = strip_terms(&text);
         let Some((number, noun)) = text.split_once(' ') else { continue };
         let expected = match noun.trim_end_matches('s') {
             "request" => ended().count(),
-            "timeout" => ended().filter(|operation| !operation.outcome.is_done()).count(),
-            "refusal" => {
-                ended().filter(|it| matches!(it.outcome, Outcome::Refused { .. } | Outcome::Failed { .. })).count()
+            "timeout" => {
+                ended().filter(|operation| !operation.outcome.is_done()).count()
+                    - if counts_refusals { n_refused } else { 0 }
             }
+            "refusal" => n_refused,
+            "failed request" => marks.iter().filter(|mark| mark.status != OpStatus::Ok).count(),
             "stale read" => marks.iter().filter(|mark| mark.status == OpStatus::Anomaly).count(),
             "lost write" => marks.iter().filter(|mark| mark.lost_at.is_some_and(|lost_at| lost_at <= at)).count(),
             _ => continue,
@@ -242,8 +251,8 @@ fn bubbles_of_step<C: Config>(step: usize) -> Vec<String> {
 
 #[test]
 fn ben_has_no_answer_while_the_class_votes_on_it() {
-    assert_eq!(bubbles_of_step::<quorum::Spec>(2), ["Saved 2", UNKNOWN]);
-    assert_eq!(bubbles_of_step::<cap::Spec>(2), ["Saved 2", UNKNOWN, "Saved 2", UNKNOWN]);
+    assert_eq!(bubbles_of_step::<quorum::Spec>(3), ["Saved 2", UNKNOWN]);
+    assert_eq!(bubbles_of_step::<cap::Spec>(5), ["Saved 2", UNKNOWN]);
 }
 
 #[test]

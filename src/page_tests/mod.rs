@@ -5,6 +5,7 @@ mod addresses;
 mod goals;
 mod instants;
 mod live;
+mod outcomes;
 mod page;
 mod predictions;
 mod random_presses;

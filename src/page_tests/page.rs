@@ -49,6 +49,11 @@ impl Page {
         self.0.iter().any(|element| element.has_class(class))
     }
 
+    /// Returns whether an element with this class lacks the `hidden` attribute.
+    pub fn is_shown(&self, class: &str) -> bool {
+        self.0.iter().any(|element| element.has_class(class) && element.get("hidden").is_none())
+    }
+
     /// Returns the value of the first attribute with this name.
     pub fn attribute(&self, name: &str) -> Option<&str> {
         self.0.iter().find_map(|element| element.get(name))

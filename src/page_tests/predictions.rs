@@ -22,7 +22,7 @@ pub fn check<C: Config>() {
         assert_eq!(previous.solved.last(), Some(&question));
         problems.extend(problem(question, &asked, &previous).map(|problem| format!("`{}` {problem}", question.id)));
     }
-    for (index, question) in exercises.story.iter().enumerate().filter(|(_, step)| step.is_question()) {
+    for (index, question) in exercises.story.iter().enumerate().filter(|(_, step)| is_answered_by_next(step)) {
         let asked = press(&previous, Move::OpenStep(index));
         let answered = press(&asked, Move::Answer(Some(0)));
         assert!(Page::new(&answered).has_class("verdict"), "step {} does not mark the answer", index + 2);
@@ -34,6 +34,11 @@ pub fn check<C: Config>() {
         assert!(*built.mode() == Mode::Play && page.attribute("data-asking").is_none() && !page.has_class("withheld"));
     }
     assert!(problems.is_empty(), "{}:\n{}", C::LAB, problems.join("\n"));
+}
+
+/// `outcomes` tests the steps that answer their own question.
+fn is_answered_by_next(step: &Exercise) -> bool {
+    step.is_question() && step.outcomes.is_empty()
 }
 
 fn problem<C: Config>(question: &Exercise, asked: &PageState<C>, answered: &PageState<C>) -> Option<String> {

@@ -34,7 +34,9 @@ pub fn check<C: Config>(live: Option<LiveControls<C>>) {
 
 fn check_state<C: Config>(state: &PageState<C>, context: &str) {
     let is_about_the_scene = match state.mode() {
-        Mode::Story { step, phase, .. } => scene::fits(state.scene(), step) != (*phase == Phase::TakenOver),
+        Mode::Story { step, phase, .. } => {
+            scene::fits(state.scene(), state.mode().shown().unwrap_or(step)) != (*phase == Phase::TakenOver)
+        }
         Mode::Challenge { exercise, .. } if state.mode().is_prediction() => {
             scene::is_same(state.scene(), &scene::parse(&exercise.scene.query))
         }

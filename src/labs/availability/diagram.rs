@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::crashes::n_crashed;
 use super::draw::{block_shape, key};
+use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
 use crate::platform::browser;
@@ -22,6 +23,9 @@ const FIRST_TOOL: &str = ".availability .toolbar-row button";
 /// Renders the blocks.
 pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
     let config = &context.session.config;
+    if context.session.mode().task().is_some_and(|task| task.choices().is_empty()) {
+        return crash_buttons(vm, context);
+    }
     let first = || vm.blocks.iter().find(|block| block.is_component()).map(|block| block.path.clone());
     let tab_stop = context.selection.clone().or_else(first).unwrap_or_default();
     let onkeydown = {
@@ -44,13 +48,7 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
         let is_selected = context.selection.as_ref() == Some(&block.path);
         let next_selection = (!is_selected).then(|| block.path.clone());
         let onclick = context.on_select.reform(move |_: MouseEvent| next_selection.clone());
-        let name = config.diagram.block(&block.path).map(|it| {
-            let name = strings::block_name(&config.diagram, it, block.path.depth() == 0);
-            match if let Block::Component(name) = it { n_crashed(config, name) } else { (0, 1) } {
-                (0, _) => name,
-                (n_down, n) => format!("{name}, {}", strings::n_down(n_down, n)),
-            }
-        });
+        let name = config.diagram.block(&block.path).map(|it| block_name(config, it, block.path.depth() == 0));
         html! {
             <g key={key(&block.path)} role="treeitem" class={classes!("block", is_selected.then_some("selected"))}
                 tabindex={if block.path == tab_stop { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
@@ -61,6 +59,42 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
         }
     };
     html! { <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for vm.blocks.iter().map(item) }</g> }
+}
+
+/// Returns a block's accessible name, which begins with its visible text.
+fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> String {
+    if let Block::Component(name) = block
+        && let (n_down @ 1.., n) = n_crashed(config, name)
+    {
+        return format!("{}, {}", strings::component_label(name), strings::n_down(n_down, n));
+    }
+    strings::block_name(&config.diagram, block, is_root)
+}
+
+/// Renders the components as buttons, each of which is an attempt at a story's task: to crash that one.
+fn crash_buttons(vm: &ViewModel, context: &EditorContext) -> Html {
+    let (session, config) = (&context.session, &context.session.config);
+    let button = |block: &BlockBox| {
+        let component @ Block::Component(name) = config.diagram.block(&block.path)? else { return None };
+        let (attempt, on_move) = (session.mode().attempt("down", name.as_str())?, session.on_move());
+        let press = on_move.reform(move |()| attempt.clone());
+        let onclick = press.reform(|_: MouseEvent| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                press.emit(());
+            }
+        });
+        let is_invited = session.mode().awaits_answer() && n_crashed(config, name).0 == 0;
+        let label = block_name(config, component, false) + if is_invited { ": crash it" } else { "" };
+        Some(html! {
+            <g key={key(&block.path)} role="button" tabindex="0" class={classes!("block", is_invited.then_some("invited"))}
+                aria-label={label} {onclick} {onkeydown}>
+                { block_shape(block, vm, config) }
+            </g>
+        })
+    };
+    html! { <g role="group" aria-label={strings::DIAGRAM_LABEL}>{ for vm.blocks.iter().filter_map(button) }</g> }
 }
 
 /// Updates what depends on the rendered page: the focus, the tab order and the toolbar's position. `was_edited` says

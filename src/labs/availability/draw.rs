@@ -7,6 +7,7 @@ use super::crashes::{carries_requests, n_crashed};
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
+use crate::viz::cluster::draw::crack;
 
 /// Returns a block's unique key.
 pub fn key(path: &BlockPath) -> String {
@@ -55,6 +56,9 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
                     { path("thick", format!("M{} {}h{}M{} {}v{}", x - 4, y + height, width + 8, x + width, y - 4, height + 8)) }
                     { text("name", (centre, middle - 3), fitted(&label), label) }
                     { text(if n_down > 0 { "value down" } else { "value" }, (centre, middle + size), fitted(&value) - 1, value) }
+                    <g class="people-picture">
+                        { for (n_down == n).then(|| crack((f64::from(x + 8), f64::from(middle)), f64::from(height) / 50.0, 0.0)) }
+                    </g>
                 </g>
             }
         }

@@ -4,8 +4,9 @@
 //! the blocks, `working` writes the formulas, `crashes` traces the user's crashes and `strings` describes the result;
 //! all four are pure.
 //!
-//! The views share a `context`. The first chunk has the `scene` with its `diagram`, the `year_strip` and the `controls`.
-//! The `toolbar`, the block `editor` and the `tabs` are lazy-loaded. Lessons use `static_view`.
+//! The views share a `context`. The first chunk has the `controls` and the `sheet`: the `scene` with its `diagram`, and
+//! the `year_strip`, which `year_playback` plays. The `toolbar`, the block `editor` and the `tabs` are lazy-loaded.
+//! Lessons use `static_view`.
 
 mod challenge;
 mod clip;
@@ -17,6 +18,7 @@ mod downtime_days;
 mod draw;
 mod editor;
 mod input_mode;
+mod nines_scale;
 mod notation;
 mod numbers;
 mod panels;
@@ -26,14 +28,17 @@ mod results;
 mod run;
 mod scene;
 mod settings;
+mod sheet;
 mod simulated_year;
 mod static_view;
 mod strings;
 mod tabs;
+mod theory;
 mod toolbar;
 mod view;
 mod view_model;
 mod working;
+mod year_playback;
 mod year_strip;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};

@@ -84,7 +84,7 @@ pub fn replicas(context: &EditorContext) -> Html {
         let verdict = strings::replicas_verdict(*availability, target);
         row(strings::k_of_n(config.needed, *n), vec![format::probability(*availability), verdict])
     };
-    let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
+    let columns = head(&[strings::N_REPLICAS, strings::OF_THE_STAGE, strings::TARGET]);
     panel(
         "replicas",
         strings::REPLICAS,
@@ -140,25 +140,29 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
     )
 }
 
-/// Renders the table of nines, marking this system's row and the cell that is often misprinted.
+/// Renders the table of nines, with a row for this system. The cell that is often misprinted is marked.
 pub fn nines(run: &AvailabilityRun) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
-    let nines = |n: u32| {
-        let availability = Probability::from_down(strings::ten_to_the_minus(n));
-        let is_here = system.is_some_and(|system| strings::whole_nines(system) == Some(n));
+    let row = |availability: Probability, n_nines: u32| {
+        let is_here = system.is_some_and(|system| system.percent() == availability.percent());
         Row {
             class: if is_here { "here" } else { "" },
             name: text(strings::nines_row(availability, is_here)),
-            cells: Period::ALL.map(|period| text(strings::nines_cell(n, availability, period))).to_vec(),
+            cells: Period::ALL.map(|period| text(strings::nines_cell(n_nines, availability, period))).to_vec(),
         }
     };
+    let whole = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
+    let mut rows: Vec<Row> = (1..=6).map(|n| row(whole(n), n)).collect();
+    if let Some(system) = system.filter(|_| rows.iter().all(|row| row.class.is_empty())) {
+        rows.insert((1..=6).filter(|n| whole(*n).down > system.down).count(), row(system, 0));
+    }
     let periods = Period::ALL.map(|period| text(strings::per(period)));
-    let columns: Vec<Html> = std::iter::once(text(super::LAB.title)).chain(periods).collect();
+    let columns: Vec<Html> = std::iter::once(text(strings::AVAILABILITY)).chain(periods).collect();
     panel(
         "nines",
         strings::NINES,
         vec![
-            table(strings::NINES, &columns, (1..=6).map(nines).collect()),
+            table(strings::NINES, &columns, rows),
             hint(format!("{} {}", strings::NINES_HINT, strings::YEAR_CONVENTION)),
         ],
     )

@@ -66,8 +66,15 @@ impl Scene {
         Scene { vm, is_narrow, view }
     }
 
-    /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown.
-    pub fn view(&self, context: &EditorContext, system: Option<Probability>, toolbar: Html) -> Html {
+    /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown. While the year
+    /// plays, the downtime `so_far` takes the place of the working.
+    pub fn view(
+        &self,
+        context: &EditorContext,
+        system: Option<Probability>,
+        so_far: Option<String>,
+        toolbar: Html,
+    ) -> Html {
         let (config, [left, top, width, height]) = (&context.session.config, self.view);
         let (steps, dependence) = (steps(&config.diagram), dependence(config));
         let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
@@ -83,7 +90,10 @@ impl Scene {
             }
             (_, step) => (step.map_or("A", |step| &step.formula), strings::rule(root)),
         };
-        let formula = format!("{formula} = ");
+        let (formula, result) = match so_far {
+            Some(downtime) => (strings::DOWN_SO_FAR.to_owned(), downtime),
+            None => (format!("{formula} = "), system.map_or_else(|| "?".to_owned(), decimal)),
+        };
         let leader =
             context.selection.as_ref().and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
         let leader = leader.filter(|_| self.vm.direction == Direction::Across);
@@ -112,7 +122,7 @@ impl Scene {
                 <section class="calculation" aria-label={strings::WORKING}>
                     <ul>{ for listed }</ul>
                     <p class={classes!("formula", (formula.chars().count() > 30).then_some("long"))}>
-                        { dynamic_text(formula) }<b>{ dynamic_text(system.map_or_else(|| "?".to_owned(), decimal)) }</b>
+                        { dynamic_text(formula) }<b>{ dynamic_text(result) }</b>
                     </p>
                     <p class={classes!("reason", dependence.map(|_| "lit"))}>{ with_terms(&reason) }</p>
                 </section>
@@ -147,17 +157,23 @@ impl Scene {
         html! { <g transform={format!("translate({left})")}>{ label }</g> }
     }
 
-    /// Labels each redundant group, and the first single point of failure next to one.
+    /// Labels each redundant group, and each single point of failure.
     fn labels(&self, diagram: &Diagram, shows_outcome: bool) -> Vec<Html> {
         let mut labels = Vec::new();
-        let mut single_point = None;
+        // Neighbours' labels would overlap, except in the largest size. On a phone, Ana's bubble is above the first.
+        let alternates = self.vm.direction == Direction::Across && self.vm.metrics != Metrics::WIDE;
+        let mut is_below = alternates && self.is_narrow;
         for block in &self.vm.blocks {
             let (x, y) = (block.centre().0, block.y + 12);
             match diagram.block(&block.path) {
                 Some(Block::Component(name)) => {
-                    if single_point.is_none() && self.has_room_above(block) && is_single_point_of_failure(diagram, name)
-                    {
-                        single_point = Some((x, block.y - 20));
+                    if shows_outcome && self.has_room_above(block) && is_single_point_of_failure(diagram, name) {
+                        let is_stage = block.path.depth() <= 1;
+                        let y = if is_below && is_stage { block.y + block.height + 20 } else { block.y - 20 };
+                        // Clear of Ana's name.
+                        let shift = if is_below && self.is_narrow { 18 } else { 0 };
+                        labels.push(self.label(&SINGLE_POINT, (x + shift, y)));
+                        is_below = alternates && !is_below;
                     }
                 }
                 Some(Block::Parallel(_)) => labels.push(self.label(&PARALLEL, (x, y))),
@@ -169,9 +185,6 @@ impl Scene {
                     labels.extend([count, self.label(term, (x + offset, y))]);
                 }
             }
-        }
-        if shows_outcome && !labels.is_empty() {
-            labels.extend(single_point.map(|at| self.label(&SINGLE_POINT, at)));
         }
         labels
     }
@@ -204,12 +217,15 @@ impl Scene {
         let (at, scale, name, bubble, outage) = match (self.vm.direction, self.is_narrow) {
             (Direction::Down, _) => {
                 let bubble = bubble([x + 92, y - 52], [100, 32], SpeakerSide::Left, 16);
-                ([x, y - 48], "0.62", (x - 44, y - 42), bubble, (x - 110, y - 47))
+                ([x, y - 48], "0.62", (x - 44, y - 42), bubble, Some((x - 110, y - 47)))
             }
-            (_, true) => ([x - 28, y - 2], "0.58", (x - 28, y - 31), Html::default(), (x - 28, y + 46)),
+            (_, true) => {
+                let bubble = bubble([x - 14, y - 58], [76, 28], SpeakerSide::Below, 14);
+                ([x - 24, y - 2], "0.58", (x - 24, y + 38), bubble, None)
+            }
             (_, false) => {
                 let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
-                ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, (x - 76, y - 132))
+                ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, Some((x - 76, y - 132)))
             }
         };
         html! {
@@ -219,7 +235,7 @@ impl Scene {
                     { text("", name, if self.is_narrow { 14 } else { 18 }, "Ana".to_owned()) }
                     { bubble }
                 </g>
-                { for (!is_up).then(|| self.label(&OUTAGE, outage)) }
+                { for outage.filter(|_| !is_up).map(|at| self.label(&OUTAGE, at)) }
             </g>
         }
     }

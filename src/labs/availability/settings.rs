@@ -65,7 +65,11 @@ impl AvailabilityConfig {
     /// Replaces the diagram, and forgets crashes of components that it no longer has.
     pub fn set_diagram(&mut self, diagram: Diagram) {
         let instances = diagram.instances();
-        self.crashed.retain(|id| instances.iter().any(|instance| instance.id == *id));
+        // A component that has been replicated lives on as its first replica.
+        let same = |id: &String| {
+            [id.clone(), format!("{id}#1")].into_iter().find(|id| instances.iter().any(|it| it.id == *id))
+        };
+        self.crashed = self.crashed.iter().filter_map(same).collect();
         self.diagram = diagram;
     }
 
@@ -239,6 +243,15 @@ mod tests {
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
                 color: this page has no such setting and ignored it; it knows d, beta, mttr, target, part, need, seed, down, trace"#]],
         );
+    }
+
+    #[test]
+    fn a_crash_survives_the_addition_of_a_spare() {
+        for (edited, expected) in [("a 99% > (b 99% | c 99%)", "b"), ("a 99% > 1 of 2 b 99%", "b#1"), ("a 99%", "")] {
+            let (mut config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&down=b"));
+            config.set_diagram(parse_builtin(edited));
+            assert_eq!(config.crashed.join(","), expected);
+        }
     }
 
     #[test]

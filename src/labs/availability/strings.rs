@@ -14,7 +14,7 @@ use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
 use super::working::{self, Dependence, decimal};
-use crate::ui::format::{self, fixed, pluralise, significant};
+use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
 pub const DIAGRAM_LABEL: &str = "Block diagram";
@@ -114,9 +114,20 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         Ok(simulation) => lines.push(simulated_line(config, simulation)),
         Err(error) => lines.push(format!("Simulated: not run, {error}")),
     }
+    lines.extend(run.first_year.iter().map(|year| format!("First year: {}", first_year(year))));
+    lines.extend((!config.crashed.is_empty()).then(|| {
+        let state = if survives(&config.diagram, &config.crashed) { "up" } else { "down" };
+        format!("Crashed: {}; the system is {state}", config.crashed.join(", "))
+    }));
     lines.push(YEAR_CONVENTION.to_owned());
     // Replace non-breaking spaces, which would break searching in a document.
     lines.join("\n").replace('\u{a0}', " ")
+}
+
+fn first_year(year: &Simulation) -> String {
+    let outages = pluralise(year.system.n_outages as usize, "outage");
+    let failures: Vec<String> = year.instances.iter().map(|it| format!("{} {}", it.id, it.n_outages)).collect();
+    format!("{outages}, down for {}; failures: {}", year.system.down_total, failures.join(", "))
 }
 
 /// Returns the components with the highest gain; several if they tie.
@@ -128,6 +139,11 @@ pub fn weakest(exact: &Evaluation) -> impl Iterator<Item = &Name> {
 /// Formats a component's name for display, with spaces for underscores.
 pub fn component_label(name: &Name) -> String {
     name.as_str().replace('_', " ")
+}
+
+/// Formats the id of a component or of one of its replicas for display: `web server #2`.
+pub fn instance_label(id: &str) -> String {
+    id.replace('_', " ").replace('#', " #")
 }
 
 fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
@@ -233,13 +249,13 @@ pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
 
 /// Formats the replica calculator's answer.
 pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
-    let target = config.target_or_default();
+    let (target, name) = (config.target_or_default(), component_label(name));
     match needed {
         ReplicasNeeded::Enough(n) if n == k => {
-            format!("You reach {target}\u{a0}% without redundancy: {k} of {n} {name}.")
+            format!("The {name} stage alone reaches {target}\u{a0}% without redundancy: {k} of {n}.")
         }
         ReplicasNeeded::Enough(n) => {
-            format!("{target}\u{a0}% needs {n} replicas of {name}, of which {k} must be up.")
+            format!("For the {name} stage alone, {target}\u{a0}% needs {n} replicas, of which {k} must be up.")
         }
         ReplicasNeeded::Never { ceiling } => format!(
             "No number of replicas reaches {target}\u{a0}%. With β = {}\u{a0}%, common causes alone limit the availability to {}.",
@@ -279,6 +295,9 @@ pub fn down_a_year(system: Probability) -> String {
 
 pub const WORKING: &str = "Working";
 pub const THE_SYSTEM: &str = "the system";
+pub const THE_SHOP: &str = "the shop";
+pub const DOWN_SO_FAR: &str = "Shop down so far: ";
+pub const YEAR_PAUSED: &str = "Paused on 1 January, until you answer.";
 pub const ANOTHER_YEAR: &str = "Another year";
 pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
 pub const PER_YEAR: &str = "of downtime a year, on average";
@@ -355,7 +374,7 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
     let diagram = &config.diagram;
     if let Some(last) = config.crashed.last() {
         let subject = match config.crashed.len() {
-            1 => format!("“{}” has", last.replace('_', " ").replace('#', " #")),
+            1 => format!("“{}” has", instance_label(last)),
             n => format!("{n} components have"),
         };
         return match survives(diagram, &config.crashed) {
@@ -383,6 +402,45 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
         (None, _) => "Press a component to change it.".to_owned(),
     };
     format!("The system is up {} of the time. {detail}", format::probability(exact.system))
+}
+
+/// Says whether Ana's order goes through, in words that name none of the ideas that the story has yet to teach.
+pub fn shop_state(config: &AvailabilityConfig) -> String {
+    let down =
+        join_words(&config.crashed.iter().map(|id| format!("“{}”", instance_label(id))).collect::<Vec<_>>(), "and");
+    match (config.crashed.len(), survives(&config.diagram, &config.crashed)) {
+        (0, _) => "Every part is running, so Ana’s order goes through.".to_owned(),
+        (1, true) => format!("{down} is down, but its spare carries Ana’s order."),
+        (1, false) => format!("{down} is down, so the shop is down."),
+        (_, true) => format!("{down} are down, but their spares carry Ana’s order."),
+        (_, false) => format!("{down} are down, so the shop is down."),
+    }
+}
+
+/// Sums up a simulated year.
+pub fn year_summary(year: &Simulation) -> String {
+    let n_failures: u64 = year.instances.iter().map(|instance| instance.n_outages).sum();
+    let outcome = match year.system.down_total {
+        Tick::ZERO => "never down".to_owned(),
+        downtime => format!("down for {}", in_one_unit(downtime)),
+    };
+    let times = if n_failures == 1 { "once".to_owned() } else { format!("{n_failures} times") };
+    format!("In this year, a part failed {times}, and the shop was {outcome}.")
+}
+
+/// Formats a duration in days, with one decimal place.
+pub fn in_days(span: Tick) -> String {
+    format!("{}\u{a0}days", fixed(span.0 as f64 / Tick::DAY.0 as f64, 1))
+}
+
+/// Formats a duration in its largest unit, with two or three significant digits: `3.65 days`, `53 min`.
+pub fn in_one_unit(span: Tick) -> String {
+    let units = [(Tick::DAY.0, "days"), (Tick::HOUR.0, "hours"), (60_000_000, "min"), (1_000_000, "s")];
+    // Up to two of a unit read better in the next smaller one.
+    let Some((unit, name)) = units.into_iter().find(|(unit, _)| span.0 >= 2 * unit) else { return span.to_string() };
+    let number = span.0 as f64 / unit as f64;
+    let decimals = u32::from(number < 10.0) + u32::from(unit == Tick::DAY.0);
+    format!("{}\u{a0}{name}", fixed(number, decimals))
 }
 
 /// Counts the system's outages in the simulated year, unless they are hidden.
@@ -492,6 +550,9 @@ pub fn notation_error(at: usize, error: &NotationError) -> String {
 }
 
 pub const RESULT: &str = "Result";
+pub const DETAILS: &str = "Detailed tables: importance, replicas, nines and reliability";
+pub const AVAILABILITY: &str = "Availability";
+pub const OF_THE_STAGE: &str = "Availability of this stage";
 pub const PERIOD: &str = "Period";
 pub const DOWNTIME: &str = "Expected downtime";
 pub const IMPROVE: &str = "Which component to improve first";
@@ -671,14 +732,6 @@ pub fn reliability_intro(system: Probability) -> String {
 /// Returns 10⁻ⁿ, for the rows of the table of nines.
 pub fn ten_to_the_minus(n: u32) -> f64 {
     [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6].get(n as usize).copied().unwrap_or(1e-7)
-}
-
-/// Returns the whole number of nines, if the table has a row for it.
-pub fn whole_nines(probability: Probability) -> Option<u32> {
-    (1..=6)
-        .rev()
-        .find(|n| reaches(probability, Probability::from_down(ten_to_the_minus(*n))))
-        .filter(|n| *n < 6 || probability.down > ten_to_the_minus(7))
 }
 
 /// Describes the `availability_min` condition.

@@ -12,9 +12,11 @@ use super::results::results;
 use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::folded;
 
 /// Inputs of the tabs.
 #[derive(Clone)]
@@ -26,9 +28,8 @@ pub struct AvailabilityTabProps {
 
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
-        section(Tab::Theory, "What to improve", |props| improve(&props.run)),
-        section(Tab::Theory, "Replicas", |props| replicas(&props.context)),
-        section(Tab::Theory, "Nines", |props| html! { <>{ nines(&props.run) }{ reliability_panel(&props.run) }</> }),
+        section(Tab::Theory, "Nines, what to improve first, the formula", theory),
+        section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
         section(Tab::Run, "Downtime", |props| results(&props.context, &props.run)),
         section(Tab::Run, "Simulated year", |props| simulated_year(&props.context, &props.run)),
         section(Tab::Settings, "As text", |props| notation_panel(&props.context)),
@@ -38,6 +39,10 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
     condition: |props, name, value| condition(name, value, &props.context.session.config, &props.run),
     report: |props| strings::report(&props.context.session.config, &props.run),
 };
+
+fn details(AvailabilityTabProps { context, run, .. }: &AvailabilityTabProps) -> Html {
+    html! { <>{ improve(run) }{ replicas(context) }{ nines(run) }{ reliability_panel(run) }</> }
+}
 
 /// Renders the tabs.
 pub fn render_tabs(props: &AvailabilityTabProps) -> Html {

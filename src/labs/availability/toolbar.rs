@@ -100,7 +100,7 @@ fn add_in_series(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
 }
 
 /// Adds a spare: one more replica, or a numbered copy of the block's first component.
-fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
+pub fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
     if let Some((path, k, n)) = replica_group(diagram, path) {
         return Edit::Replicate { path, k, n: n.saturating_add(1) };
     }

@@ -5,18 +5,18 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::controls::controls;
-use super::diagram::{SELECTED_BLOCK, after_render};
+use super::diagram::after_render;
 use super::run::AvailabilityRun;
 use super::scene::Scene;
 use super::settings::AvailabilityConfig;
+use super::sheet::Sheet;
 use super::tabs::{self, AvailabilityTabProps};
-use super::year_strip::year_strip;
+use super::year_playback::{PLAYS_YEAR, use_year_playback};
 use super::{editor, strings, toolbar};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
-use crate::ui::term::with_terms;
+use crate::viz::playback::animated;
 
 lazy_view! { static LAZY_TABS: AvailabilityTabProps = availability_tabs::availability_tabs(tabs::render_tabs); }
 lazy_view! { static LAZY_TOOLBAR: EditorContext = availability_tabs::availability_toolbar(toolbar::toolbar); }
@@ -30,7 +30,7 @@ lazy_view! {
 #[component]
 pub fn AvailabilityLab() -> Html {
     let session = use_session::<AvailabilityConfig>();
-    let selection = use_state(|| None::<BlockPath>);
+    let selection = use_state_eq(|| None::<BlockPath>);
     let shows_fields = use_state(|| false);
     // The reason why an edit was refused, with the diagram that it was tried on.
     let refusal = use_state(|| None::<(Diagram, String)>);
@@ -39,6 +39,13 @@ pub fn AvailabilityLab() -> Html {
         (use_lazy_idle(&LAZY_TOOLBAR), use_lazy_idle(&LAZY_FIELDS), use_lazy_idle(&LAZY_PLAY));
     let apply = use_lazy_fn(&LAZY_APPLY, selection.is_some()).ok();
     let config = &session.config;
+    // A step or challenge opens with nothing selected.
+    let deselect = selection.setter();
+    use_effect_with((session.state.n_cues, layout.mode.is_scripted()), move |(_, is_scripted)| {
+        if *is_scripted {
+            deselect.set(None);
+        }
+    });
     let run = use_memo(config.clone(), AvailabilityRun::new);
     let had_focus = use_mut_ref(|| false);
     {
@@ -80,48 +87,24 @@ pub fn AvailabilityLab() -> Html {
         on_select,
         on_edit,
     };
-    // A question shows the change, and hides only its outcome.
-    let exact = run.exact.as_ref().ok().filter(|_| !layout.is_asking());
-    let system = exact.map(|exact| exact.system);
-    let caption = match (&*refusal, &run.exact) {
-        (Some((diagram, reason)), _) if *diagram == config.diagram => strings::refusal(reason),
-        (_, Err(error)) => strings::refusal(&error.to_string()),
-        _ => strings::caption(config, exact, context.selected().map(|(_, block)| block)),
+    let (playback, playhead) = use_year_playback(&session, &run);
+    let is_over = playback.time_of_year(playhead.at).is_none();
+    let system = run.exact.as_ref().ok().filter(|_| is_over && !layout.is_asking()).map(|exact| exact.system);
+    let sheet = Sheet {
+        context: context.clone(),
+        run: run.clone(),
+        scene: Scene::new(&config.diagram, context.is_narrow),
+        toolbar: toolbar.render(&context),
+        fields: fields.render(&context),
+        refusal: (*refusal).clone().filter(|(diagram, _)| *diagram == config.diagram).map(|(_, reason)| reason),
     };
-    let on_restart = {
-        let context = context.clone();
-        Callback::from(move |_: MouseEvent| {
-            context.change(false, |config| config.crashed.clear());
-            // The pressed button is about to be hidden.
-            browser::focus(SELECTED_BLOCK);
-        })
-    };
-    let onkeydown = {
-        let (on_select, is_open) = (context.on_select.clone(), context.selection.is_some());
-        Callback::from(move |event: KeyboardEvent| {
-            if is_open && event.key() == "Escape" {
-                browser::focus(SELECTED_BLOCK);
-                on_select.emit(None);
-            }
-        })
-    };
-    let scene = Scene::new(&config.diagram, context.is_narrow);
-    let stage = html! {
-        <div class="diagram-sheet" data-setting="d down" {onkeydown}>
-            { scene.view(&context, system, toolbar.render(&context)) }
-            { fields.render(&context) }
-            <div class="caption">
-                <p role="status">{ with_terms(&caption) }</p>
-                <button type="button" hidden={config.crashed.is_empty()} onclick={on_restart}>{ strings::RESTART_ALL }</button>
-            </div>
-            { year_strip(&context, &run, layout.is_asking()) }
-        </div>
-    };
+    let stage = animated(&playhead, move |at| sheet.view(playback.time_of_year(at)));
     let page = PageSlots {
-        class: "availability",
+        class: "core availability",
         aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
         fingerprint: Some(&|| run.fingerprint()),
         stage,
+        playhead: session.mode().has_view(PLAYS_YEAR).then_some(playhead),
         play: play.render(&context),
         controls: controls(&context, system),
         below: tabs.render(&AvailabilityTabProps {

@@ -1,33 +1,40 @@
-//! The history strip under the picture: one simulated year, with a row for each stage and one for the system.
+//! The history strip under the picture: one simulated year, with a row for each component and one for the system.
 
-use faultline_model::block_diagram::{Block, Diagram};
+use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::controls::names_in;
 use super::draw::{path, text};
+use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
+use super::year_playback::PLAYS_YEAR;
 use crate::lab_kit::controls::session_tools;
 use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{button, placeholder};
 use crate::viz::chart::heatmap::MONTHS;
 
-/// Further stages appear only in the "This run" tab.
-const STAGES_MAX: usize = 6;
+/// Further components appear only in the "This run" tab.
+const ROWS_MAX: usize = 8;
 const HEADER: i32 = 20;
 
-/// Renders the strip and the buttons below it. The system's row stays empty if `hides_outcome`.
-pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, hides_outcome: bool) -> Html {
-    let session = &context.session;
+/// Renders the strip and the buttons below it. While the year is being played, it shows the part up to `playing_at`.
+pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
+    let (session, mode) = (&context.session, context.session.mode());
+    let hides_outcome = mode.is_asking();
     let (chart, tally) = match &run.first_year {
-        Ok(year) => (
-            chart(&session.config.diagram, year, context.is_narrow, hides_outcome),
-            strings::year_tally((!hides_outcome).then_some(&year.system)),
-        ),
+        _ if mode.has_view("nines") => (story_scale(run, context.is_narrow), String::new()),
+        Ok(year) => {
+            let mut rows = rows(&session.config.diagram, year);
+            let name = if mode.has_view(PLAYS_YEAR) { strings::THE_SHOP } else { strings::THE_SYSTEM };
+            rows.push((name.to_owned(), if hides_outcome { Vec::new() } else { vec![&year.system] }));
+            let is_known = !hides_outcome && playing_at.is_none();
+            let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
+            (chart(&rows, label, playing_at, context.is_narrow), strings::year_tally(is_known.then_some(&year.system)))
+        }
         Err(error) => (placeholder(), strings::refusal(&error.to_string())),
     };
     let on_next_year = {
@@ -47,37 +54,47 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, hides_outcome:
     }
 }
 
-fn chart(diagram: &Diagram, year: &Simulation, is_narrow: bool, hides_outcome: bool) -> Html {
-    let stages = match diagram.root() {
-        root @ Block::Component(_) => std::slice::from_ref(root),
-        root => &root.children()[..root.children().len().min(STAGES_MAX)],
+/// A row's name, and the outages of each of its lanes.
+type Row<'a> = (String, Vec<&'a OutageTimeline>);
+
+/// Returns a row for each instance or, if those are too many, one for all replicas of each component.
+fn rows<'a>(diagram: &Diagram, year: &'a Simulation) -> Vec<Row<'a>> {
+    if year.instances.len() <= ROWS_MAX {
+        return year.instances.iter().map(|instance| (strings::instance_label(&instance.id), vec![instance])).collect();
+    }
+    let instances = diagram.instances();
+    let row = |name| {
+        let replicas = instances.iter().zip(&year.instances).filter(|(instance, _)| instance.name == name);
+        (strings::component_label(&name), replicas.map(|(_, timeline)| timeline).collect())
     };
-    let (width, left, size) = if is_narrow { (390, 84, 13) } else { (856, 112, 15) };
-    let row_height = if is_narrow || stages.len() > 2 { 19 } else { 25 };
-    let height = HEADER + row_height * (stages.len() as i32 + 1);
+    diagram.names().into_iter().take(ROWS_MAX).map(row).collect()
+}
+
+/// Draws the rows, of which the last is the system's.
+fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool) -> Html {
+    let (width, left, size) = if is_narrow { (390, 88, 13) } else { (856, 112, 15) };
+    let row_height = match (is_narrow, rows.len() > 3) {
+        (true, true) => 15,
+        (false, false) => 25,
+        _ => 19,
+    };
+    let height = HEADER + row_height * rows.len() as i32;
     let span = width - left - 16;
     let x = |at: Tick| left + 6 + (at.0 / (Tick::YEAR.0 / span as u64)) as i32;
+    let until = playing_at.unwrap_or(Tick::YEAR);
     // Grid lines, outages of components, outages of the system, and stretches with more outages than the model stores.
     let mut data = [format!("M{left} 0V{height}"), String::new(), String::new(), String::new()];
     let mut labels = Vec::new();
-    let instances = diagram.instances();
-    for nth in 0..=stages.len() {
-        let top = HEADER + row_height * nth as i32;
-        let (name, layer, lanes): (_, _, Vec<&OutageTimeline>) = match stages.get(nth).map(names_in) {
-            Some(names) => {
-                let members =
-                    instances.iter().zip(&year.instances).filter(|(instance, _)| names.contains(&instance.name));
-                (strings::component_label(&names[0]), 1, members.map(|(_, timeline)| timeline).collect())
-            }
-            None => (strings::THE_SYSTEM.to_owned(), 2, if hides_outcome { Vec::new() } else { vec![&year.system] }),
-        };
+    for (nth, (name, lanes)) in rows.iter().enumerate() {
+        let (top, layer) = (HEADER + row_height * nth as i32, if nth + 1 < rows.len() { 1 } else { 2 });
         data[0] += &format!("M0 {top}H{width}");
-        labels.push(text("", (size - 3, top + row_height / 2 + 5), size, strings::shorten(&name, 12)));
+        labels.push(text("", (size - 5, top + (row_height + size - 5) / 2), size, strings::shorten(name, 13)));
         let n_lanes = lanes.len() as i32;
         for (lane, timeline) in (0..).zip(lanes) {
             let (y, tall) = (top + 2 + (row_height - 4) * lane / n_lanes, ((row_height - 4) / n_lanes).max(1));
             let bar = |from: i32, to: i32| format!("M{from} {y}H{}v{tall}H{from}z", to.max(from + 2));
-            data[layer].extend(timeline.down.iter().map(|(from, to)| bar(x(*from), x(*to))));
+            let so_far = timeline.down.iter().filter(|(from, _)| *from < until);
+            data[layer].extend(so_far.map(|(from, to)| bar(x(*from), x(*to))));
             if let Some((_, last)) = timeline.down.last().filter(|_| timeline.n_not_kept() > 0) {
                 data[3] += &bar(x(*last), x(Tick::YEAR));
             }
@@ -87,10 +104,10 @@ fn chart(diagram: &Diagram, year: &Simulation, is_narrow: bool, hides_outcome: b
         let name = if is_narrow { &month[..1] } else { month };
         labels.push(text("", (left + 6 + span * nth / 12, 15), 13, name.to_owned()));
     }
-    let label = if hides_outcome { strings::YEAR.to_owned() } else { strings::year_label(year) };
     html! {
         <svg role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
             { for ["grid", "component", "system", "omitted"].into_iter().zip(data).map(|(class, d)| path(class, d)) }
+            { path("today", playing_at.map(|at| format!("M{} 0V{height}", x(at))).unwrap_or_default()) }
             <g>{ for labels }</g>
         </svg>
     }

@@ -38,13 +38,13 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
         system("Side by side", "both", Show::Both),
     ];
     let networks = vec![
-        network("Healthy", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
+        network("Connected", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
         network("Partitioned", is_split, Action::Partition(partition)),
     ];
     let amount = (is_live && config.workload == Workload::Bank).then(|| basic_fields(session, "", &["each"]));
     html! {
         <>
-            <div class={wrapper_classes(session, "side")} data-setting="side" data-key="side">{ switch("System", systems) }</div>
+            <div class={classes!(wrapper_classes(session, "side"), is_live.then_some("live"))} data-setting="side" data-key="side">{ switch("System", systems) }</div>
             <div class="setting" data-key="do">{ switch("Network", networks) }</div>
             <div>{ for amount }</div>
         </>
@@ -52,7 +52,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
 }
 
 /// Renders a row of radio buttons. Each option has a name, whether it is chosen, and its handler.
-fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
+pub fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
     let option = |(name, checked, onchange): (&'static str, bool, Callback<Event>)| {
         html! { <label><input type="radio" name={label} {checked} {onchange} /><span>{ name }</span></label> }
     };

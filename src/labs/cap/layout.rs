@@ -16,14 +16,17 @@ pub enum Arrangement {
     /// To the right of a single system on a wide page.
     Beside,
     Below,
-    /// Small and to the right, so that two systems fit on a phone.
+    /// Small and to the right, so that a lesson's figure of two systems fits on a phone.
     Compact,
+    /// Close under a single system on a phone.
+    Tucked,
 }
 
 impl Arrangement {
     pub fn new(n_systems: usize, is_narrow: bool) -> Arrangement {
         match (n_systems, is_narrow) {
             (1, false) => Arrangement::Beside,
+            (1, true) => Arrangement::Tucked,
             (2, true) => Arrangement::Compact,
             _ => Arrangement::Below,
         }
@@ -35,6 +38,7 @@ impl Arrangement {
             Arrangement::Beside => (288.0, 0.0),
             Arrangement::Below => (0.0, 146.0),
             Arrangement::Compact => (126.0, 0.0),
+            Arrangement::Tucked => (0.0, 86.0),
         }
     }
 }
@@ -50,45 +54,48 @@ struct Geometry {
     /// The top-left corner and the size of each speech bubble.
     bubbles: [(Point, Point); 2],
     font_size: f64,
-    labels: [Point; 2],
+    /// The clients' labels, if there is room. The triangle says the same.
+    labels: Option<[Point; 2]>,
     /// The button that partitions the network, on the partition line.
     knob: Point,
 }
 
 impl Geometry {
-    fn new(arrangement: Arrangement, is_narrow: bool) -> Geometry {
+    fn new(arrangement: Arrangement) -> Geometry {
         match arrangement {
             Arrangement::Beside => Geometry {
                 size: (568.0, 366.0),
                 servers: [(200.0, 94.0), (200.0, 276.0), (372.0, 185.0)],
-                server_size: (96.0, 58.0),
+                server_size: (99.0, 66.0),
                 clients: [(62.0, 204.0), (496.0, 204.0)],
                 client_scale: 1.0,
                 bubbles: [((10.0, 80.0), (126.0, 64.0)), ((430.0, 80.0), (128.0, 64.0))],
                 font_size: 20.0,
-                labels: [(72.0, 58.0), (494.0, 58.0)],
+                labels: Some([(72.0, 58.0), (494.0, 58.0)]),
                 knob: (286.0, 334.0),
             },
-            Arrangement::Below => {
-                let (width, squeeze) = if is_narrow { (390.0, 16.0) } else { (428.0, 0.0) };
-                let (middle, bubble_width) = (width / 2.0, 100.0 - squeeze * 0.7);
-                let (y, bubble_y, label_y) = (128.0 - squeeze, 26.0 - squeeze, 203.0 - squeeze * 1.3);
-                Geometry {
-                    size: (width, 220.0 - squeeze * 1.6),
-                    servers: [
-                        (middle - 62.0, 48.0 - squeeze * 0.6),
-                        (middle - 62.0, 156.0 - squeeze),
-                        (middle + 66.0, 108.0 - squeeze),
-                    ],
-                    server_size: (70.0, 44.0),
-                    clients: [(44.0, y), (width - 44.0, y)],
-                    client_scale: 0.74,
-                    bubbles: [4.0, width - bubble_width - 4.0].map(|x| ((x, bubble_y), (bubble_width, 52.0))),
-                    font_size: 15.5,
-                    labels: [(58.0, label_y), (width - 58.0, label_y)],
-                    knob: (middle, 24.0),
-                }
-            }
+            Arrangement::Below => Geometry {
+                size: (428.0, 220.0),
+                servers: [(152.0, 48.0), (152.0, 156.0), (280.0, 108.0)],
+                server_size: (70.0, 44.0),
+                clients: [(44.0, 128.0), (384.0, 128.0)],
+                client_scale: 0.74,
+                bubbles: [4.0, 324.0].map(|x| ((x, 26.0), (100.0, 52.0))),
+                font_size: 15.5,
+                labels: Some([(58.0, 203.0), (370.0, 203.0)]),
+                knob: (216.0, 24.0),
+            },
+            Arrangement::Tucked => Geometry {
+                size: (390.0, 164.0),
+                servers: [(138.0, 38.0), (138.0, 126.0), (262.0, 90.0)],
+                server_size: (72.0, 44.0),
+                clients: [(38.0, 102.0), (352.0, 102.0)],
+                client_scale: 0.66,
+                bubbles: [4.0, 294.0].map(|x| ((x, 10.0), (92.0, 50.0))),
+                font_size: 15.5,
+                labels: None,
+                knob: (202.0, 22.0),
+            },
             Arrangement::Compact => Geometry {
                 size: (264.0, 148.0),
                 servers: [(104.0, 30.0), (104.0, 106.0), (184.0, 76.0)],
@@ -97,7 +104,7 @@ impl Geometry {
                 client_scale: 0.5,
                 bubbles: [((2.0, 4.0), (72.0, 42.0)), ((182.0, 4.0), (80.0, 42.0))],
                 font_size: 12.5,
-                labels: [(50.0, 136.0), (208.0, 136.0)],
+                labels: Some([(50.0, 136.0), (208.0, 136.0)]),
                 knob: (144.0, 18.0),
             },
         }
@@ -110,7 +117,7 @@ impl Geometry {
 /// first server is on its own, and Ben uses the second.
 pub fn cluster_layout(n_systems: usize, is_narrow: bool, is_ana_alone: bool, partition: Links) -> ClusterLayout {
     let arrangement = Arrangement::new(n_systems, is_narrow);
-    let (geometry, extra) = (Geometry::new(arrangement, is_narrow), arrangement.extra_size());
+    let (geometry, extra) = (Geometry::new(arrangement), arrangement.extra_size());
     let place = |(x, y): Point| (if is_ana_alone { geometry.size.0 - x } else { x }, y);
     let (client_ids, server_ids): ([u8; 2], [u8; 3]) =
         if is_ana_alone { ([1, 0], [1, 2, 0]) } else { ([0, 1], [0, 1, 2]) };
@@ -129,6 +136,9 @@ pub fn cluster_layout(n_systems: usize, is_narrow: bool, is_ana_alone: bool, par
     };
     for (id, centre) in server_ids.into_iter().zip(geometry.servers) {
         layout.servers[usize::from(id)].centre = place(centre);
+        // A small picture has no room for the label of a crash. The triangle names it.
+        let below = place((centre.0, centre.1 + geometry.server_size.1 / 2.0 + 15.0));
+        layout.label_spots.push((Anchor::Server(id), (arrangement == Arrangement::Beside).then_some(below)));
     }
     let scale = geometry.client_scale;
     for (nth, id) in client_ids.into_iter().enumerate() {
@@ -136,7 +146,7 @@ pub fn cluster_layout(n_systems: usize, is_narrow: bool, is_ana_alone: bool, par
         let corner = (place((x + size.0 / 2.0, y)).0 - size.0 / 2.0, y);
         let bubble = Bubble::new(corner, size, geometry.font_size, (at.0, at.1 - 47.0 * scale));
         layout.clients[usize::from(id)] = Some(ClientSlot { at, scale, bubble });
-        layout.label_spots.push((Anchor::Client(id), Some(place(geometry.labels[nth]))));
+        layout.label_spots.push((Anchor::Client(id), geometry.labels.map(|labels| place(labels[nth]))));
     }
     let ([writer, reader], [top, bottom, alone]) =
         (client_ids.map(Participant::Client), server_ids.map(Participant::Server));

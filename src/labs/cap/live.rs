@@ -4,17 +4,19 @@ use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
-use yew::Html;
+use yew::{Html, html};
 
 use super::layout::cluster_layout;
-use super::settings::{CapConfig, Side, Workload};
-use super::verdict::is_partitioned;
-use super::{bank, register, rule, strings, triangle};
+use super::settings::{CapConfig, Show, Side, Workload};
+use super::verdict::{has_cut_link, is_partitioned};
+use super::{bank, register, rule, staging, strings, triangle};
+use crate::content::Exercise;
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Counter, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     combined_fingerprint, streak, trace_fingerprint,
 };
-use crate::viz::cluster::canvas::{Canvas, OverlayContext};
+use crate::lab_kit::sim::scenario::Scenario;
+use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 
@@ -52,9 +54,16 @@ impl LiveLab for CapConfig {
         ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), true)),
         ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
         ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), false)),
-        ("ap_refusals", |context| {
-            let row = panel_index(context, strings::bank_heading(Side::Ap));
-            u32::from(context.results().any(|result| Some(usize::from(result.row)) == row && result.has_refusal))
+        ("unanswered_ap_reads", |context| {
+            let row = panel_index(context, strings::heading(Side::Ap)).map(|index| index + 1);
+            let mut reads = context.results().filter(|result| result.is_read && Some(usize::from(result.row)) == row);
+            u32::from(reads.any(|read| read.status == OpStatus::Failed))
+        }),
+        ("refused_reads_without_a_cut", |context| {
+            let is_uncut = |read: &ClientResult| {
+                [read.invoked, read.returned].iter().all(|at| !has_cut_link(context.actions, *at, 3))
+            };
+            u32::from(context.results().any(|result| result.is_read && result.has_refusal && is_uncut(result)))
         }),
     ];
 
@@ -91,7 +100,29 @@ impl LiveLab for CapConfig {
     }
 
     fn overlay(context: &OverlayContext) -> Html {
-        triangle::overlay(context)
+        html! { <>{ staging::overlay(context) }{ triangle::overlay(context) }</> }
+    }
+
+    fn staging(step: &Exercise) -> Staging {
+        staging::staging(step)
+    }
+
+    fn for_phone(&self) -> Option<Self> {
+        // The fingerprint is that of both systems.
+        let scenario = || Scenario { trace: None, ..self.scenario.clone() };
+        (self.scenario.live.until.is_some() && self.show.live_sides().len() > 1).then(|| CapConfig {
+            show: Show::Only(Side::Cp),
+            scenario: scenario(),
+            ..self.clone()
+        })
+    }
+
+    fn rows_of_systems(&self) -> &'static [(&'static str, u8)] {
+        match (self.workload, self.show.live_sides()) {
+            (_, [_]) => &[],
+            (Workload::Value, _) => &[("CP", 1), ("AP", 2)],
+            (Workload::Bank, _) => &[("CP bank", 0), ("AP bank", 1)],
+        }
     }
 
     fn explain_settings(&self) -> String {
@@ -104,30 +135,33 @@ impl LiveLab for CapConfig {
 
     fn summariser(&self) -> Summarise {
         match (self.workload, self.scenario.live.until) {
-            (Workload::Bank, Some(_)) => |months, _| {
-                let failed = ["month with a failed request", "months with a failed request"];
-                counters(months, [failed, ["overdraft", "overdrafts"]])
-            },
-            _ => |results, _| counters(results, [["refusal", "refusals"], ["stale read", "stale reads"]]),
+            (Workload::Bank, Some(_)) => |months, _| counters(months, &[OVERDRAFTS, FAILED_MONTHS], "no overdrafts"),
+            _ => |results, _| counters(results, &[STALE_READS, REFUSALS, TIMEOUTS], "no failed requests"),
         }
     }
 }
 
-/// Counts the failures and the anomalies. Each has a noun in the singular and the plural.
-fn counters(results: &[ClientResult], [failures, anomalies]: [[&str; 2]; 2]) -> Vec<(String, bool)> {
-    let part = |matches: fn(&&ClientResult) -> bool, [one, many]: [&str; 2], term: &str| match results
-        .iter()
-        .filter(matches)
-        .count()
-    {
-        0 => (format!("no {many}"), false),
-        n => (format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true),
-    };
-    vec![
-        part(|result| result.has_refusal, failures, "cp"),
-        (" · ".to_owned(), false),
-        part(|result| result.status == OpStatus::Anomaly, anomalies, "stale-read"),
-    ]
+/// Something that is counted under the picture: its test, its noun in the singular and the plural, and its term.
+type Tally = (fn(&ClientResult) -> bool, [&'static str; 2], &'static str);
+
+const STALE_READS: Tally = (|result| result.status == OpStatus::Anomaly, ["stale read", "stale reads"], "stale-read");
+const REFUSALS: Tally = (|result| result.has_refusal, ["refusal", "refusals"], "cp");
+const TIMEOUTS: Tally =
+    (|result| result.status == OpStatus::Failed && !result.has_refusal, ["timeout", "timeouts"], "time-out");
+const OVERDRAFTS: Tally = (STALE_READS.0, ["overdraft", "overdrafts"], "stale-read");
+const FAILED_MONTHS: Tally = (REFUSALS.0, ["month with a failed request", "months with a failed request"], "cp");
+
+/// Words the tallies that are not zero, or returns `nothing` if all are.
+fn counters(results: &[ClientResult], tallies: &[Tally], nothing: &str) -> Vec<(String, bool)> {
+    let mut parts = Vec::new();
+    for (matches, [one, many], term) in tallies {
+        let n = results.iter().filter(|result| matches(result)).count();
+        if n > 0 {
+            parts.extend((!parts.is_empty()).then(|| (" · ".to_owned(), false)));
+            parts.push((format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true));
+        }
+    }
+    if parts.is_empty() { vec![(nothing.to_owned(), false)] } else { parts }
 }
 
 /// Returns the index of the system with this title, if it is displayed.
@@ -167,6 +201,20 @@ mod tests {
         let model = CapConfig::simulate(&[(Tick::ZERO, config)], now);
         let context = GoalContext { model: &model, actions: &actions, since: Tick(48_000), now };
         assert_eq!(streak_in_partition(&context, strings::heading(Side::Cp), true), 4);
+    }
+
+    #[test]
+    fn the_counters_include_the_timeouts_of_both_systems() {
+        let counted = |steps: &str| {
+            let config: CapConfig = scene::parse(&format!("live=1s&workload=value&lat=3ms&timeout=14ms&do={steps}"));
+            let (model, now) = (CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(96_000)), Tick(96_000));
+            let parts = config.summariser()(&model.results[..model.n_results(now)], now);
+            crate::content::strip_terms(&parts.into_iter().map(|(text, _)| text).collect::<String>())
+        };
+        assert_eq!(counted(""), "no failed requests");
+        assert_eq!(counted("47 crash r2"), "2 timeouts");
+        assert_eq!(counted("47 crash r0"), "2 timeouts");
+        assert_eq!(counted("47 partition r0 r1 | r2"), "1 stale read · 1 refusal");
     }
 
     #[test]

@@ -2,8 +2,8 @@
 //! answers anyway.
 //!
 //! `settings` maps the URL to a configuration. `live` is live mode, with the workloads `register` and `bank`; `run`
-//! simulates finite scenarios, and `strings` describes their results. `layout` and `triangle` make the picture,
-//! `controls` stand beside it, and `panels` has the tabs' content.
+//! simulates finite scenarios, and `strings` describes their results. `layout`, `triangle` and `staging` make the
+//! picture, `controls` stand beside it, and `theory` and `panels` have the tabs' content.
 
 mod bank;
 mod challenge;
@@ -16,8 +16,10 @@ mod register;
 mod rule;
 mod run;
 mod settings;
+mod staging;
 mod strings;
 mod tabs;
+mod theory;
 mod triangle;
 mod verdict;
 mod view;

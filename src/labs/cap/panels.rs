@@ -10,16 +10,30 @@ use super::settings::{CapConfig, Show, Side, Story, Workload};
 use super::strings;
 use super::tabs::CapTabProps;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::layout::STAGE_ID;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::strings as labels;
+use crate::platform::{browser, embed};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, hint, panel, paragraph, select, status};
+use crate::ui::table::{Row, head, row, table};
+use crate::ui::widgets::{button, dynamic_text, hint, panel, paragraph, select, status};
 
 /// The slider's maximum timeout, in milliseconds.
 const SLIDER_MAX_MS: i32 = 200;
+
+/// Says which run the other panels quote. Beside a live run, that is an example which is not on screen yet.
+pub fn example(props: &CapTabProps) -> Html {
+    let is_live = props.session().config.scenario.live.until.is_some();
+    let show = button(strings::SHOW_EXAMPLE, change_config(props.session(), |config| config.show = Show::Both));
+    html! {
+        <div class="quoted-run">
+            { paragraph(if is_live { strings::QUOTES_EXAMPLE } else { strings::QUOTES_PICTURE }) }
+            <p class="actions" hidden={!is_live}>{ show }</p>
+        </div>
+    }
+}
 
 /// Renders the panel on "CA" systems, and what happens to one under a partition.
 pub fn ca(props: &CapTabProps) -> Html {
@@ -32,18 +46,25 @@ pub fn ca(props: &CapTabProps) -> Html {
         config.scenario.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
     let buttons = html! { <p class="actions">{ button(strings::ASK_FOR_CA, choose_ca) }{ button(strings::PARTITION_CA, add_partition) }</p> };
-    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&props.all_runs().ca))])
+    // The outcome belongs to the "CA" system's run, so it waits until the picture shows that run.
+    let config = &props.session().config;
+    let is_shown = config.show == Show::Only(Side::Ca) && config.scenario.live.until.is_none();
+    let outcome = if is_shown { strings::ca(&props.all_runs().ca) } else { String::new() };
+    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(outcome)])
 }
 
 /// Returns a click handler that opens a changed finite scenario.
 fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |_| {
-        session.change(false, move |config| {
-            *config = config.finite();
-            config.scenario.at = None;
-            change(config);
-        });
+        let mut scene = session.config.finite();
+        (scene.scenario.at, scene.scenario.trace) = (None, None);
+        change(&mut scene);
+        session.play(scene);
+        // The button is far below the picture.
+        if !embed::is_embedded() {
+            browser::scroll_to(STAGE_ID);
+        }
     })
 }
 
@@ -126,7 +147,7 @@ pub fn levels(props: &CapTabProps) -> Html {
 pub fn definitions(props: &CapTabProps) -> Html {
     let (cp, ap) = (strings::cap_evidence(&props.all_runs().cp), strings::cap_evidence(&props.all_runs().ap));
     let line = |((terms, cp), ap): ((&[&'static str; 3], String), String)| {
-        row(terms[0], vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
+        stackable_row(terms[0], &strings::DEFINITION_COLUMNS, vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
     };
     let rows = strings::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
     let columns = head(&strings::DEFINITION_COLUMNS);
@@ -145,9 +166,19 @@ pub fn definitions(props: &CapTabProps) -> Html {
     )
 }
 
+/// Creates a row whose cells carry the names of their columns, which a phone shows in place of the header.
+fn stackable_row(name: &'static str, columns: &[&'static str], cells: Vec<String>) -> Row {
+    let cell = |(column, text): (&&'static str, String)| {
+        html! { <><span class="column-name">{ *column }{ ": " }</span>{ dynamic_text(text) }</> }
+    };
+    Row { cells: columns[1..].iter().zip(cells).map(cell).collect(), ..row(name, Vec::new()) }
+}
+
 /// Renders the table that classifies well-known systems.
 pub fn known_systems() -> Html {
-    let line = |[name, rest @ ..]: &[&'static str; 4]| row(*name, rest.map(str::to_owned).to_vec());
+    let line = |[name, rest @ ..]: &[&'static str; 4]| {
+        stackable_row(name, &strings::SYSTEM_COLUMNS, rest.map(str::to_owned).to_vec())
+    };
     let rows = strings::KNOWN_SYSTEMS.iter().map(line).collect();
     panel(
         "known",

@@ -48,24 +48,27 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let mut systems: Vec<SystemRun> = config.show.live_sides().iter().map(run).collect();
     systems[0].panel.narration = narration(&systems);
     let (actions, n_systems) = (user_actions(config), systems.len());
-    let mut marks: Vec<(ClientResult, (Side, CompletedOp))> = Vec::new();
+    let mut marks: Vec<(ClientResult, CompletedOp)> = Vec::new();
     for (nth, system) in systems.iter().enumerate() {
         for (op, result) in &system.ops {
-            // Ana's row shows each write once. Side by side, a refusal belongs to the system that refused.
-            let row = match op.is_read || result.has_refusal && n_systems > 1 {
+            // Ana's row shows each write once. Side by side, a failure belongs to the system in which it happened.
+            let row = match op.is_read || op.status == OpStatus::Failed && n_systems > 1 {
                 true => nth as u8 + 1,
                 false if nth + 1 == n_systems => 0,
                 false => continue,
             };
-            marks.push((ClientResult { row, ..result.clone() }, (system.side, *op)));
+            let subject = if n_systems == 1 { server_name(op) } else { strings::side(system.side) };
+            let caption = format!("{subject} {}", outcome(op, result));
+            marks.push((ClientResult { row, caption, ..result.clone() }, *op));
         }
     }
     sort_by_time(&mut marks, |(result, _)| result.returned);
     let results = marks.iter().map(|(result, _)| result.clone()).collect();
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     let explain = move |nth: usize| {
-        let (result, (side, op)) = &marks[nth];
-        format!("{} {}{}.", strings::side(*side), outcome(op, result), cause(op, result, &actions))
+        let (result, op) = &marks[nth];
+        let server = if n_systems == 1 { "it" } else { server_name(op) };
+        format!("{}{}.", result.caption, cause(op, result, server, &actions))
     };
     LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
@@ -91,7 +94,6 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
     for (op, result) in &mut ops {
         result.has_refusal =
             matches!(trace.operations[op.op].outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
-        result.caption = format!("{} {}", strings::side(side), outcome(op, result));
     }
     let speech: Vec<_> = history.speech.iter().map(|speech| with_refusals(speech, &ops)).collect();
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
@@ -183,10 +185,14 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
     }
 }
 
-/// Returns the clause that explains a bad outcome, or nothing for a good one.
-fn cause(op: &CompletedOp, result: &ClientResult, actions: &[UserAction]) -> String {
+/// Returns the name of the server that a request went to.
+fn server_name(op: &CompletedOp) -> &'static str {
+    SERVER_NAMES[usize::from(COORDINATORS[usize::from(op.client)])]
+}
+
+/// Returns the clause that explains a bad outcome at `server`, or nothing for a good one.
+fn cause(op: &CompletedOp, result: &ClientResult, server: &str, actions: &[UserAction]) -> String {
     let [writer, reader] = COORDINATORS.map(Participant::Server);
-    let server = SERVER_NAMES[usize::from(COORDINATORS[usize::from(op.client)])];
     match op.status {
         OpStatus::Ok => String::new(),
         OpStatus::Failed if result.has_refusal => {
@@ -194,7 +200,7 @@ fn cause(op: &CompletedOp, result: &ClientResult, actions: &[UserAction]) -> Str
         }
         OpStatus::Failed => format!(", because {server} is down or slow. CAP is only about running servers"),
         OpStatus::Anomaly if is_link_down(actions, result.invoked, writer, reader) => {
-            format!(", because the write could not cross the cut link to {server}")
+            format!(", because a cut link kept the write from reaching {server}")
         }
         OpStatus::Anomaly => format!(", because the write had not reached {server} yet"),
     }

@@ -25,6 +25,11 @@ pub const ADD_TEA: &str = "Add tea";
 pub const ADD_JAM: &str = "Add jam";
 pub const READ_CART: &str = "Read the cart";
 
+pub const DETAILS: &str = "Detailed tables: “CA”, timeouts, latency, consistency models and real systems";
+pub const QUOTES_EXAMPLE: &str = "These tables quote a fixed example, not the picture above: clients send requests before, during and after one partition.";
+pub const QUOTES_PICTURE: &str = "These tables run the requests and faults of the picture above under each system.";
+pub const SHOW_EXAMPLE: &str = "Show the example in the picture";
+
 pub const CA: &str = "Why not “CA”?";
 pub const CA_HINT: &str = "Every write waits for all servers, so any server can answer reads.";
 pub const ASK_FOR_CA: &str = "1. Try a “CA” system";

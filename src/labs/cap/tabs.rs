@@ -7,10 +7,11 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{ca, definitions, delay, known_systems, levels, pacelc, settings};
+use super::panels::{ca, definitions, delay, example, known_systems, levels, pacelc, settings};
 use super::run::{AllRuns, CapRun, SideRun, search_spec};
 use super::settings::{CapConfig, Side, Story};
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::session::Session;
@@ -19,6 +20,7 @@ use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
+use crate::lab_kit::theory::folded;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{hint, paragraph};
@@ -84,9 +86,8 @@ static TABS: TabSet<CapTabProps> = TabSet {
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
         section(Tab::Run, "Results", results_tab),
         section(Tab::Run, "Guarantees", guarantees),
-        section(Tab::Theory, "Definitions", definitions_tab),
-        section(Tab::Theory, "PACELC", delay_tab),
-        section(Tab::Theory, "Consistency models", levels_tab),
+        section(Tab::Theory, "Definitions, proof, PACELC", |props| theory(&props.page)),
+        section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
         section(Tab::RealSystem, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Bank or cart · Network", settings),
     ],
@@ -117,16 +118,12 @@ fn guarantees(props: &CapTabProps) -> Html {
     })
 }
 
-fn levels_tab(props: &CapTabProps) -> Html {
-    html! { <div class="panels">{ levels(props) }</div> }
-}
-
-fn delay_tab(props: &CapTabProps) -> Html {
-    html! { <div class="panels">{ delay(props) }{ pacelc(props) }</div> }
-}
-
-fn definitions_tab(props: &CapTabProps) -> Html {
-    html! { <div class="panels">{ definitions(props) }{ ca(props) }{ known_systems() }</div> }
+fn details(props: &CapTabProps) -> Html {
+    html! {
+        <div class="panels">
+            { example(props) }{ definitions(props) }{ ca(props) }{ delay(props) }{ pacelc(props) }{ levels(props) }{ known_systems() }
+        </div>
+    }
 }
 
 /// Renders the action menu. An action applies to all systems at the playhead.

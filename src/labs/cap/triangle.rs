@@ -16,7 +16,7 @@ use crate::viz::cluster::layout::{ClusterLayout, Point};
 pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
 
 /// Draws the partition line and the diagram.
-pub fn overlay(&OverlayContext { run, index, layout, snapshot, at }: &OverlayContext) -> Html {
+pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, .. }: &OverlayContext) -> Html {
     let (n_systems, size) = (run.model.panels.len(), layout.size);
     let verdict = Verdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
     let arrangement = arrangement(layout, n_systems);
@@ -34,6 +34,7 @@ fn arrangement(layout: &ClusterLayout, n_systems: usize) -> Arrangement {
     match layout.size.0 > 2.0 * layout.size.1 {
         true if n_systems == 2 && layout.partition_knob.is_some() => Arrangement::Compact,
         _ if n_systems == 1 && !layout.is_narrow => Arrangement::Beside,
+        _ if n_systems == 1 && layout.partition_knob.is_some() => Arrangement::Tucked,
         _ => Arrangement::Below,
     }
 }
@@ -43,6 +44,7 @@ fn partition_line(x: f64, is_cut: bool, arrangement: Arrangement, (width, height
         Arrangement::Beside => (48.0, 334.0, 17, 6.0),
         Arrangement::Below => (24.0, height - 146.0, 15, 4.7),
         Arrangement::Compact => (18.0, height - 8.0, 11, 3.7),
+        Arrangement::Tucked => (22.0, 150.0, 11, 4.2),
     };
     if !is_cut {
         return html! { <path class="dashed" d={format!("M{} {}V{}", coord(x), coord(top), coord(bottom))} /> };
@@ -74,6 +76,11 @@ fn spots(arrangement: Arrangement, (width, height): Point) -> ([Spot; 3], f64, f
             let top = ((x, y - 82.0), (x + 42.0 * zoom, y - 84.0), "start");
             ([top, base(-1.0, "end"), base(1.0, "start")], 26.0 * zoom, 15.0 * zoom)
         }
+        Arrangement::Tucked => {
+            let (x, y) = (width / 2.0, height - 26.0);
+            let base = |side: f64, align| ((x + side * 40.0, y), (x + side * 68.0, y - 14.0), align);
+            ([((x, y - 48.0), (x + 27.0, y - 56.0), "start"), base(-1.0, "end"), base(1.0, "start")], 19.0, 13.5)
+        }
         Arrangement::Compact => {
             let x = width - 64.0;
             let base = |x: f64| ((x, 104.0), (x, 139.0), "");
@@ -92,26 +99,18 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
         html! { <path class={if is_kept { "kept-side" } else { "dashed" }} {d} /> }
     };
     let corner = |((x, y), (text_x, text_y), align): Spot,
-                  name: &'static str,
+                  (letter, name): (char, &'static str),
                   state: &'static str,
                   lines: [String; 2]| {
         let line = |(nth, line): (usize, &String)| {
             let y = text_y + 1.0 + font_size * 1.2 * (nth + 1) as f64;
             html! { <text class={classes!("detail", align)} x={coord(text_x)} y={coord(y)} font-size={coord(font_size)}>{ line.clone() }</text> }
         };
-        let letter = format!("{}{}", &name[..1], if state == "open" { "?" } else { "" });
-        let n_lines = if arrangement == Arrangement::Compact { 0 } else { 2 };
-        let (reach, label) = (radius * 0.85, format!("{name}: {} {}", lines[0], lines[1]));
+        let is_tight = arrangement == Arrangement::Compact || arrangement == Arrangement::Tucked && letter == 'P';
+        let (n_lines, label) = (if is_tight { 0 } else { 2 }, format!("{name}: {} {}", lines[0], lines[1]));
         html! {
             <g class={classes!("corner", state)} role="img" aria-label={label.trim_end().to_owned()}>
-                <g transform={format!("translate({} {})", coord(x), coord(y))}>
-                    <g class="disc">
-                        <circle class="halo" r={coord(radius * 1.3)} />
-                        <circle r={coord(radius)} />
-                        <path d={format!("M-{0} {0}L{0} -{0}", coord(reach))} />
-                        <text y={coord(radius * 0.38)} font-size={coord(radius * if state == "open" { 0.95 } else { 1.1 })}>{ letter }</text>
-                    </g>
-                </g>
+                { disc(letter, state, (x, y), radius) }
                 <text class={align} x={coord(text_x)} y={coord(text_y)} font-size={coord(font_size + 1.0)}>{ name }</text>
                 { for lines.iter().take(n_lines).enumerate().map(line) }
             </g>
@@ -122,10 +121,10 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
         Network::Healed => ("off", "it has just healed"),
-        Network::Crashed(1) => ("off", "none, only a crash"),
-        Network::Crashed(_) => ("off", "none, only crashes"),
-        Network::CutLink => ("off", "none, only a cut link"),
-        Network::Connected => ("off", "none right now"),
+        Network::Crashed(1) => ("off", "only a crash"),
+        Network::Crashed(_) => ("off", "only crashes"),
+        Network::CutLink => ("off", "only a cut link"),
+        Network::Connected => ("off", "all servers connected"),
     };
     let divider = match arrangement {
         Arrangement::Beside => format!("M{} 4V{}", coord(size.0 - arrangement.extra_size().0), coord(size.1 - 16.0)),
@@ -137,9 +136,24 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
             { edge(c, a, is_c && is_a) }
             { edge(p, c, is_p && is_c) }
             { edge(p, a, is_p && is_a) }
-            { corner(p, "Partition", p_state, [p_line.to_owned(), String::new()]) }
-            { corner(c, "Consistency", c_state, c_lines) }
-            { corner(a, "Availability", a_state, a_lines) }
+            { corner(p, ('P', if is_p { "Partition" } else { "No partition" }), p_state, [p_line.to_owned(), String::new()]) }
+            { corner(c, ('C', "Consistency"), c_state, c_lines) }
+            { corner(a, ('A', "Availability"), a_state, a_lines) }
+        </g>
+    }
+}
+
+/// Renders a corner's circle. `state` is the corner's class, and an open corner has a question mark.
+pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
+    let (text, font_size) = if state == "open" { (format!("{letter}?"), 0.95) } else { (letter.to_string(), 1.1) };
+    html! {
+        <g transform={format!("translate({} {})", coord(x), coord(y))}>
+            <g class="disc">
+                <circle class="halo" r={coord(radius * 1.3)} />
+                <circle r={coord(radius)} />
+                <path d={format!("M-{0} {0}L{0} -{0}", coord(radius * 0.85))} />
+                <text y={coord(radius * 0.38)} font-size={coord(radius * font_size)}>{ text }</text>
+            </g>
         </g>
     }
 }

@@ -229,13 +229,63 @@ mod tests {
         assert_eq!(settled("47 crash r0;47 crash r1")[0], (Network::Crashed(2), Kept, Lost(1, Reply::Refused)));
     }
 
+    /// States what the settled triangle must show, from the topology alone. `is_cut` is for S1–S2, S1–S3 and S2–S3.
+    fn expected(is_ap: bool, is_cut: [bool; 3], is_down: [bool; 3]) -> (Network, Corner, Corner) {
+        let running: Vec<usize> = (0..3).filter(|server| !is_down[*server]).collect();
+        let linked = |a: usize, b: usize| a != b && !is_down[a] && !is_down[b] && !is_cut[a + b - 1];
+        let has_peer = |server: usize| (0..3).any(|other| linked(server, other));
+        let is_split = running.len() > 1 && !running.iter().all(|server| has_peer(*server));
+        let network = match 3 - running.len() as u8 {
+            _ if is_split => Network::Partitioned,
+            0 if is_cut.contains(&true) => Network::CutLink,
+            0 => Network::Connected,
+            n_down => Network::Crashed(n_down),
+        };
+        let unharmed = |is_tested: bool, is_given_up: bool| match is_tested {
+            true if is_split && is_given_up => AtRisk,
+            true => Kept,
+            false => Untested,
+        };
+        // AP sends each write straight from S1 to S3, and S2 does not pass it on.
+        let is_stale = is_ap && !is_down[0] && !is_down[2] && !linked(0, 2);
+        let consistency = if is_stale { Lost(1, Reply::Stale) } else { unharmed(!is_down[2], is_ap) };
+        // Ben's request is the later one.
+        let refused =
+            [(1, 2), (0, 0)].into_iter().find(|(_, server)| !is_ap && !is_down[*server] && !has_peer(*server));
+        let availability = match refused {
+            Some((client, _)) => Lost(client, Reply::Refused),
+            None => unharmed(!is_down[0] || !is_down[2], !is_ap),
+        };
+        (network, consistency, availability)
+    }
+
     #[test]
-    fn no_combination_of_cuts_and_crashes_lights_all_three_corners() {
+    fn every_combination_of_cuts_and_crashes_settles_as_its_topology_says() {
+        for chosen in 0..64 {
+            let has = |nth: usize| chosen >> nth & 1 == 1;
+            let (run, is_cut, is_down) = (live_run("value", &steps(chosen)), [0, 1, 2].map(has), [3, 4, 5].map(has));
+            // Just before Ana's next write, when both clients have had their answers.
+            assert_eq!(
+                corners(&run, 241),
+                [false, true].map(|is_ap| expected(is_ap, is_cut, is_down)),
+                "{}",
+                steps(chosen)
+            );
+        }
+    }
+
+    /// Returns the steps for the cuts and crashes whose bits are set.
+    fn steps(chosen: u8) -> String {
         let faults =
             ["partition r0 | r1", "partition r0 | r2", "partition r1 | r2", "crash r0", "crash r1", "crash r2"];
+        let steps = (0..6).filter(|nth| chosen >> nth & 1 == 1).map(|nth| format!("47 {}", faults[nth]));
+        steps.collect::<Vec<_>>().join(";")
+    }
+
+    #[test]
+    fn no_combination_of_cuts_and_crashes_lights_all_three_corners() {
         for (workload, chosen) in ["value", "bank"].into_iter().flat_map(|it| (0..64).map(move |chosen| (it, chosen))) {
-            let steps = (0..6).filter(|nth| chosen >> nth & 1 == 1).map(|nth| format!("47 {}", faults[nth]));
-            let steps = steps.collect::<Vec<_>>().join(";");
+            let steps = steps(chosen);
             let run = live_run(workload, &steps);
             for ms in (0..300).step_by(7) {
                 let [cp, ap] = corners(&run, ms);

@@ -24,7 +24,7 @@ use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
     pub static PAGE: CapConfig = {
-        class: "simulated cap side-by-side",
+        class: "simulated core cap side-by-side",
         controls: controls,
         lazy_chunk: cap_tabs,
         finite: finite_run,

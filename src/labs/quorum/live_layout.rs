@@ -2,26 +2,14 @@
 
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{Point, bezier_point};
+use crate::viz::cluster::layout::Point;
 
 /// Returns the layout for `n` replicas. Each has two links, Ana's first.
 pub fn cluster_layout(n: u8, is_narrow: bool) -> ClusterLayout {
-    let mut layout = if is_narrow { upright(n) } else { wide(n) };
+    let mut layout = if is_narrow { narrow(n) } else { wide(n) };
     layout.n_cards = 1;
-    let n_links = layout.links.len();
-    for link in 0..n_links {
-        let spot = match is_narrow {
-            true => (318.0, if link % 2 == 0 { 50.0 } else { 250.0 }),
-            // Outside the client's fan of links, so that the label hides none of them.
-            false => {
-                let is_upper = link / 2 * 2 + 2 < n_links - link / 2 * 2;
-                let outermost = if is_upper { link % 2 } else { n_links - 2 + link % 2 };
-                let (x, y) = bezier_point(layout.links[outermost].curve, 0.5);
-                (x + if link % 2 == 0 { -14.0 } else { 14.0 }, if is_upper { y - 64.0 } else { y + 64.0 })
-            }
-        };
-        layout.label_spots.push((Anchor::Link(link), Some(spot)));
-    }
+    // A client's cut link does not split the replicas, so it is not labelled as a partition.
+    layout.label_spots.extend((0..layout.links.len()).map(|link| (Anchor::Link(link), None)));
     layout
 }
 
@@ -42,32 +30,38 @@ fn wide(n: u8) -> ClusterLayout {
         let y = 196.0 + offset(server, n) * step;
         let ana = [(154.0, 210.0), (225.0, 210.0 + (y - 210.0) / 4.0), (239.0, y), (340.0, y)];
         add_server(&mut layout, Rect::new((428.0, y), (176.0, height)), [ana, ana.map(|(x, y)| (856.0 - x, y))]);
+        if n > 4 {
+            // There is no room between the replicas.
+            layout.label_spots.push((Anchor::Server(server), None));
+        }
     }
     layout
 }
 
-fn upright(n: u8) -> ClusterLayout {
-    let step = (378.0 / f64::from(n)).min(126.0);
-    let width = step * if n <= 3 { 0.86 } else { 0.88 };
-    let client = |y: f64| {
-        let bubble = Bubble::new((84.0, y - 26.0), (122.0, 50.0), 17.0, (72.0, y));
-        Some(ClientSlot { at: (42.0, y), scale: 0.7, bubble })
+fn narrow(n: u8) -> ClusterLayout {
+    let (step, height) = if n <= 3 { (74.0, 48.0) } else { (44.0, 34.0) };
+    let size = (390.0, (f64::from(n) * step + 12.0).max(232.0));
+    let middle = size.1 / 2.0;
+    let client = |x: f64| {
+        let bubble =
+            Bubble::new(((x - 50.0).clamp(4.0, 286.0), middle - 82.0), (100.0, 54.0), 16.5, (x, middle - 17.0));
+        Some(ClientSlot { at: (x, middle + 14.0), scale: 0.7, bubble })
     };
+    let port = (72.0, middle + 14.0);
     let mut layout = ClusterLayout {
         is_narrow: true,
-        size: (390.0, 300.0),
-        clients: vec![client(36.0), client(264.0)],
-        ports: vec![(236.0, 34.0), (236.0, 266.0)],
-        stems: "M206 34H236M206 266H236",
-        label_spots: vec![(Anchor::Client(0), Some((320.0, 20.0))), (Anchor::Client(1), Some((320.0, 280.0)))],
+        is_across: true,
+        size,
+        clients: vec![client(40.0), client(350.0)],
+        ports: vec![port, (390.0 - port.0, port.1)],
         ..ClusterLayout::default()
     };
     for server in 0..n {
-        let x = 195.0 + offset(server, n) * step;
-        let ana = [(236.0, 34.0), (250.0, 96.0), (x, 74.0), (x, 119.0)];
-        add_server(&mut layout, Rect::new((x, 150.0), (width, 62.0)), [ana, ana.map(|(x, y)| (x, 300.0 - y))]);
-        // Below the R tag.
-        layout.label_spots.push((Anchor::Server(server), Some((x, 207.0))));
+        let y = middle - 6.0 + offset(server, n) * step + if n <= 3 { 0.0 } else { 8.0 };
+        let ana = [port, (122.0, port.1), (104.0, y), (151.0, y)];
+        add_server(&mut layout, Rect::new((195.0, y), (88.0, height)), [ana, ana.map(|(x, y)| (390.0 - x, y))]);
+        // Between the replicas, if there is room.
+        layout.label_spots.push((Anchor::Server(server), (n <= 3).then_some((195.0, y + height / 2.0 + 10.0))));
     }
     layout
 }

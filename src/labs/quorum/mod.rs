@@ -18,6 +18,7 @@ mod settings;
 mod staleness_curve;
 mod strings;
 mod tabs;
+mod theory;
 mod view;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};

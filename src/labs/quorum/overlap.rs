@@ -23,21 +23,21 @@ pub fn overlap(config: &QuorumConfig) -> Html {
                 </g>
             }
         };
-        let name = ["A", "B", "C", "D", "E", "F"].get(usize::from(replica)).copied().unwrap_or_default();
         let write = if replica < w { ("written", "W") } else { ("unused", "") };
         let read = if replica >= n - r { ("read", "R") } else { ("unused", "") };
-        html! { <g key={replica}>{ cell(ROWS[0], ("replica", name)) }{ cell(ROWS[1], write) }{ cell(ROWS[2], read) }</g> }
+        html! { <g key={replica}>{ cell(ROWS[0], ("replica", "")) }{ cell(ROWS[1], write) }{ cell(ROWS[2], read) }</g> }
     };
     let n_shared = (w + r).saturating_sub(n);
     let label = match n_shared {
-        0 => "A read and a write may share no replica.".to_owned(),
+        0 => "In the worst case, a read and a write share no replica.".to_owned(),
         1 => "A read and a write share at least 1 replica.".to_owned(),
         _ => format!("A read and a write share at least {n_shared} replicas."),
     };
     html! {
-        <svg class="overlap" viewBox="0 0 140 150" role="img" aria-label={label}>
+        <svg class="overlap" viewBox="0 -11 140 161" role="img" aria-label={label}>
             <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="142" rx="4" />
             <g>{ for (0..n).map(column) }</g>
+            <text class="heading" x="70" y="-1">{ "Worst case" }</text>
         </svg>
     }
 }

@@ -43,7 +43,9 @@ pub const OPERATIONS: &str = "Operations";
 pub const READS: &str = "Reads";
 pub const WRITES: &str = "Writes";
 
-pub const STALENESS: &str = "Chance of a stale read";
+pub const DETAILS: &str = "Detailed tables: fresh reads, latency and availability, with the lab’s own latency";
+pub const STALENESS: &str = "Share of fresh reads";
+pub const ALWAYS_FRESH: &str = "No sampled read was stale with these quorums and this latency, so there is no curve to draw. For a curve, choose R + W ≤ N, and a latency with a long tail under Settings.";
 pub const AFTER_LABEL: &str = "Time from the write’s confirmation to the read";
 pub const CURVE: &str = "Fresh reads by time since the write";
 pub const CURVE_X: &str = "Time since the write was confirmed, ms";
@@ -52,11 +54,11 @@ pub const PUBLISHED_SHORT: &str = "published";
 pub const PUBLISHED: &str = "Published (Bailis et al. 2012)";
 pub const SAMPLED: &str = "Sampled here";
 pub const VERSIONS: &str = "Within the last k versions";
-pub const VERSIONS_HINT: &str = "The formula for random quorums that do not change is 1 − (C(N−W, R) / C(N, R))^k. The curve above also counts that writes keep spreading.";
+pub const VERSIONS_HINT: &str = "This table assumes that a write reaches only W random replicas, which gives 1 − (C(N−W, R) / C(N, R))^k. In the samples above, a write keeps spreading, so more reads are fresh.";
 pub const WARS_HINT: &str = "This is one write and one read in the WARS model (Bailis et al., VLDB 2012). Both go to all N replicas, with the latency chosen under Settings. The model has no failures, no repair and no spare nodes, so the cluster above can do better or worse.";
 
 pub const LATENCIES: &str = "Latency: the cost of larger quorums";
-pub const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N replies, and a write for the W-th fastest. Larger quorums give fresher reads but higher latency. These figures come from the same trials as the chance of a stale read.";
+pub const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N replies, and a write for the W-th fastest. Larger quorums give fresher reads but higher latency. These figures come from the same trials as the share of fresh reads.";
 pub const QUANTILES: [(u16, &str); 3] = [(500, "Half"), (990, "99 %"), (999, "99.9 %")];
 
 pub const SAMPLING: &str = "Simulating requests …";

@@ -14,11 +14,13 @@ use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
+use crate::lab_kit::theory::folded;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::placeholder;
@@ -40,7 +42,8 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
-        section(Tab::Theory, "Chance of a stale read · Cost of waiting", metrics_tab),
+        section(Tab::Theory, "Why it works, and what it costs", |props| theory(&props.page)),
+        section(Tab::Theory, "", |props| folded(strings::DETAILS, metrics_tab(props))),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
     condition: quorum_condition,

@@ -15,7 +15,7 @@ use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
     pub static PAGE: QuorumConfig = {
-        class: "simulated quorum",
+        class: "simulated core quorum",
         controls: sizes,
         lazy_chunk: quorum_tabs,
         finite: finite_run,

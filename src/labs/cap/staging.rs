@@ -1,0 +1,76 @@
+//! What the story adds to the CAP picture: the student's server, the side that it cannot see, a slow link and a timer.
+
+use yew::prelude::*;
+
+use crate::content::Exercise;
+use crate::lab_kit::live::{Participant, Rect};
+use crate::lab_kit::theory::label;
+use crate::viz::cluster::actions::held_link;
+use crate::viz::cluster::canvas::{OverlayContext, Staging};
+use crate::viz::cluster::draw::{coord, text_card};
+use crate::viz::cluster::layout::{ClusterLayout, bezier_point};
+
+/// S3, and Ben, who asks it.
+const OWN_SERVER: u8 = 2;
+const READER: u8 = 1;
+
+/// Reads a step's view options.
+pub fn staging(step: &Exercise) -> Staging {
+    Staging {
+        role: step.has_view("as-s3").then_some(OWN_SERVER),
+        is_fogged: step.has_view("fog"),
+        is_timed: step.has_view("timed"),
+        ..Staging::default()
+    }
+}
+
+/// Draws the additions.
+pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &OverlayContext) -> Html {
+    let font_size = if layout.is_narrow { 13.5 } else { 17.0 };
+    let own = staging.role.and_then(|server| layout.servers.get(usize::from(server)));
+    let frame = own.map(|own| rectangle("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0))));
+    let slow_link = held_link(&run.actions, at).and_then(|(from, to)| layout.find_link(from, to)).map(|(link, _)| {
+        let (x, y) = bezier_point(link.curve, 0.5);
+        label("start slow-link", (x + 22.0, y - font_size), font_size, "slow link")
+    });
+    // Only a read that began after the last fault is the one in question.
+    let since = run.actions.iter().rfind(|action| action.at <= at).map(|action| action.at);
+    let read = run.model.panels[index].requests.latest_of(READER, at).filter(|read| Some(read.invoked) > since);
+    let timer = read.zip(own).filter(|_| staging.is_timed).map(|(read, own)| {
+        let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / 1_000;
+        match layout.is_narrow {
+            true => label("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms")),
+            false => label("timer", (own.centre.0 + 56.0, own.bottom() + 100.0), 23.0, format!("Ben waited {ms} ms")),
+        }
+    });
+    let fog = staging.viewpoint().map(|server| fog(server, layout, font_size));
+    html! { <g class="staging"><g>{ for fog }</g><g>{ for frame }</g><g>{ for slow_link }</g><g>{ for timer }</g></g> }
+}
+
+/// Covers the side of the partition line that `own` cannot see.
+fn fog(own: u8, layout: &ClusterLayout, font_size: f64) -> Html {
+    let others: Vec<Rect> =
+        (0..).zip(&layout.servers).filter(|(server, _)| *server != own).map(|(_, it)| *it).collect();
+    let ([top, bottom], Some((line, _))) = (&others[..], layout.partition_knob) else { return Html::default() };
+    let middle = f64::midpoint(top.centre.1, bottom.centre.1);
+    let size = (line - 18.0, bottom.bottom() - top.top() + 20.0);
+    let unknown = |server: &Rect| {
+        let side = (server.size.1 - 12.0).min(server.size.0 * 0.48);
+        text_card((server.right() - 5.0 - side / 2.0, server.centre.1), "?", "value old", (side, side))
+    };
+    let name = layout.name(Participant::Server(own));
+    html! {
+        <>
+            { for others.iter().map(unknown) }
+            { rectangle("fog", Rect::new((4.0 + size.0 / 2.0, middle), size)) }
+            { label("halo", (top.centre.0, middle - 3.0), font_size, format!("{name} cannot")) }
+            { label("halo", (top.centre.0, middle + font_size - 1.0), font_size, "see this side") }
+        </>
+    }
+}
+
+fn rectangle(class: &'static str, rect: Rect) -> Html {
+    html! {
+        <rect {class} x={coord(rect.left())} y={coord(rect.top())} width={coord(rect.size.0)} height={coord(rect.size.1)} rx="6" />
+    }
+}

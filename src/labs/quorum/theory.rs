@@ -1,0 +1,307 @@
+//! The quorum lab's Theory tab: why quorums overlap, how often a read is stale, and what a larger quorum costs.
+
+use faultline_model::maths::latency::Latency;
+use faultline_model::maths::wars::{Evaluated, Samples};
+use yew::prelude::*;
+
+use super::settings::{N_MAX, QuorumConfig};
+use super::strings;
+use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::live_params::initial_config;
+use crate::lab_kit::sim::page::SimPage;
+use crate::lab_kit::tabs::Tab;
+use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label};
+use crate::ui::format::{fixed, format_thousands, percent, pluralise};
+use crate::ui::term::with_terms;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::cluster::draw::{card, coord};
+use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
+
+const N_TRIALS: u32 = 20_000;
+/// The end of the curve's time axis, in milliseconds.
+const CURVE_MS: f64 = 20.0;
+
+/// The samples for one N. Their latency is that of hard disks, because a constant one would give no curve.
+struct Trials {
+    samples: Samples,
+    /// The results for W = R = 1, 2 and so on.
+    equal_quorums: Vec<Evaluated>,
+}
+
+thread_local! {
+    static TRIALS: LastResult<u8, Trials> = const { LastResult::new() };
+}
+
+impl Trials {
+    fn new(n: &u8) -> Trials {
+        let mut samples = Samples::new(Latency::LnkdDisk, 1);
+        samples.grow(*n, N_TRIALS, u32::MAX);
+        Trials { equal_quorums: (1..=*n).filter_map(|size| samples.evaluate(*n, size, size)).collect(), samples }
+    }
+}
+
+/// Renders the chapters. Sampling takes a few frames, so a closed tab has none.
+pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
+    if !page.layout.is_open(Tab::Theory) {
+        return placeholder();
+    }
+    let (config, is_narrow) = (page.config(), page.layout.viewport.is_narrow);
+    let trials = TRIALS.with(|cache| cache.get_or_compute(&config.n, Trials::new));
+    let Some(own) = trials.samples.evaluate(config.n, config.r, config.w) else { return placeholder() };
+    let all = [
+        overlap(config, is_narrow),
+        staleness(config, &own, &trials.equal_quorums[0], is_narrow),
+        cost(config, &trials.equal_quorums),
+    ];
+    chapters(steppers(&page.session), all)
+}
+
+/// Renders a minus and a plus button for each of N, W and R. Outside Play, they open Play with the new values.
+fn steppers(session: &Session<QuorumConfig>) -> Html {
+    let QuorumConfig { n, w, r, .. } = session.config;
+    let stepper = |(key, value, max): (&'static str, u8, u8)| {
+        let name = key.to_uppercase();
+        let button = |sign: &'static str, verb: &str, next: u8| {
+            let (session, is_possible) = (session.clone(), (1..=max).contains(&next));
+            let onclick = is_possible.then(|| Callback::from(move |_| set_size(&session, key, next)));
+            html! {
+                <button type="button" aria-label={format!("{verb} {name}")} aria-disabled={(!is_possible).to_string()} {onclick}>
+                    { sign }
+                </button>
+            }
+        };
+        html! {
+            <span class="size">
+                { button("−", "Lower", value - 1) }<b>{ dynamic_text(format!("{name} = {value}")) }</b>{ button("+", "Raise", value + 1) }
+            </span>
+        }
+    };
+    html! { <><span class="wide-only">{ "Your settings" }</span>{ for [("n", n, N_MAX), ("w", w, n), ("r", r, n)].map(stepper) }</> }
+}
+
+fn set_size(session: &Session<QuorumConfig>, key: &'static str, size: u8) {
+    let text = size.to_string();
+    if *session.mode() == Mode::Play {
+        return session.set(key, InputValue { text, is_gesture: false });
+    }
+    let QuorumConfig { n, w, r, .. } = session.config;
+    let mut scene = QuorumConfig { n, w, r, ..initial_config() };
+    if QuorumConfig::SETTINGS.iter().any(|row| row.key == key && row.value.read(&mut scene, &text).is_ok()) {
+        session.play(scene);
+    }
+}
+
+fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let missed = if n > w { format!("at most {}", n - w) } else { "none".to_owned() };
+    let replicas = pluralise(n.into(), "replica");
+    let worst_case = match r + w > n {
+        true => format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The"),
+        false => format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1),
+    };
+    Chapter {
+        part: "",
+        title: "Why R + W > N works",
+        paragraphs: vec![
+            format!(
+                "A saved write is on at least {w} of your {replicas}, so {missed} can have missed it. \
+                 Ben needs one reply more than that: R\u{a0}>\u{a0}N\u{a0}−\u{a0}W."
+            ),
+            format!("{worst_case} [quorums overlap](term:quorum-overlap)."),
+        ],
+        figure: overlap_figure(config, figure_width(is_narrow), if is_narrow { 15.0 } else { 18.0 }),
+        note: with_terms(
+            "Overlap covers completed writes on the same N replicas. It does not give [linearizability](term:linearizable).",
+        ),
+    }
+}
+
+/// Draws the worst case: the write is on the first W replicas, and the read hears from the last R.
+fn overlap_figure(config: &QuorumConfig, width: f64, font_size: f64) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let (n_shared, step) = ((r + w).saturating_sub(n), ((width - 10.0) / f64::from(n)).min(130.0));
+    let x = |boundary: u8| width / 2.0 + (f64::from(boundary) - f64::from(n) / 2.0) * step;
+    let middle = |from: u8, to: u8| f64::midpoint(x(from), x(to)).clamp(90.0, width - 90.0);
+    let gap = (step / 6.0).min(11.0);
+    let replica = |nth: u8| {
+        let (value, style) = if nth < w { (2, ValueStyle::Latest) } else { (1, ValueStyle::Stale) };
+        html! {
+            <>
+                <rect class="replica" x={coord(x(nth) + gap)} y="59" width={coord(step - 2.0 * gap)} height="58" />
+                { card((x(nth) + step / 2.0, 88.0), ValueCard { value, style }, (step / 2.0).min(34.0)) }
+            </>
+        }
+    };
+    let (class, verdict) = match n_shared {
+        0 => ("wrong", format!("{r} + {w} ≤ {n}: Ben can miss the write")),
+        _ => ("lit", format!("{r} + {w} > {n}: at least {} in both", pluralise(n_shared.into(), "replica"))),
+    };
+    let content = html! {
+        <>
+            <rect class="shared" x={coord(x(n - r))} y="46" width={coord(f64::from(n_shared) * step)} height="84" rx="3" />
+            <g>{ for (0..n).map(replica) }</g>
+            <path class="brace own" d={format!("M{} 42v-9H{}v9", coord(x(0) + gap), coord(x(w) - gap))} />
+            <path class="brace" d={format!("M{} 134v9H{}v-9", coord(x(n - r) + gap), coord(x(n) - gap))} />
+            { label("own", (middle(0, w), 22.0), font_size, format!("Ana’s write: W = {w}")) }
+            { label("", (middle(n - r, n), 165.0), font_size, format!("Ben’s read: R = {r}")) }
+            { label(class, (width / 2.0, 202.0), font_size + 4.0, verdict.clone()) }
+        </>
+    };
+    drawing((width, 214.0), format!("The worst case for a read. {verdict}."), content)
+}
+
+fn stale_share(trials: &Evaluated, after_ms: f64) -> f64 {
+    trials.consistent_at(after_ms).value().down
+}
+
+fn rough_percent(share: f64) -> String {
+    if share > 0.0 && share < 0.005 { "under 1\u{a0}%".to_owned() } else { percent(share, 0) }
+}
+
+fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
+    let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
+    let paragraphs = match config.r + config.w > config.n {
+        true => [
+            "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned(),
+            match config.n {
+                1 => String::new(),
+                _ => format!("With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.", stale(fastest, 0.0)),
+            },
+        ],
+        false => [
+            format!(
+                "Straight after a write, *{}* of your reads are stale. After 10\u{a0}ms, *{}* are.",
+                stale(own, 0.0),
+                stale(own, 10.0)
+            ),
+            "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
+                .to_owned(),
+        ],
+    };
+    Chapter {
+        part: "staleness",
+        title: "How often is a read stale?",
+        paragraphs: paragraphs.into(),
+        figure: staleness_figure(config, own, fastest, figure_width(is_narrow)),
+        note: dynamic_text(format!(
+            "{} simulated requests with no faults. Unlike the picture above, they have the latencies of LinkedIn’s \
+             hard-disk servers (Bailis et al., 2012).",
+            format_thousands(N_TRIALS.into())
+        )),
+    }
+}
+
+fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, width: f64) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let n_fifths = ((stale_share(fastest, 0.0) * 5.0) as u8 + 1).max(3);
+    let x = |ms: f64| 50.0 + ms / CURVE_MS * (width - 76.0);
+    let y = |share: f64| 196.0 - share * 5.0 / f64::from(n_fifths) * 160.0;
+    let curve = |trials: &Evaluated| {
+        let point = |nth: u8| f64::from(nth) * CURVE_MS / 40.0;
+        let points = (0..=40).map(point).map(|ms| format!("{} {}", coord(x(ms)), coord(y(stale_share(trials, ms)))));
+        format!("M{}", points.collect::<Vec<_>>().join("L"))
+    };
+    let grid_line = |fifth: u8| {
+        let y = y(f64::from(fifth) / 5.0);
+        html! {
+            <>
+                <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(CURVE_MS)))} />
+                { label("end soft", (42.0, y + 5.0), 14.0, format!("{}\u{a0}%", fifth * 20)) }
+            </>
+        }
+    };
+    let tick = |ms: u8| label("soft", (x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"));
+    let (line, text) = if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
+    let mark = |ms: f64| {
+        let (share, x) = (stale_share(own, ms), x(ms));
+        html! {
+            <>
+                <circle class={line} cx={coord(x)} cy={coord(y(share))} r="4" />
+                { label(text, (x + 8.0, y(share) - 8.0), 16.0, rough_percent(share)) }
+            </>
+        }
+    };
+    let legend = |top: u8| format!("M{} {top}h26", coord(width - 190.0));
+    let comparison = html! {
+        <>
+            <path class="curve other" d={curve(fastest) + &legend(78)} />
+            { label("start halo soft", (width - 156.0, 83.0), 15.0, "Fastest: W = R = 1") }
+        </>
+    };
+    let content = html! {
+        <>
+            { label("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
+            <g>{ for (0..=n_fifths).map(grid_line) }{ for [0, 5, 10, 15, 20].map(tick) }</g>
+            { label("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
+            <g>{ for (r + w > 2).then_some(comparison) }</g>
+            <path class={line} d={curve(own) + &legend(54)} />
+            { label(text, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
+            { for [0.0, 10.0].map(mark) }
+        </>
+    };
+    let [at_once, later] = [0.0, 10.0].map(|ms| rough_percent(stale_share(own, ms)));
+    drawing((width, 246.0), format!("The chance of a stale read: {at_once} at once, and {later} after 10 ms."), content)
+}
+
+fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let writes: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(990).value_ms).collect();
+    let reads: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(990).value_ms).collect();
+    let longest = writes.iter().chain(&reads).copied().fold(0.0, f64::max);
+    let in_ms = |ms: f64| format!("{}\u{a0}ms", fixed(ms, 1));
+    let bars = |title: &'static str, letter: &'static str, times: &[f64], own: u8| {
+        let row = |(size, ms): (u8, &f64)| {
+            let value = in_ms(*ms) + if size == own { " (yours)" } else { "" };
+            html! {
+                <li class={classes!((size == own).then_some("own"))}>
+                    <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest, value) }
+                </li>
+            }
+        };
+        html! { <div><h3>{ title }</h3><ul class="bar-rows">{ for (1..).zip(times).map(row) }</ul></div> }
+    };
+    Chapter {
+        part: "latencies",
+        title: "What a larger quorum costs",
+        paragraphs: vec![
+            format!(
+                "A request waits for the slowest member of its quorum. 99\u{a0}% of your writes finish within *{}*, \
+                 and 99\u{a0}% of your reads within *{}*.",
+                in_ms(writes[usize::from(w - 1)]),
+                in_ms(reads[usize::from(r - 1)])
+            ),
+            format!(
+                "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} (N\u{a0}−\u{a0}R).",
+                strings::crashes(n - w),
+                strings::crashes(n - r)
+            ),
+        ],
+        figure: html! {
+            <div class="pair">
+                { bars("Write latency, 99th percentile", "W", &writes, w) }
+                { bars("Read latency, 99th percentile", "R", &reads, r) }
+            </div>
+        },
+        note: dynamic_text("Writes are slower here because they wait for a hard disk."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_curve_starts_at_the_published_share_and_is_zero_only_with_overlap() {
+        let trials = Trials::new(&3);
+        // Bailis et al. give 43.9 % fresh reads for N = 3 and W = R = 1.
+        assert!((stale_share(&trials.equal_quorums[0], 0.0) - 0.561).abs() < 0.01);
+        for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
+            let own = trials.samples.evaluate(3, r, w).expect("it has been sampled");
+            assert_eq!(stale_share(&own, 0.0) == 0.0, r + w > 3, "R = {r}, W = {w}");
+        }
+    }
+}

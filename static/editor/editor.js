@@ -8,6 +8,7 @@ import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, i
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
 import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
+import { EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { apiCompletion } from "./completion.js";
 import { inlineError, setError } from "./inline-error.js";
@@ -35,7 +36,7 @@ function replaceSelection(event, view) {
 }
 
 class ProgramEditor extends HTMLElement {
-  static observedAttributes = ["data-program", "data-error-line", "data-error"];
+  static observedAttributes = ["data-document", "data-program", "data-error-line", "data-error"];
 
   /** @type {EditorView | undefined} */
   #view;
@@ -58,6 +59,8 @@ class ProgramEditor extends HTMLElement {
   /** @param {string} name */
   attributeChangedCallback(name) {
     if (name === "data-program") this.#showProgram();
+    // The page may set the new document's text after its name.
+    else if (name === "data-document") queueMicrotask(() => this.#clearHistory());
     else this.#showError();
   }
 
@@ -102,6 +105,13 @@ class ProgramEditor extends HTMLElement {
     const changes = { from: 0, to: this.#view.state.doc.length, insert };
     this.#view.dispatch({ changes, selection: { anchor: 0 }, annotations: isolateHistory.of("full") });
     this.#isReplacing = false;
+    this.#showError();
+  }
+
+  /** Starts a new undo history, so that undo cannot bring back the text of another challenge or version. */
+  #clearHistory() {
+    this.#view?.setState(EditorState.create({ doc: this.dataset.program, extensions: this.#extensions() }));
+    this.#unechoed = [];
     this.#showError();
   }
 

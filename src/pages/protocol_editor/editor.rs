@@ -19,13 +19,15 @@ const SCRIPT: &str = "worker/editor.js";
 
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
+    /// Identifies the text that is being edited. The undo history is cleared whenever this changes.
+    pub document: AttrValue,
     pub program: AttrValue,
     pub error: Option<ScriptError>,
     pub on_input: Callback<String>,
 }
 
 #[component]
-pub fn Editor(EditorProps { program, error, on_input }: &EditorProps) -> Html {
+pub fn Editor(EditorProps { document, program, error, on_input }: &EditorProps) -> Html {
     let element = use_node_ref();
     let has_failed = use_state_eq(|| false);
     use_effect_with(has_failed.setter(), |has_failed| {
@@ -46,6 +48,7 @@ pub fn Editor(EditorProps { program, error, on_input }: &EditorProps) -> Html {
     html! {
         <div class="program">
             <faultline-editor ref={element} translate="no" data-program={program.clone()} data-error-line={line.to_string()}
+                data-document={document.clone()}
                 data-error={text.to_owned()} data-label={strings::PROGRAM} data-keys={strings::KEYS} data-api={api::completions()}>
                 <pre>{ dynamic_text(program.clone()) }</pre>
             </faultline-editor>

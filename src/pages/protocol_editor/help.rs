@@ -4,8 +4,8 @@ use faultline_script::program::{Language, Program};
 use yew::prelude::*;
 
 use super::params::EditorParams;
-use super::storage::SavedProgram;
 use super::{api, strings};
+use crate::study::programs::SavedProgram;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// Renders a button that replaces the program.

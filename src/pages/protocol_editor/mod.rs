@@ -23,6 +23,7 @@ mod results;
 mod run_view;
 mod storage;
 mod strings;
+mod versions;
 mod worker_client;
 
 use std::cell::RefCell;
@@ -46,7 +47,7 @@ use self::editor::Editor;
 use self::homework::Homework;
 use self::params::{EditorParams, Task};
 use self::run_view::{ProgramRun, RunView};
-use self::storage::{SavedProgram, load_all};
+use self::storage::{TaskStore, load_all, use_other_tabs};
 use self::worker_client::ScriptWorker;
 use crate::platform::browser;
 use crate::platform::embed;
@@ -54,6 +55,7 @@ use crate::platform::loader::{self, EDITOR_STYLES};
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryWarning};
 use crate::platform::route::Route;
+use crate::study::programs::SavedProgram;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
@@ -92,7 +94,7 @@ struct WorkerState {
 struct InitialState {
     params: EditorParams,
     warnings: Vec<QueryWarning>,
-    saved: SavedProgram,
+    store: Rc<TaskStore>,
     /// Whether the URL has a program other than the user's own. Edits to it are not saved.
     is_from_link: bool,
 }
@@ -100,13 +102,13 @@ struct InitialState {
 impl InitialState {
     fn load(query: &str) -> InitialState {
         let (mut params, warnings) = EditorParams::from_query(query);
-        let saved = SavedProgram::load(&params.task);
+        let store = Rc::new(TaskStore::open(&params.task));
         let has_program = params.program != params.task.starter();
-        let is_from_link = has_program && saved.has_other_work(&params.task, &params.program);
-        if let Some(own) = saved.program.as_ref().filter(|own| !has_program && !params.task.is_starter(own)) {
-            params.program = own.clone();
+        let is_from_link = has_program && store.has_other_work(&params.program);
+        if let Some(own) = store.saved().program.filter(|own| !has_program && !params.task.is_starter(own)) {
+            params.program = own;
         }
-        InitialState { params, warnings, saved, is_from_link }
+        InitialState { params, warnings, store, is_from_link }
     }
 }
 
@@ -133,7 +135,7 @@ pub fn ProtocolEditorPage() -> Html {
     let (site, viewport) = (use_site(), use_viewport());
     let initial = use_memo(site.navigation_id, |_| InitialState::load(&site.location.query));
     let params = use_state(|| initial.params.clone());
-    let saved = use_state(|| initial.saved.clone());
+    let store = use_state(|| initial.store.clone());
     let is_from_link = use_state_eq(|| initial.is_from_link);
     let challenge_progress = use_state(load_all);
     let worker_state = WorkerState {
@@ -155,13 +157,13 @@ pub fn ProtocolEditorPage() -> Html {
 
     // Reload the state on navigation: to another challenge, or Back to an earlier program.
     {
-        let (params, saved, worker, search) = (params.setter(), saved.setter(), worker.clone(), search.setter());
+        let (params, store, worker, search) = (params.setter(), store.setter(), worker.clone(), search.setter());
         let (initial, challenge_progress) = (initial.clone(), challenge_progress.setter());
         let is_from_link = is_from_link.setter();
         use_effect_with(site.navigation_id, move |_| {
             worker.cancel();
             search.set(SearchState::Idle);
-            saved.set(initial.saved.clone());
+            store.set(initial.store.clone());
             is_from_link.set(initial.is_from_link);
             challenge_progress.set(load_all());
             params.set(initial.params.clone());
@@ -171,14 +173,7 @@ pub fn ProtocolEditorPage() -> Html {
     use_run(&params, &worker, &worker_state, &at);
 
     let task = &params.task;
-    // Every edit is saved immediately.
-    let save = {
-        let (saved, task) = (saved.setter(), task.clone());
-        move |next: SavedProgram| {
-            next.save(&task);
-            saved.set(next);
-        }
-    };
+    let (store, saved) = ((*store).clone(), store.saved());
     let show = {
         let (params, worker, search) = (params.clone(), worker.clone(), search.setter());
         move |program: Program| {
@@ -187,29 +182,45 @@ pub fn ProtocolEditorPage() -> Html {
             params.set(EditorParams { program, ..(*params).clone() });
         }
     };
+    // Every edit is saved immediately.
     let on_input = {
-        let (saved, save, show) = (saved.clone(), save.clone(), show.clone());
+        let (store, show) = (store.clone(), show.clone());
         let (language, is_from_link) = (params.program.language, *is_from_link);
         Callback::from(move |source: String| {
             let program = Program { language, source };
             if !is_from_link {
-                save(SavedProgram { program: Some(program.clone()), ..(*saved).clone() });
+                store.edit(program.clone());
             }
             show(program);
         })
     };
-    // Replaces the program, keeping the user's own as a backup.
-    let replace = {
-        let (task, saved, is_from_link) = (task.clone(), saved.clone(), is_from_link.clone());
+    let save_and_show = |save: fn(&TaskStore, Program)| {
+        let (store, show, is_from_link) = (store.clone(), show.clone(), is_from_link.setter());
         Callback::from(move |program: Program| {
-            let is_own_work =
-                |own: &Program| *own != program && !task.is_starter(own) && own.source != task.challenge.js_solution;
-            let previous = saved.program.clone().filter(is_own_work).or_else(|| saved.previous.clone());
-            save(SavedProgram { program: Some(program.clone()), previous, is_solved: saved.is_solved });
+            save(&store, program.clone());
             is_from_link.set(false);
             show(program);
         })
     };
+    let (replace, on_open_version) = (save_and_show(TaskStore::replace), save_and_show(TaskStore::switch_to));
+    let on_delete_version = {
+        let (store, challenge_progress) = (store.clone(), challenge_progress.setter());
+        Callback::from(move |version: Program| {
+            store.delete(&version);
+            challenge_progress.set(load_all());
+        })
+    };
+    let on_other_tab = {
+        let (store, challenge_progress) = (store.clone(), challenge_progress.setter());
+        let own = (!*is_from_link).then(|| params.program.clone());
+        Callback::from(move |()| {
+            if let Some(newer) = own.as_ref().and_then(|own| store.adopt(own)) {
+                show(newer);
+            }
+            challenge_progress.set(load_all());
+        })
+    };
+    use_other_tabs(on_other_tab);
     let on_steps = {
         let params = params.clone();
         Callback::from(move |steps: Vec<Step>| {
@@ -270,7 +281,7 @@ pub fn ProtocolEditorPage() -> Html {
     let has_run = !transcript.events().is_empty();
     let is_outdated = worker_state.error.is_some() || !has_run && !params.scenario.steps.is_empty();
     let results = results::Results { task, is_fault_free, transcript, is_outdated, search: &search, on_watch };
-    use_solved(results.is_solved(), task, &saved, &challenge_progress);
+    use_solved(results.is_solved(), task, &store, &challenge_progress);
 
     let challenge = task.challenge;
     let run_view = RunView {
@@ -289,7 +300,10 @@ pub fn ProtocolEditorPage() -> Html {
     let own_program = is_from_link.then(|| saved.program.clone().unwrap_or_else(|| task.starter()));
     // An embed shows only the chosen challenge, and no tools for teachers.
     let is_embedded = embed::is_embedded();
-    let is_unsaved = (*is_from_link || is_embedded) && params.to_query().len() > QUERY_MAX;
+    let is_too_long = (*is_from_link || is_embedded) && params.to_query().len() > QUERY_MAX;
+    let why_unsaved = is_too_long.then_some(strings::NOT_SAVED).or(store.is_full().then_some(strings::STORAGE_FULL));
+    let document = format!("{} {} {}", task.id(), *is_from_link, store.n_switches.get());
+    let versions: Vec<Program> = saved.others.iter().filter(|other| !task.is_starter(other)).cloned().collect();
     html! {
         <div class="page write simulated">
             <div class="head-of-task">
@@ -306,12 +320,9 @@ pub fn ProtocolEditorPage() -> Html {
             <div class="bench">
                 <section class="code" aria-label={strings::PROGRAM}>
                     { help::program_notes(&params, own_program, &replace) }
-                    <Editor program={params.program.source.clone()} {error} {on_input} />
-                    if is_unsaved {
-                        { notice("Your changes are not saved", paragraph(strings::NOT_SAVED)) }
-                    } else {
-                        { placeholder() }
-                    }
+                    <Editor {document} program={params.program.source.clone()} {error} {on_input} />
+                    { why_unsaved.map_or_else(placeholder, |why| notice("Your changes are not saved", paragraph(why))) }
+                    { store.note.get().map_or_else(placeholder, |note| notice(strings::OTHER_TAB, paragraph(note))) }
                     <p class="actions">
                         <button type="button" class="primary" onclick={on_search}>
                             { dynamic_text(if is_searching { strings::STOP } else { strings::SEARCH }) }
@@ -319,6 +330,7 @@ pub fn ProtocolEditorPage() -> Html {
                         { help::reset_buttons(&params, &saved, &replace) }
                     </p>
                     { results.view() }
+                    { versions::other_versions(&versions, &on_open_version, &on_delete_version) }
                     { help::help(&params, &replace) }
                 </section>
                 <div class="run" id={RUN_VIEW_ID}>
@@ -407,17 +419,15 @@ fn use_run(
 fn use_solved(
     is_solved: bool,
     task: &Task,
-    saved: &UseStateHandle<SavedProgram>,
+    store: &Rc<TaskStore>,
     challenge_progress: &UseStateHandle<Vec<SavedProgram>>,
 ) {
-    let (task, saved, challenge_progress) = (task.clone(), saved.clone(), challenge_progress.setter());
+    let (task, store, challenge_progress) = (task.clone(), store.clone(), challenge_progress.setter());
     use_effect_with(is_solved, move |is_solved| {
         if !is_solved {
             return;
         }
-        let next = SavedProgram { is_solved: true, ..(*saved).clone() };
-        next.save(&task);
-        saved.set(next);
+        store.mark_solved();
         challenge_progress.set(load_all());
         let goal = JsValue::from_str(task.challenge.name);
         embed::post_to_host("goal", &[("goal", goal), ("reached", JsValue::TRUE)]);

@@ -6,11 +6,11 @@ use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
 use super::params::{EditorParams, Task};
-use super::storage::SavedProgram;
 use super::{SearchState, strings};
 use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
+use crate::study::programs::SavedProgram;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// The inputs of the results panel.

@@ -41,6 +41,16 @@ pub const NO_EDITOR: &str = "The editor could not be loaded. Check your connecti
 pub const FROM_LINK: &str = "This program came from a link. Changes to it are not saved, so your own program is safe.";
 pub const OPEN_OWN: &str = "Open my program";
 pub const ADOPT: &str = "Save this one instead";
+pub const STORAGE_FULL: &str =
+    "The browser’s storage is full. Copy the program’s text before you leave, or free some space.";
+pub const OTHER_TAB: &str = "This program was changed in another tab";
+pub const ADOPTED: &str = "The editor now shows the latest version.";
+pub const KEPT: &str = "Nothing is lost: that tab’s program is under “Other versions”, below the editor.";
+pub const VERSIONS: &str = "Other versions";
+pub const VERSIONS_HINT: &str =
+    "These came from another tab or from a backup. If you open one, your current program takes its place here.";
+pub const OPEN_VERSION: &str = "Open this version";
+pub const DELETE_VERSION: &str = "Delete this version";
 pub const LEGACY: &str = "This program is in Faultline's older language, which only looks like JavaScript. For example, \
                           a missing value counts as 0.";
 pub const TO_JAVASCRIPT: &str = "Run it as JavaScript";

@@ -1,0 +1,38 @@
+//! The list of a task's other versions: programs from another tab or a backup that differ from the current one.
+
+use faultline_script::program::Program;
+use yew::prelude::*;
+
+use super::strings;
+use crate::ui::widgets::{button, dynamic_text, hint, placeholder};
+
+/// Renders each version with its text, and the buttons that open and delete it.
+pub fn other_versions(versions: &[Program], on_open: &Callback<Program>, on_delete: &Callback<Program>) -> Html {
+    if versions.is_empty() {
+        return placeholder();
+    }
+    let entry = |(index, version): (usize, &Program)| {
+        let action = |label: &'static str, callback: &Callback<Program>| {
+            let version = version.clone();
+            button(label, callback.reform(move |_: MouseEvent| version.clone()))
+        };
+        html! {
+            // Keyed by its text, so that a second click on Delete cannot land on the next version.
+            <details class="solution" key={format!("{} {}", version.language.marker(), version.source)}>
+                <summary>{ dynamic_text(format!("Version {}", index + 1)) }</summary>
+                <pre tabindex="0"><code>{ version.source.clone() }</code></pre>
+                <p class="actions">
+                    { action(strings::OPEN_VERSION, on_open) }
+                    { action(strings::DELETE_VERSION, on_delete) }
+                </p>
+            </details>
+        }
+    };
+    html! {
+        <section aria-label={strings::VERSIONS}>
+            <h3>{ strings::VERSIONS }</h3>
+            { hint(strings::VERSIONS_HINT) }
+            <div>{ for versions.iter().enumerate().map(entry) }</div>
+        </section>
+    }
+}

@@ -1,0 +1,8 @@
+//! The server programs that users write in the protocol editor. `saved` has the storage format, and `tab` the rules
+//! that keep one tab from overwriting another's work.
+
+mod saved;
+mod tab;
+
+pub use saved::{KEY_PREFIX, SavedProgram, restore};
+pub use tab::ProgramTab;

@@ -1,0 +1,242 @@
+//! The storage format of a task's program, its earlier versions and its solved flag.
+//!
+//! ```text
+//! faultline.write.back-in-time          faultline-program,2,solved
+//!                                       function write(key, value) {
+//!                                       …
+//! faultline.write.back-in-time.before   faultline-program,1
+//!                                       …
+//! faultline.write.back-in-time.other.1  faultline-program,2
+//!                                       …
+//! ```
+//!
+//! Format 2 holds JavaScript, and format 1 the legacy language. Each task has its own key, so two tabs on different
+//! tasks do not overwrite each other. A value written by a newer version is left untouched, and this version then uses
+//! a key ending in `.v2`.
+
+use faultline_script::program::{Language, Program};
+
+use crate::platform::browser::storage::StorageError;
+use crate::study::progress::storage::Storage;
+
+/// The start of every storage key that holds a program.
+pub const KEY_PREFIX: &str = "faultline.write.";
+const OTHER_INFIX: &str = ".other.";
+const PREVIOUS_SUFFIX: &str = ".before";
+const HEADER: &str = "faultline-program,";
+const LEGACY_VERSION: &str = "1";
+const VERSION: &str = "2";
+const SOLVED: &str = "solved";
+
+/// The saved state of one task.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SavedProgram {
+    /// `None` until the user has edited the program.
+    pub program: Option<Program>,
+    /// The user's program from before it was replaced, for example by the solution.
+    pub previous: Option<Program>,
+    /// Programs from another tab or a backup that differed from the current one. Only the user deletes them.
+    pub others: Vec<Program>,
+    pub is_solved: bool,
+}
+
+impl SavedProgram {
+    /// Loads the state of the task with this id. It is empty if storage is blocked.
+    pub fn read(storage: &dyn Storage, id: &str) -> SavedProgram {
+        let key = format!("{KEY_PREFIX}{id}");
+        let (program, is_solved) = read(storage, &key);
+        let mut saved = SavedProgram { program, is_solved, ..SavedProgram::default() };
+        saved.previous = read(storage, &format!("{key}{PREVIOUS_SUFFIX}")).0;
+        (1..).map_while(|n| read(storage, &other_key(&key, n)).0).for_each(|other| saved.keep(other));
+        saved
+    }
+
+    /// Writes the current program last, so that it is overwritten only once its copy has been saved.
+    pub(super) fn write(&self, storage: &dyn Storage, id: &str) -> Result<(), StorageError> {
+        let key = format!("{KEY_PREFIX}{id}");
+        for (index, other) in self.others.iter().enumerate() {
+            write(storage, &other_key(&key, index + 1), Some(other), false)?;
+        }
+        let unused = (self.others.len() + 1..).map(|n| other_key(&key, n));
+        for key in unused.take_while(|key| read(storage, key).0.is_some()) {
+            write(storage, &key, None, false)?;
+        }
+        write(storage, &format!("{key}{PREVIOUS_SUFFIX}"), self.previous.as_ref(), false)?;
+        write(storage, &key, self.program.as_ref(), self.is_solved)
+    }
+
+    /// Adds a program to the other versions, unless it is empty or among them.
+    pub(super) fn keep(&mut self, program: Program) {
+        if !program.source.is_empty() && !self.others.contains(&program) {
+            self.others.push(program);
+        }
+    }
+}
+
+/// Merges in one key and its value from a backup. A program whose place is taken becomes one of the other versions.
+/// Returns whether the program was new, or `None` if this release cannot read it.
+///
+/// # Errors
+/// Returns a `StorageError`. No stored program is lost in that case.
+pub fn restore(storage: &dyn Storage, key: &str, text: &str) -> Result<Option<bool>, StorageError> {
+    let Some(name) = key.strip_prefix(KEY_PREFIX).filter(|_| !is_newer(text)) else { return Ok(None) };
+    let name = name.strip_suffix(&format!(".v{VERSION}")).unwrap_or(name);
+    let (id, suffix) = name.split_at(name.find(OTHER_INFIX).or(name.find(PREVIOUS_SUFFIX)).unwrap_or(name.len()));
+    let (mut saved, (program, is_solved)) = (SavedProgram::read(storage, id), parse(text));
+    let is_known = |new: &Program| saved.program.iter().chain(&saved.previous).chain(&saved.others).any(|it| it == new);
+    // An empty editor takes the backup's current program, even if that is also an earlier version here.
+    let is_vacant = suffix.is_empty() && saved.program.is_none();
+    let program = program.filter(|program| is_vacant || !is_known(program));
+    let is_new = program.is_some();
+    match program {
+        Some(_) if is_vacant => saved.program = program,
+        Some(_) if suffix == PREVIOUS_SUFFIX && saved.previous.is_none() => saved.previous = program,
+        Some(program) => saved.keep(program),
+        None => {}
+    }
+    saved.is_solved |= is_solved;
+    saved.write(storage, id).map(|()| Some(is_new))
+}
+
+fn other_key(key: &str, n: usize) -> String {
+    format!("{key}{OTHER_INFIX}{n}")
+}
+
+/// Reads a program and its solved flag.
+fn read(storage: &dyn Storage, key: &str) -> (Option<Program>, bool) {
+    storage.read(&effective_key(storage, key)).ok().flatten().map_or((None, false), |text| parse(&text))
+}
+
+fn parse(text: &str) -> (Option<Program>, bool) {
+    let (header, program) = text.split_once('\n').unwrap_or((text, ""));
+    match header.strip_prefix(HEADER) {
+        Some(flags) => {
+            let is_solved = flags.split(',').any(|flag| flag == SOLVED);
+            let language = if flags.starts_with(VERSION) { Language::JavaScript } else { Language::Legacy };
+            ((!program.is_empty()).then(|| Program { language, source: program.to_owned() }), is_solved)
+        }
+        // A value without a header is treated as a program.
+        None => (Some(Program::legacy(text)), false),
+    }
+}
+
+fn write(storage: &dyn Storage, key: &str, program: Option<&Program>, is_solved: bool) -> Result<(), StorageError> {
+    let target_key = effective_key(storage, key);
+    let flag = if is_solved { format!(",{SOLVED}") } else { String::new() };
+    match (program, is_solved) {
+        (None, false) => storage.remove(&target_key),
+        (program, _) => {
+            let Program { language, source } = program.cloned().unwrap_or_default();
+            let version = if language == Language::Legacy { LEGACY_VERSION } else { VERSION };
+            storage.write(&target_key, &format!("{HEADER}{version}{flag}\n{source}"))
+        }
+    }
+}
+
+/// Returns whether a newer release wrote this value.
+fn is_newer(text: &str) -> bool {
+    let version = text.strip_prefix(HEADER).and_then(|rest| rest.split([',', '\n']).next());
+    version.is_some_and(|version| version != VERSION && version != LEGACY_VERSION)
+}
+
+/// Returns `key`, or a versioned fallback key if a newer version has written to `key`.
+fn effective_key(storage: &dyn Storage, key: &str) -> String {
+    let text = storage.read(key).ok().flatten().unwrap_or_default();
+    if is_newer(&text) { format!("{key}.v{VERSION}") } else { key.to_owned() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::progress::fault_tests::FakeStorage;
+
+    fn saved(program: &str, previous: Option<&str>, is_solved: bool) -> SavedProgram {
+        SavedProgram {
+            program: Some(Program::javascript(program)),
+            previous: previous.map(Program::legacy),
+            others: Vec::new(),
+            is_solved,
+        }
+    }
+
+    #[test]
+    fn saved_programs_round_trip() {
+        let disk = FakeStorage::default();
+        assert_eq!(SavedProgram::read(&disk.view(), "a"), SavedProgram::default());
+        for last in
+            [saved("one\n\n  two ä\n", None, false), saved("three", Some("one\n"), true), SavedProgram::default()]
+        {
+            last.write(&disk.view(), "a").expect("there is room");
+            assert_eq!(SavedProgram::read(&disk.view(), "a"), last);
+        }
+        assert_eq!(disk.dump(), "", "saving the empty state removes all keys");
+        let solved = SavedProgram { is_solved: true, ..SavedProgram::default() };
+        solved.write(&disk.view(), "a").expect("there is room");
+        assert_eq!(SavedProgram::read(&disk.view(), "a"), solved);
+    }
+
+    #[test]
+    fn every_released_format_loads_whole() {
+        for (text, language) in [
+            (include_str!("../../../tests/saved/program-1.txt"), Language::Legacy),
+            (include_str!("../../../tests/saved/program-2.txt"), Language::JavaScript),
+        ] {
+            let (_, source) = text.split_once('\n').expect("the first line is the header");
+            let program = Some(Program { language, source: source.to_owned() });
+            let unsolved = text.replacen(",solved", "", 1);
+            let disk =
+                FakeStorage::with(&[("faultline.write.a", text), ("faultline.write.a.before", unsolved.as_str())]);
+            let expected =
+                SavedProgram { program: program.clone(), previous: program, others: Vec::new(), is_solved: true };
+            assert_eq!(SavedProgram::read(&disk.view(), "a"), expected);
+        }
+    }
+
+    #[test]
+    fn released_format_is_read_and_newer_versions_are_untouched() {
+        let old = FakeStorage::with(&[("faultline.write.a", "faultline-program,1,solved\nfunction read(key) { }\n")]);
+        let legacy = SavedProgram {
+            program: Some(Program::legacy("function read(key) { }\n")),
+            previous: None,
+            others: Vec::new(),
+            is_solved: true,
+        };
+        assert_eq!(SavedProgram::read(&old.view(), "a"), legacy);
+        saved("mine", None, true).write(&old.view(), "a").expect("there is room");
+        assert!(old.dump().contains("faultline-program,2,solved\nmine"), "{}", old.dump());
+        let newer = FakeStorage::with(&[("faultline.write.a", "faultline-program,3,zipped\n###")]);
+        assert_eq!(SavedProgram::read(&newer.view(), "a"), SavedProgram::default());
+        saved("mine", None, false).write(&newer.view(), "a").expect("there is room");
+        assert_eq!(SavedProgram::read(&newer.view(), "a"), saved("mine", None, false));
+        assert!(newer.dump().contains("faultline-program,3,zipped\n###"), "{}", newer.dump());
+        let headerless = FakeStorage::with(&[("faultline.write.a", "function read(key) {\n}")]);
+        assert_eq!(
+            SavedProgram::read(&headerless.view(), "a").program,
+            Some(Program::legacy("function read(key) {\n}"))
+        );
+    }
+
+    #[test]
+    fn blocked_storage_is_tolerated() {
+        let disk = FakeStorage { is_blocked: true, ..FakeStorage::default() };
+        saved("mine", None, true).write(&disk.view(), "a").expect("there is room");
+        assert_eq!(SavedProgram::read(&disk.view(), "a"), SavedProgram::default());
+    }
+
+    #[test]
+    fn restoring_fills_empty_places_and_overwrites_nothing() {
+        let disk = FakeStorage::with(&[("faultline.write.a.1f", "faultline-program,2\nhere")]);
+        for (suffix, text, is_new) in [
+            ("", "faultline-program,2,solved\nthere", Some(true)),
+            ("", "faultline-program,2\nthere", Some(false)),
+            (".before.v2", "faultline-program,1\nolder", Some(true)),
+            (".other.1", "faultline-program,2\nhere", Some(false)),
+            ("", "faultline-program,3\n###", None),
+        ] {
+            assert_eq!(restore(&disk.view(), &format!("faultline.write.a.1f{suffix}"), text), Ok(is_new), "{text}");
+        }
+        let expected =
+            SavedProgram { others: vec![Program::javascript("there")], ..saved("here", Some("older"), true) };
+        assert_eq!(SavedProgram::read(&disk.view(), "a.1f"), expected);
+    }
+}

@@ -1,0 +1,191 @@
+//! One tab's copy of a task's saved programs.
+//!
+//! Every change reads storage first. If another tab has saved a program that this tab has not shown, that program
+//! becomes one of the [other versions](SavedProgram::others) before it is overwritten.
+
+use faultline_script::program::Program;
+
+use super::SavedProgram;
+use crate::platform::browser::storage::StorageError;
+use crate::study::progress::storage::Storage;
+
+/// A task's saved state, as one tab knows it.
+#[derive(Debug, Clone, Default)]
+pub struct ProgramTab {
+    id: String,
+    /// The state, including any changes that could not be saved.
+    pub saved: SavedProgram,
+    /// The contents of storage when it was last read.
+    seen: SavedProgram,
+    /// The stored program from which the text in this tab's editor descends.
+    base: Option<Program>,
+    /// Why the last change was not saved.
+    pub error: Option<StorageError>,
+}
+
+impl ProgramTab {
+    /// Loads the task with this id.
+    pub fn open(storage: &dyn Storage, id: String) -> ProgramTab {
+        let saved = SavedProgram::read(storage, &id);
+        ProgramTab { id, seen: saved.clone(), base: saved.program.clone(), saved, error: None }
+    }
+
+    /// Reads what other tabs have saved. Returns their program if it can replace `shown`, the text in the editor,
+    /// because that has no unsaved changes.
+    pub fn adopt(&mut self, storage: &dyn Storage, shown: &Program, starter: &Program) -> Option<Program> {
+        self.refresh(storage);
+        let is_saved = self.base.as_ref().unwrap_or(starter) == shown;
+        let newer = self.seen.program.clone().filter(|stored| is_saved && stored != shown)?;
+        self.base = Some(newer.clone());
+        Some(newer)
+    }
+
+    /// Saves an edit. Returns whether it displaced another tab's program, which is then one of the other versions.
+    pub fn edit(&mut self, storage: &dyn Storage, program: Program) -> bool {
+        self.set_program(storage, program, |_, _| {})
+    }
+
+    /// Saves a different program. The current one becomes the previous one if it `is_own_work`. Returns the same as
+    /// [`edit`](Self::edit).
+    pub fn replace(&mut self, storage: &dyn Storage, program: Program, is_own_work: &dyn Fn(&Program) -> bool) -> bool {
+        self.set_program(storage, program, |saved, replaced| {
+            if is_own_work(&replaced) {
+                saved.previous = Some(replaced);
+            }
+        })
+    }
+
+    /// Exchanges the current program with one of the other versions.
+    pub fn switch_to(&mut self, storage: &dyn Storage, version: Program) {
+        self.refresh(storage);
+        self.saved.others.retain(|other| *other != version);
+        self.set_program(storage, version, SavedProgram::keep);
+    }
+
+    /// Deletes one of the other versions.
+    pub fn delete(&mut self, storage: &dyn Storage, version: &Program) {
+        self.refresh(storage);
+        self.saved.others.retain(|other| other != version);
+        self.save(storage);
+    }
+
+    /// Saves that the task is solved.
+    pub fn mark_solved(&mut self, storage: &dyn Storage) {
+        self.refresh(storage);
+        self.saved.is_solved = true;
+        self.save(storage);
+    }
+
+    /// Saves `program`, and passes the one that it replaces to `on_replaced`, unless another tab wrote that.
+    fn set_program(
+        &mut self,
+        storage: &dyn Storage,
+        program: Program,
+        on_replaced: impl FnOnce(&mut SavedProgram, Program),
+    ) -> bool {
+        self.refresh(storage);
+        let replaced = self.saved.program.replace(program.clone()).filter(|replaced| *replaced != program);
+        let is_conflict = replaced.is_some() && replaced == self.seen.program && replaced != self.base;
+        match replaced {
+            Some(theirs) if is_conflict => self.saved.keep(theirs),
+            Some(own) => on_replaced(&mut self.saved, own),
+            None => {}
+        }
+        self.save(storage);
+        if self.error.is_none() {
+            self.base.clone_from(&self.seen.program);
+        }
+        is_conflict
+    }
+
+    fn refresh(&mut self, storage: &dyn Storage) {
+        let stored = SavedProgram::read(storage, &self.id);
+        if stored != self.seen {
+            (self.saved, self.seen) = (stored.clone(), stored);
+        }
+    }
+
+    fn save(&mut self, storage: &dyn Storage) {
+        self.error = self.saved.write(storage, &self.id).err();
+        self.seen = SavedProgram::read(storage, &self.id);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::progress::fault_tests::FakeStorage;
+
+    fn js(source: &str) -> Program {
+        Program::javascript(source)
+    }
+
+    fn stored(disk: &FakeStorage) -> SavedProgram {
+        SavedProgram::read(&disk.view(), "a")
+    }
+
+    /// Opens two tabs, writes in the second, and returns the first.
+    fn older_tab(disk: &FakeStorage) -> ProgramTab {
+        let [older, mut newer] = [(); 2].map(|()| ProgramTab::open(&disk.view(), "a".to_owned()));
+        assert!(!newer.edit(&disk.view(), js("newer")));
+        older
+    }
+
+    #[test]
+    fn an_older_tab_keeps_the_newer_program_once() {
+        let disk = FakeStorage::default();
+        let mut tab = older_tab(&disk);
+        assert!(tab.edit(&disk.view(), js("starter ")));
+        for source in ["newer", "starter x"] {
+            assert!(!tab.edit(&disk.view(), js(source)));
+        }
+        assert_eq!((stored(&disk).program, stored(&disk).others), (Some(js("starter x")), vec![js("newer")]));
+        tab.switch_to(&disk.view(), js("newer"));
+        assert_eq!((stored(&disk).program, stored(&disk).others), (Some(js("newer")), vec![js("starter x")]));
+        tab.delete(&disk.view(), &js("starter x"));
+        assert_eq!(disk.dump(), "[faultline.write.a]\nfaultline-program,2\nnewer");
+    }
+
+    #[test]
+    fn a_tab_adopts_the_newer_program_unless_it_shows_unsaved_text() {
+        let disk = FakeStorage::default();
+        let mut tab = older_tab(&disk);
+        assert_eq!(tab.adopt(&disk.view(), &js("unsaved"), &js("starter")), None);
+        assert_eq!(tab.adopt(&disk.view(), &js("starter"), &js("starter")), Some(js("newer")));
+        assert!(!tab.edit(&disk.view(), js("newer still")));
+        assert_eq!(stored(&disk).others, []);
+    }
+
+    #[test]
+    fn solving_and_starting_again_in_an_older_tab_lose_nothing() {
+        let disk = FakeStorage::default();
+        let mut tab = older_tab(&disk);
+        tab.mark_solved(&disk.view());
+        assert_eq!((stored(&disk).program, stored(&disk).is_solved), (Some(js("newer")), true));
+        assert!(tab.replace(&disk.view(), js("starter"), &|_| true));
+        assert_eq!((stored(&disk).others, stored(&disk).is_solved), (vec![js("newer")], true));
+    }
+
+    #[test]
+    fn a_program_is_not_overwritten_if_there_is_no_room_to_keep_it() {
+        let disk = FakeStorage::default();
+        let mut tab = older_tab(&disk);
+        disk.bytes_max.replace(Some(30));
+        for source in ["x", "xy"] {
+            tab.edit(&disk.view(), js(source));
+            assert_eq!((stored(&disk).program, tab.error), (Some(js("newer")), Some(StorageError::Full)));
+        }
+        disk.bytes_max.take();
+        tab.edit(&disk.view(), js("xyz"));
+        assert_eq!((stored(&disk).program, stored(&disk).others), (Some(js("xyz")), vec![js("newer")]));
+    }
+
+    #[test]
+    fn without_storage_the_previous_program_stays_in_memory() {
+        let disk = FakeStorage { is_blocked: true, ..FakeStorage::default() };
+        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned());
+        tab.edit(&disk.view(), js("mine"));
+        assert!(!tab.replace(&disk.view(), js("starter"), &|_| true));
+        assert_eq!(tab.saved.previous, Some(js("mine")));
+    }
+}

@@ -72,7 +72,7 @@ impl ExamSetup {
         let Some(other) = &*self.attempt.other else { return placeholder() };
         let sentence = match other.submitted_at {
             Some(_) => "The report of your last exam is still here. ",
-            None => "An exam is under way, and its clock goes on. ",
+            None => "An exam is under way, and its clock goes on. Beginning another exam deletes its answers. ",
         };
         let name = if other.submitted_at.is_some() { "Look at it" } else { "Go on with it" };
         let content = html! {

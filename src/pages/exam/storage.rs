@@ -1,7 +1,4 @@
-//! Persists the exam in progress in localStorage, syncs it between tabs and runs its timer.
-//!
-//! The attempt is stored as one line-based text under the rules in `study::progress::storage`: unreadable lines are
-//! quarantined, and a text from a newer version is left untouched.
+//! The hook that connects the exam page to the stored attempt and runs its timer.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -9,9 +6,9 @@ use std::rc::Rc;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::platform::browser::{self, storage};
-use crate::study::exam::{Attempt, ExamConfig, QuestionSet};
-use crate::study::progress::storage::{EXAM, LoadReport, LocalStorage, Storage};
+use crate::platform::browser;
+use crate::study::exam::{Attempt, AttemptTab, ExamConfig, QuestionSet};
+use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
 /// Timer interval in milliseconds.
@@ -32,50 +29,50 @@ pub struct AttemptHandle {
     limit_ms: u64,
 }
 
-#[derive(Clone, PartialEq)]
-struct AttemptState {
-    attempt: Option<Attempt>,
-    is_persisted: bool,
-}
+struct AttemptState(AttemptTab);
 
 thread_local! {
     /// The last attempt that could not be saved. It survives navigation within the site, so the student can look
     /// something up and return.
-    static UNSAVED: RefCell<Option<Attempt>> = const { RefCell::new(None) };
+    static UNSAVED: RefCell<Option<AttemptTab>> = const { RefCell::new(None) };
 }
 
 /// A reducer action. It receives the latest state, which may be newer than the last render.
-type Change = Box<dyn FnOnce(Rc<AttemptState>) -> Rc<AttemptState>>;
+type Change = Box<dyn FnOnce(&mut AttemptTab)>;
 
 impl Reducible for AttemptState {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
-        change(self)
+        let mut tab = self.0.clone();
+        change(&mut tab);
+        UNSAVED.set(tab.is_unsaved.then(|| tab.clone()));
+        if tab == self.0 { self } else { Rc::new(AttemptState(tab)) }
     }
 }
 
 impl AttemptHandle {
-    /// Starts an attempt, replacing any other.
+    /// Starts an attempt. It replaces any other that the page has told the student about.
     pub fn begin(&self, attempt: Attempt) {
-        self.state.dispatch(Box::new(move |_| Rc::new(save(attempt))));
+        self.state.dispatch(Box::new(move |tab| tab.begin(&LocalStorage, attempt)));
     }
 
     /// Applies `update` to the attempt, unless it has been submitted or time is up.
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
         let (now, limit_ms) = (browser::local_time().at, self.limit_ms);
-        let aligned = (*self.current).clone();
-        self.state.dispatch(Box::new(move |state| {
-            // The latest answers may be newer than the last render. Use them if they refer to the same questions.
-            let latest = state.attempt.clone().zip(aligned.clone());
-            let Some((latest, aligned)) = latest else { return state };
-            let answers =
-                if latest.fingerprint == aligned.fingerprint { latest.answers.clone() } else { aligned.answers };
-            let mut attempt = Attempt { fingerprint: aligned.fingerprint, answers, ..latest }.at_time(now, limit_ms);
-            if attempt.submitted_at.is_none() {
-                update(&mut attempt);
-            }
-            Rc::new(save(attempt))
+        let Some(aligned) = (*self.current).clone() else { return };
+        self.state.dispatch(Box::new(move |tab| {
+            tab.update(&LocalStorage, |latest| {
+                // The latest answers may be newer than the last render. Use them if they refer to the same questions.
+                let answers =
+                    if latest.fingerprint == aligned.fingerprint { latest.answers.clone() } else { aligned.answers };
+                let mut attempt =
+                    Attempt { fingerprint: aligned.fingerprint, answers, ..latest }.at_time(now, limit_ms);
+                if attempt.submitted_at.is_none() {
+                    update(&mut attempt);
+                }
+                attempt
+            });
         }));
     }
 
@@ -86,15 +83,7 @@ impl AttemptHandle {
 
     /// Deletes the attempt and its report.
     pub fn discard(&self) {
-        self.state.dispatch(Box::new(|_| {
-            UNSAVED.take();
-            for (key, text) in EXAM.read_all(&LocalStorage).unwrap_or_default() {
-                if Attempt::parse(&text).is_some() {
-                    let _ = storage::remove(&key);
-                }
-            }
-            Rc::new(AttemptState { attempt: None, is_persisted: true })
-        }));
+        self.state.dispatch(Box::new(|tab| tab.discard(&LocalStorage)));
     }
 }
 
@@ -105,64 +94,24 @@ impl PartialEq for AttemptHandle {
     }
 }
 
-fn save(attempt: Attempt) -> AttemptState {
-    let written =
-        load(&LocalStorage).and_then(|(_, report)| EXAM.save(&LocalStorage, &report, &attempt.to_text()).ok());
-    UNSAVED.set(written.is_none().then(|| attempt.clone()));
-    AttemptState { attempt: Some(attempt), is_persisted: written.is_some() }
-}
-
-/// Reads the stored attempt, if any, and the state of its storage keys. Returns `None` if storage is blocked.
-fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
-    let mut attempt = None;
-    let report = EXAM.load(&EXAM.read_all(storage).ok()?, &mut |text| {
-        let parsed = Attempt::parse(text);
-        let known = parsed.as_ref().map(Attempt::to_text).unwrap_or_default();
-        attempt = parsed.or(attempt.take());
-        // A line that does not round-trip is corrupt.
-        let corrupt = text.lines().filter(|line| !line.is_empty() && known.lines().all(|known| known != *line));
-        match Attempt::newer_version(text) {
-            Some(version) => Err(version),
-            None => Ok(corrupt.flat_map(|line| [line, "\n"]).collect()),
-        }
-    });
-    if report.needs_cleanup() {
-        // Quarantine now, so that the user is told before the next exam overwrites the text. If storage is full, it
-        // stays as it is.
-        let _ = EXAM.save(storage, &report, &attempt.as_ref().map(Attempt::to_text).unwrap_or_default());
-    }
-    Some((attempt, report))
-}
-
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
 pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> AttemptHandle {
-    let state = use_reducer(|| {
-        let attempt = UNSAVED.with_borrow(Clone::clone);
-        AttemptState { is_persisted: attempt.is_none(), attempt }
-    });
+    let state = use_reducer(|| AttemptState(UNSAVED.with_borrow(Clone::clone).unwrap_or_default()));
     let limit_ms = config.limit_ms();
     let dispatcher = state.dispatcher();
-    use_storage_refresh(move || {
-        dispatcher.dispatch(Box::new(|state| match load(&LocalStorage) {
-            // Another tab may be ahead. But if this tab has unsaved answers, keep them.
-            Some((Some(attempt), _)) if state.is_persisted => {
-                Rc::new(AttemptState { attempt: Some(attempt), ..*state })
-            }
-            _ => state,
-        }));
-    });
+    use_storage_refresh(move || dispatcher.dispatch(Box::new(|tab| tab.refresh(&LocalStorage))));
     let query = config.to_query();
     let is_current = |attempt: &&Attempt| attempt.query == query;
-    let current = state.attempt.as_ref().filter(is_current).zip(questions.as_ref().as_ref());
+    let current = state.0.attempt.as_ref().filter(is_current).zip(questions.as_ref().as_ref());
     let current = current.map(|(attempt, questions)| attempt.clone().aligned_to(questions));
-    let other = state.attempt.clone().filter(|attempt| !is_current(&attempt));
+    let other = state.0.attempt.clone().filter(|attempt| !is_current(&attempt));
     let is_running = current.as_ref().is_some_and(|attempt| attempt.submitted_at.is_none());
     use_timer(is_running, limit_ms, state.dispatcher());
     AttemptHandle {
         current: Rc::new(current),
         other: Rc::new(other),
-        is_persisted: state.is_persisted,
+        is_persisted: !state.0.is_unsaved,
         state: state.dispatcher(),
         limit_ms,
     }
@@ -173,7 +122,7 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
 fn use_timer(is_running: bool, limit_ms: u64, state: UseReducerDispatcher<AttemptState>) {
     use_effect_with((is_running, limit_ms), move |(is_running, limit_ms)| {
         let limit_ms = *limit_ms;
-        let on_tick = move || state.dispatch(Box::new(move |state| tick(&state, browser::local_time().at, limit_ms)));
+        let on_tick = move || state.dispatch(Box::new(move |tab| tick(tab, browser::local_time().at, limit_ms)));
         let clock = is_running.then(|| {
             // Tick immediately, in case time ran out while the page was closed.
             on_tick();
@@ -184,10 +133,13 @@ fn use_timer(is_running: bool, limit_ms: u64, state: UseReducerDispatcher<Attemp
 }
 
 /// Advances the attempt's clock. Saves it every few ticks, and when time runs out.
-fn tick(state: &AttemptState, now: u64, limit_ms: u64) -> Rc<AttemptState> {
-    let Some(before) = &state.attempt else { return Rc::new(state.clone()) };
+fn tick(tab: &mut AttemptTab, now: u64, limit_ms: u64) {
+    let Some(before) = &tab.attempt else { return };
     let attempt = before.clone().at_time(now, limit_ms);
     let period = |attempt: &Attempt| attempt.clock.spent_ms / (u64::from(TICK_MS) * TICKS_PER_SAVE);
-    let should_save = period(&attempt) != period(before) || attempt.submitted_at != before.submitted_at;
-    Rc::new(if should_save { save(attempt) } else { AttemptState { attempt: Some(attempt), ..state.clone() } })
+    if period(&attempt) != period(before) || attempt.submitted_at != before.submitted_at {
+        tab.update(&LocalStorage, |latest| latest.at_time(now, limit_ms));
+    } else {
+        tab.attempt = Some(attempt);
+    }
 }

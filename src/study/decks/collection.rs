@@ -64,7 +64,8 @@ impl DeckCollection {
     pub fn to_text(&self) -> String {
         let mut text = format!("{FORMAT},{VERSION}\n");
         for deck in &self.decks {
-            text += &format!("{DECK_HEADER}{} {} {}\n{}", deck.id, deck.at, deck.title, csv::write(&deck.cards));
+            text += &deck_header(deck);
+            text += &csv::write(&deck.cards);
         }
         text
     }
@@ -100,6 +101,27 @@ impl DeckCollection {
         free.unwrap_or_else(|| deck.clone())
     }
 
+    /// Inserts a copy of `deck` under an unused id, with `note` after its title.
+    pub fn put_copy(&mut self, deck: &UserDeck, note: &str) {
+        let room = TITLE_MAX - note.len() - " ()".len();
+        self.put(UserDeck { title: format!("{:.room$} ({note})", deck.title), ..self.with_unique_id(deck) });
+    }
+
+    /// Adds the decks of a backup without changing any that are here. One whose id is taken becomes a copy, unless its
+    /// cards are here already. Returns how many were added.
+    pub fn add_missing(&mut self, backup: &DeckCollection) -> usize {
+        let n_before = self.decks.len();
+        // Decks with a free id go first, so that no copy takes one of their ids.
+        let (taken, free): (Vec<_>, Vec<_>) = backup.decks.iter().partition(|deck| self.deck(&deck.id).is_some());
+        free.into_iter().for_each(|deck| self.put(deck.clone()));
+        for deck in taken {
+            if self.decks.iter().all(|known| known.cards != deck.cards) {
+                self.put_copy(deck, "from a backup");
+            }
+        }
+        self.decks.len() - n_before
+    }
+
     pub fn remove(&mut self, id: &str) {
         self.decks.retain(|deck| deck.id != id);
     }
@@ -108,6 +130,11 @@ impl DeckCollection {
     pub fn merge(&mut self, other: &DeckCollection) {
         other.decks.iter().for_each(|deck| self.put(deck.clone()));
     }
+}
+
+/// Formats a deck's first line, which differs after every change.
+pub fn deck_header(deck: &UserDeck) -> String {
+    format!("{DECK_HEADER}{} {} {}\n", deck.id, deck.at, deck.title)
 }
 
 /// Splits the text at each deck header. Any text before the first header is a section too.
@@ -217,6 +244,17 @@ mod tests {
         let long = collection.with_unique_id(&a_deck("a-very-long-name-of-a-deck-tha", 7, ""));
         assert_eq!(long.id, "a-very-long-name-of-a-deck-2");
         assert_eq!(collection.deck("a").map(|deck| deck.at), Some(1));
+    }
+
+    #[test]
+    fn a_backup_adds_decks_once_and_replaces_none() {
+        let (mut collection, mut backup) = (sample(), sample());
+        backup.put(a_deck("a", 9, "question,answer\nlater,1\n"));
+        backup.put(a_deck("c", 3, "question,answer\nnew,1\n"));
+        assert_eq!([(); 2].map(|()| collection.add_missing(&backup)), [2, 0]);
+        let titles: Vec<&str> = collection.decks().iter().map(|deck| deck.title.as_str()).collect();
+        assert_eq!(titles, ["Deck a", "Deck a (from a backup)", "Deck b", "Deck c"]);
+        assert_eq!(collection.deck("a"), sample().deck("a"));
     }
 
     fn any_collection() -> impl Strategy<Value = DeckCollection> {

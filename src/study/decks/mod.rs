@@ -32,7 +32,7 @@ pub use card_draft::CardDraft;
 pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
 pub use reimport::{n_new, reuse_ids};
-pub use storage::{DecksHandle, use_decks};
+pub use storage::{DecksHandle, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, topic_to_deck};
 
 use crate::platform::file_import::{ImportBlocked, ImportOptions};

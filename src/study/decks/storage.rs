@@ -5,18 +5,22 @@
 //! quarantined, and a text from a newer version is left untouched. Every change re-reads storage first and applies to
 //! the deck as stored at that moment, so one tab does not overwrite another's work.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::collection::{CollectionError, DeckCollection};
+use super::collection::{CollectionError, DeckCollection, deck_header};
 use super::edit::{Edit, EditResult};
 use super::{UserDeck, deck_to_topic};
 use crate::content::{self, Topic};
+use crate::platform::browser::storage::StorageError;
 use crate::study::progress::storage::{DECKS, LocalStorage, Storage, StorageStatus, StoredTexts};
 use crate::study::progress::storage_events::use_storage_refresh;
+
+/// The note in the title of a deck that was kept because two tabs changed it.
+const OTHER_TAB: &str = "from another tab";
 
 /// Handle for reading and changing the user's decks.
 #[derive(Clone, PartialEq)]
@@ -31,15 +35,35 @@ pub struct DecksHandle {
 impl DecksHandle {
     /// Adds or replaces a deck and saves it. Its topic is built in a later task, since both are slow for a large deck.
     pub fn put(&self, deck: UserDeck) {
-        self.change(move |collection| replace(collection, deck.clone()));
+        let rendered = self.collection.deck(&deck.id).cloned();
+        self.change(move |collection| replace_seen(collection, rendered.as_ref(), deck.clone()));
         let decks = self.clone();
         Timeout::new(0, move || decks.refresh()).forget();
     }
 
-    /// Removes a deck. Its cards' review history is kept.
+    /// Adds the decks of a backup, as [`DeckCollection::add_missing`] does. Returns how many were new.
+    ///
+    /// # Errors
+    /// Returns a `StorageError` if they last only until the page is closed.
+    pub fn restore(&self, backup: DeckCollection) -> Result<usize, StorageError> {
+        let n_added = Rc::new(Cell::new(0));
+        let count = n_added.clone();
+        self.change(move |collection| count.set(collection.add_missing(&backup)));
+        self.refresh();
+        match LAST_STATE.with_borrow(|state| state.as_ref().map(|state| state.status)) {
+            Some(StorageStatus::MemoryOnly(error)) => Err(error),
+            _ => Ok(n_added.get()),
+        }
+    }
+
+    /// Removes a deck, unless another tab has changed it since it was rendered. Its cards' review history is kept.
     pub fn remove(&self, id: &str) {
-        let id = id.to_owned();
-        self.change(move |collection| collection.remove(&id));
+        let Some(rendered) = self.collection.deck(id).cloned() else { return };
+        self.change(move |collection| {
+            if collection.deck(&rendered.id) == Some(&rendered) {
+                collection.remove(&rendered.id);
+            }
+        });
         self.refresh();
     }
 
@@ -82,6 +106,23 @@ impl DecksHandle {
 fn replace(collection: &mut DeckCollection, deck: UserDeck) {
     let at = collection.deck(&deck.id).map_or(deck.at, |existing| deck.at.max(existing.at + 1));
     collection.put(UserDeck { at, ..deck });
+}
+
+/// Replaces the deck that the user has `seen`. If another tab has stored a different one, that is kept as a copy.
+fn replace_seen(collection: &mut DeckCollection, seen: Option<&UserDeck>, deck: UserDeck) {
+    let is_unseen = |stored: &&UserDeck| stored.cards != deck.cards && seen.is_none_or(|it| it.cards != stored.cards);
+    if let Some(theirs) = collection.deck(&deck.id).filter(is_unseen).cloned() {
+        collection.put_copy(&theirs, OTHER_TAB);
+    }
+    replace(collection, deck);
+}
+
+/// Returns the text of this tab's decks if storage has refused it.
+pub fn unsaved_text() -> Option<String> {
+    LAST_STATE.with_borrow(|state| {
+        let state = state.as_ref().filter(|state| !state.status.is_persisted())?;
+        (!state.collection.decks().is_empty()).then(|| state.collection.to_text())
+    })
 }
 
 thread_local! {
@@ -152,7 +193,7 @@ impl DecksState {
         let stored = collection.clone();
         // Keep decks that exist only in memory.
         if is_cleared || !self.status.is_persisted() {
-            collection.merge(&self.collection);
+            self.merge_unsaved(&mut collection);
         }
         let skip_write = is_cleared && !is_change;
         change.into_iter().for_each(|change| change(&mut collection));
@@ -165,6 +206,19 @@ impl DecksState {
         let (topics, topics_source) = (self.topics.clone(), self.topics_source.clone());
         let next = DecksState { collection: Rc::new(collection), status, topics, topics_source, texts };
         if is_change { next } else { next.with_current_topics() }
+    }
+
+    /// Merges this tab's decks into the stored ones. If both tabs have changed a deck, both versions are kept.
+    fn merge_unsaved(&self, stored: &mut DeckCollection) {
+        let was_read = |deck: &UserDeck| self.texts.iter().any(|(_, text)| text.contains(&deck_header(deck)));
+        for own in self.collection.decks() {
+            let theirs = stored.deck(&own.id).filter(|theirs| !was_read(theirs));
+            if theirs.is_none() {
+                stored.put(own.clone());
+            } else if !was_read(own) {
+                replace_seen(stored, None, own.clone());
+            }
+        }
     }
 
     /// Rebuilds the topics if the decks have changed since they were built.
@@ -190,7 +244,6 @@ pub fn use_decks() -> DecksHandle {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::platform::browser::storage::StorageError;
     use crate::study::progress::fault_tests::FakeStorage;
     use expect_test::expect;
 
@@ -262,5 +315,39 @@ mod tests {
         assert_eq!((ids(&state), disk.dump().as_str()), (vec!["a", "b"], ""));
         put(&state, &disk.view());
         assert_eq!(ids(&DecksState::unloaded().sync(&disk.view(), None)), ["a", "b"]);
+    }
+
+    fn titles(collection: &DeckCollection) -> Vec<&str> {
+        collection.decks().iter().map(|deck| deck.title.as_str()).collect()
+    }
+
+    fn deck(text: &str) -> UserDeck {
+        DeckCollection::parse(&format!("{HEADER}{text}")).expect("the header is valid").0.decks()[0].clone()
+    }
+
+    #[test]
+    fn replacing_a_deck_keeps_changes_that_the_tab_has_not_shown() {
+        let [old, newer, file] = ["Yes", "Newer", "File"].map(|answer| deck(&DECK.replace("Yes", answer)));
+        for (seen, expected) in [(&newer, vec!["A"]), (&old, vec!["A", "A (from another tab)"])] {
+            let mut collection = DeckCollection::default();
+            collection.put(newer.clone());
+            replace_seen(&mut collection, Some(seen), file.clone());
+            assert_eq!((titles(&collection), &collection.decks()[0].cards), (expected, &file.cards));
+        }
+    }
+
+    #[test]
+    fn a_deck_that_could_not_be_saved_does_not_overwrite_another_tabs_version() {
+        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEADER}{DECK}"))]);
+        let edit = |answer: &str, at: u64| {
+            let edited = UserDeck { at, ..deck(&DECK.replace("Yes", answer)) };
+            DecksState::unloaded().sync(&disk.view(), Some(&mut |collection| replace(collection, edited.clone())))
+        };
+        disk.bytes_max.replace(Some(0));
+        let unsaved = edit("Mine", 9);
+        disk.bytes_max.take();
+        edit("Theirs", 5);
+        assert_eq!(titles(&unsaved.sync(&disk.view(), None).collection), ["A", "A (from another tab)"]);
+        assert!(disk.dump().contains("Mine") && disk.dump().contains("Theirs"), "{}", disk.dump());
     }
 }

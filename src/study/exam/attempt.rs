@@ -132,6 +132,11 @@ impl Attempt {
         Attempt { fingerprint: questions.fingerprint.clone(), at, answers, ..self }
     }
 
+    /// Returns whether both are states of one attempt: the same exam, begun at the same time.
+    pub fn is_same_attempt(&self, other: &Attempt) -> bool {
+        self.query == other.query && self.clock.started_at == other.clock.started_at
+    }
+
     /// Counts the answered questions.
     pub fn n_answered(&self) -> usize {
         self.answers.iter().filter(|answer| answer.response.is_some()).count()

@@ -19,9 +19,11 @@ mod question;
 mod question_set;
 mod report;
 mod sampling;
+mod tab;
 
 pub use attempt::{Answer, Attempt};
 pub use config::{ExamConfig, QuestionFilter, take_topics, topics_param};
 pub use question::{AnswerText, ExamQuestion, Grade, QuestionKind, Response};
 pub use question_set::QuestionSet;
 pub use report::{Report, format_duration};
+pub use tab::AttemptTab;

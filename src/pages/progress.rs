@@ -14,12 +14,14 @@ use crate::platform::file_import::{self, ImportBlocked};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
+use crate::study::backup::{self, Restored};
+use crate::study::decks::{DecksHandle, use_decks};
 use crate::study::progress::activity::{is_in_backup, use_activity};
+use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{BACKUP_FILE_NAME, CardCounts, Progress, ProgressHandle, use_progress};
 use crate::study::scheduler::forecast::reviews_per_day;
 use crate::study::scheduler::{LocalTime, Schedule};
-use crate::ui::format::pluralise;
+use crate::ui::format::{join_words, pluralise};
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, placeholder};
 use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
@@ -41,9 +43,10 @@ pub fn ProgressPage() -> Html {
         let now = now.setter();
         use_effect_with((), move |()| now.set(Some(browser::local_time())));
     }
-    let topics = use_decks().all_topics();
+    let decks = use_decks();
+    let topics = decks.all_topics();
     let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
-    let backup_controls = use_backup_controls(&handle, !activity.is_empty(), &message.setter());
+    let backup_controls = use_backup_controls(&handle, &decks, &message.setter());
     html! {
         <div class="page progress">
             <h1 tabindex="-1">{ "Your progress" }</h1>
@@ -58,7 +61,12 @@ pub fn ProgressPage() -> Html {
             { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
             { settings_form(&handle, schedule.as_ref(), &topics) }
             <h2>{ "Back up your progress" }</h2>
+            <p>
+                { "The backup is one file with your answers, study settings, progress in labs and lessons, own decks, \
+                   programs and latest exam. Importing it adds to your work and replaces none of it." }
+            </p>
             { backup_controls }
+            { hint("Deleting all progress keeps your decks, programs and exam.") }
             <p class="message" role="status">{ &*message }</p>
         </div>
     }
@@ -152,32 +160,29 @@ fn misconceptions(progress: &Progress) -> Html {
 
 /// Renders the Export, Import and Delete buttons.
 #[hook]
-fn use_backup_controls(handle: &ProgressHandle, has_activity: bool, message: &UseStateSetter<String>) -> Html {
+fn use_backup_controls(handle: &ProgressHandle, decks: &DecksHandle, message: &UseStateSetter<String>) -> Html {
     let is_confirming = use_state(|| false);
     let export = {
         let (handle, message) = (handle.clone(), message.clone());
         Callback::from(move |_| {
-            message.set(match handle.back_up() {
+            message.set(match backup::download(&handle) {
                 Ok(()) => {
-                    let more = if has_activity { " and your progress in labs and lessons" } else { "" };
-                    format!(
-                        "{}{more} saved as {BACKUP_FILE_NAME}.",
-                        pluralise(handle.progress.reviews().len(), "answer")
-                    )
+                    let answers = pluralise(handle.progress.reviews().len(), "answer");
+                    format!("{answers} and all your other work saved as {BACKUP_FILE_NAME}.")
                 }
                 Err(_) => "The browser did not let the page save a file.".to_owned(),
             });
         })
     };
     let import = {
-        let (handle, message) = (handle.clone(), message.clone());
+        let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-            let (handle, message) = (handle.clone(), message.clone());
+            let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
             spawn_local(async move {
                 message.set(match read_backup(&file).await {
-                    Ok(text) => import_message(&file.name(), &handle, &text),
+                    Ok(text) => import_message(&file.name(), &handle, &decks, &text),
                     Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
                     Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
                 });
@@ -221,13 +226,33 @@ async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
     (importers.backup)(&bytes)
 }
 
-fn import_message(name: &str, handle: &ProgressHandle, text: &str) -> String {
-    match handle.import(text) {
+fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text: &str) -> String {
+    let (progress, work) = backup::split(text);
+    match handle.import(&progress) {
         Ok(imported) => {
-            let more = if is_in_backup(text) { " Your progress in labs and lessons is restored." } else { "" };
+            let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
             let added = pluralise(imported.n_added, "answer");
-            format!("{added} added from {name}; {} were there already.{more}", imported.n_known)
+            let work = work_sentences(&backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added)));
+            format!("{added} added from {name}; {} were there already.{more}{work}", imported.n_known)
         }
         Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
     }
+}
+
+/// Describes what happened to a backup's decks, programs and exam. Each sentence starts with a space.
+fn work_sentences(restored: &Restored) -> String {
+    let counts = [(restored.n_decks, "deck"), (restored.n_programs, "program"), (restored.n_exams, "exam")];
+    let added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
+    let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
+    let notes = [
+        (restored.n_decks + restored.n_programs > 0, " Where yours differ, both versions are kept."),
+        (restored.is_exam_skipped, " The file’s exam was skipped, because this browser has another."),
+        (
+            restored.has_unreadable,
+            " Some decks, programs or exam answers could not be read. Reload the page to get the latest Faultline, \
+             and import the file as it was exported.",
+        ),
+        (restored.has_unsaved, " Not everything could be saved, because storage is full or blocked. Keep the file."),
+    ];
+    notes.into_iter().filter(|(applies, _)| *applies).fold(added, |text, (_, note)| text + note)
 }

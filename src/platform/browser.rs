@@ -506,6 +506,11 @@ pub mod storage {
         local()?.set_item(key, text).map_err(|_| StorageError::Full)
     }
 
+    /// Lists the keys in localStorage, in no particular order. There are none if it is blocked.
+    pub fn keys() -> Vec<String> {
+        local().map(|local| (0..).map_while(|index| local.key(index).ok()?).collect()).unwrap_or_default()
+    }
+
     fn session() -> Option<Storage> {
         super::window()?.session_storage().ok()?
     }

@@ -5,13 +5,17 @@
 //! - [`scheduler`]: spaced repetition with FSRS
 //! - [`decks`]: decks that users write or import
 //! - [`exam`]: mock exams, and class results
+//! - [`programs`]: the saved programs of the protocol editor
+//! - [`backup`]: one file with all of the above that a user has saved
 //! - [`shuffle`]: the order of a card's choices and steps
 //! - [`export`]: cards in the formats of Anki and LMSs
 
+pub mod backup;
 pub mod decks;
 pub mod exam;
 pub mod export;
 pub mod practice;
+pub mod programs;
 pub mod progress;
 pub mod scheduler;
 pub mod shuffle;

@@ -8,6 +8,7 @@ use super::widgets::{button, placeholder};
 use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::embed;
+use crate::study::backup;
 use crate::study::progress::storage::{ACTIVITY, DECKS, PROGRESS, StoredDocument};
 use crate::study::progress::{ProgressHandle, StorageStatus};
 
@@ -33,7 +34,7 @@ fn status_warning(handle: &ProgressHandle) -> Html {
         StorageStatus::MemoryOnly(StorageError::Blocked) => (
             "This browser keeps nothing here",
             "It blocks storage for this site, so your answers, decks and lab progress last until you close the page. \
-             Save your answers as a file, which includes your lab progress.",
+             Save your answers as a file, which includes your decks and lab progress.",
         ),
         StorageStatus::MemoryOnly(StorageError::Full) => (
             "The browser's storage is full",
@@ -48,10 +49,10 @@ fn status_warning(handle: &ProgressHandle) -> Html {
     notice(title, html! { <><p>{ explanation }</p><p class="actions">{ backup_button(handle) }</p></> })
 }
 
-/// Renders the button that downloads all answers as a file.
+/// Renders the button that downloads a backup.
 fn backup_button(handle: &ProgressHandle) -> Html {
     let handle = handle.clone();
-    button("Save my answers", Callback::from(move |_| drop(handle.back_up())))
+    button("Save my answers", Callback::from(move |_| drop(backup::download(&handle))))
 }
 
 fn backup_reminder(handle: &ProgressHandle) -> Html {

@@ -31,6 +31,8 @@ const LAYERS: &[&str] = &[
     "study::scheduler",
     "study::decks",
     "study::exam",
+    "study::programs",
+    "study::backup",
     "study::export",
     "ui",
     "viz",

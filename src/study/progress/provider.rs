@@ -101,15 +101,18 @@ impl ProgressHandle {
         Ok(result)
     }
 
-    /// Downloads a backup, including any quarantined lines.
+    /// Downloads a backup, including any quarantined lines. `work` holds the lines of the other documents.
     ///
     /// # Errors
     /// Fails if the browser cannot create the file.
-    pub fn back_up(&self) -> Result<(), JsValue> {
+    pub fn back_up(&self, work: &str) -> Result<(), JsValue> {
         browser::save_file(
             BACKUP_FILE_NAME,
             "text/csv",
-            &(self.state.tab.to_backup() + &selected_topics::to_line(&self.selected_topics) + &activity::to_backup()),
+            &(self.state.tab.to_backup()
+                + &selected_topics::to_line(&self.selected_topics)
+                + &activity::to_backup()
+                + work),
         )?;
         self.postpone_backup();
         Ok(())

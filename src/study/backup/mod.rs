@@ -1,0 +1,157 @@
+//! The backup file: the student's progress, followed by their decks, programs and exam in the format of `lines`.
+//!
+//! Restoring only adds. Where the file and the browser differ, both versions are kept.
+
+mod lines;
+
+use wasm_bindgen::JsValue;
+
+pub use self::lines::{Work, split};
+use super::decks::{self, DeckCollection};
+use super::exam::{Attempt, AttemptTab};
+use super::programs;
+use super::progress::ProgressHandle;
+use super::progress::storage::{DECKS, EXAM, LocalStorage, Storage, StoredTexts};
+use crate::platform::browser::storage::{self, StorageError};
+
+/// The outcome of [`restore`]. The numbers count what was new.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Restored {
+    pub n_decks: usize,
+    pub n_programs: usize,
+    pub n_exams: usize,
+    /// Whether the backup's exam was left out because a different one is stored.
+    pub is_exam_skipped: bool,
+    /// Whether anything was damaged, or written by a newer release.
+    pub has_unreadable: bool,
+    /// Whether storage refused anything.
+    pub has_unsaved: bool,
+}
+
+/// Downloads a backup of everything.
+///
+/// # Errors
+/// Fails if the browser cannot create the file.
+pub fn download(progress: &ProgressHandle) -> Result<(), JsValue> {
+    progress.back_up(&lines::to_lines(&collect(&LocalStorage, storage::keys(), decks::unsaved_text())))
+}
+
+/// Reads the decks, the exam, and the programs among `keys`.
+fn collect(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Option<String>) -> StoredTexts {
+    let mut texts = match unsaved_decks {
+        Some(text) => vec![(DECKS.key.to_owned(), text)],
+        None => DECKS.read_all(storage).unwrap_or_default(),
+    };
+    texts.extend(EXAM.read_all(storage).unwrap_or_default());
+    let programs = keys.into_iter().filter(|key| key.starts_with(programs::KEY_PREFIX));
+    texts.extend(programs.filter_map(|key| storage.read(&key).ok()?.map(|text| (key, text))));
+    texts
+}
+
+/// Adds a backup's decks, programs and exam to those stored. `add_decks` saves decks and returns how many were new.
+pub fn restore(
+    storage: &dyn Storage,
+    work: &Work,
+    add_decks: &mut dyn FnMut(DeckCollection) -> Result<usize, StorageError>,
+) -> Restored {
+    let mut restored = Restored { has_unreadable: work.is_damaged, ..Restored::default() };
+    for (key, text) in &work.texts {
+        if key.starts_with(DECKS.key) {
+            let parsed = DeckCollection::parse(text).ok();
+            restored.has_unreadable |= parsed.as_ref().is_none_or(|(_, corrupt)| !corrupt.is_empty());
+            let added = parsed.map_or(Ok(0), |(decks, _)| add_decks(decks));
+            restored.n_decks += added.unwrap_or(0);
+            restored.has_unsaved |= added.is_err();
+        } else if key.starts_with(EXAM.key) {
+            restore_exam(storage, text, &mut restored);
+        } else {
+            match programs::restore(storage, key, text) {
+                Ok(Some(is_new)) => restored.n_programs += usize::from(is_new),
+                Ok(None) => restored.has_unreadable = true,
+                Err(_) => restored.has_unsaved = true,
+            }
+        }
+    }
+    restored
+}
+
+/// Stores the exam, unless there is one already.
+fn restore_exam(storage: &dyn Storage, text: &str, restored: &mut Restored) {
+    let mut tab = AttemptTab::default();
+    tab.refresh(storage);
+    match (Attempt::parse(text), &tab.attempt) {
+        (None, _) => restored.has_unreadable = true,
+        (Some(attempt), Some(stored)) => restored.is_exam_skipped |= !stored.is_same_attempt(&attempt),
+        (Some(attempt), None) => {
+            tab.begin(storage, attempt);
+            restored.n_exams += usize::from(!tab.is_unsaved);
+            restored.has_unsaved |= tab.is_unsaved;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::platform::file_import::delimited::normalise_backup;
+    use crate::study::progress::fault_tests::FakeStorage;
+
+    const RELEASED: &str = include_str!("../../../tests/saved/backup-2-with-work.csv");
+    /// The stored texts from which that backup was made.
+    const STORED: [(&str, &str); 4] = [
+        ("faultline.decks", include_str!("../../../tests/saved/decks-1.txt")),
+        ("faultline.exam", include_str!("../../../tests/saved/exam-1-handed-in.txt")),
+        ("faultline.write.tell-the-others", include_str!("../../../tests/saved/program-1.txt")),
+        ("faultline.write.wait-for-two", include_str!("../../../tests/saved/program-2.txt")),
+    ];
+
+    fn import(disk: &FakeStorage, decks: &mut DeckCollection, file: &str) -> Restored {
+        let (_, work) = split(&normalise_backup(file.to_owned()).expect("no time is rounded"));
+        restore(&disk.view(), &work, &mut |added| Ok(decks.add_missing(&added)))
+    }
+
+    #[test]
+    fn a_backup_holds_decks_programs_and_the_exam() {
+        let disk = FakeStorage::with(&[&STORED[..], &[("faultline.theme", "dark")]].concat());
+        let keys = disk.texts.borrow().keys().cloned().collect();
+        let progress = include_str!("../../../tests/saved/backup-2.csv");
+        assert_eq!(progress.to_owned() + &lines::to_lines(&collect(&disk.view(), keys, None)), RELEASED);
+        assert_eq!(split(RELEASED).0, progress);
+    }
+
+    #[test]
+    fn a_released_backup_restores_everything_once() {
+        let (disk, mut decks) = (FakeStorage::default(), DeckCollection::default());
+        let expected = Restored { n_decks: 3, n_programs: 2, n_exams: 1, ..Restored::default() };
+        assert_eq!(import(&disk, &mut decks, RELEASED), expected);
+        assert_eq!(import(&disk, &mut decks, RELEASED), Restored::default());
+        assert_eq!(disk.dump(), FakeStorage::with(&STORED[1..]).dump());
+        assert_eq!(DeckCollection::parse(STORED[0].1), Ok((decks, String::new())));
+    }
+
+    #[test]
+    fn importing_leaves_existing_work_in_place() {
+        let own = [
+            ("faultline.exam", include_str!("../../../tests/saved/exam-1.txt")),
+            ("faultline.write.wait-for-two", "faultline-program,2,solved\nmine"),
+        ];
+        let disk = FakeStorage::with(&own);
+        assert!(import(&disk, &mut DeckCollection::default(), RELEASED).is_exam_skipped);
+        let texts = disk.texts.borrow();
+        assert_eq!(own.map(|(key, _)| texts[key].as_str()), own.map(|(_, text)| text));
+        assert_eq!(texts["faultline.write.wait-for-two.other.1"], STORED[3].1.replacen(",solved", "", 1));
+    }
+
+    #[test]
+    fn older_backups_and_full_storage_change_nothing() {
+        let (disk, mut decks) = (FakeStorage::default(), DeckCollection::default());
+        for file in
+            [include_str!("../../../tests/saved/progress-1.csv"), include_str!("../../../tests/saved/backup-2.csv")]
+        {
+            assert_eq!((split(file).0.as_str(), import(&disk, &mut decks, file)), (file, Restored::default()));
+        }
+        disk.bytes_max.replace(Some(0));
+        assert!(import(&disk, &mut decks, RELEASED).has_unsaved);
+        assert_eq!(disk.dump(), "");
+    }
+}

@@ -137,7 +137,10 @@ fn each_order_delivers_everything_and_keeps_its_guarantees() {
 fn mistakes_in_a_diagram_are_named() {
     let texts = [
         "A: local@1",
-        "a: local@1; B:",
+        "local@1; B:",
+        "1: local@1; B:",
+        "A(2s): ; B:",
+        "Alice: local@1 local@1; Bob:",
         "A: ; A:",
         "A(60): ; B:",
         "A: jump@1; B:",
@@ -153,7 +156,10 @@ fn mistakes_in_a_diagram_are_named() {
     ];
     expect![[r#"
         a diagram needs two to four processes, as in `A: local@1 ; B: local@2`
-        `a: local@1` needs a capital letter for its process, as in `A: local@1`
+        `local@1` needs a process and a colon in front, as in `A: local@1`
+        `1` is not a name for a process; start with a letter and use up to 12 letters and digits, as in `P1` or `Alice`
+        `A(2s)` needs a skew in whole milliseconds, as in `B(-40)` or `B(40ms)`
+        Alice has two events at time 1; move one of them
         A has two lines; join them
         A’s clock can be off by at most 50 ms
         `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with names of up to 4 characters
@@ -167,4 +173,22 @@ fn mistakes_in_a_diagram_are_named() {
         m1 needs one `recv` at every other process
         a diagram with `bcast` can have only `bcast` and `recv` events"#]]
     .assert_eq(&texts.map(|text| text.parse::<Diagram>().unwrap_err()).join("\n"));
+}
+
+#[test]
+fn processes_keep_their_names_and_their_events_get_distinct_ones() {
+    for (typed, printed, events) in [
+        ("P1: send(m)@1; P2: receive(m)@2", "P1: send(m)@1; P2: recv(m)@2", ["a1", "b1"]),
+        ("Alice: broadcast(m)@1; Carol(−5 ms): rcv(m)@2", "Alice: bcast(m)@1; Carol(-5): recv(m)@2", ["a1", "c1"]),
+        ("A(40ms): local@1; q: local@1", "A(+40): local@1; q: local@1", ["a1", "q1"]),
+        ("Ana: local@1; A: local@1", "Ana: local@1; A: local@1", ["b1", "a1"]),
+        ("Node 1: local@1; Éva: local@1", "Node 1: local@1; Éva: local@1", ["a1", "b1"]),
+    ] {
+        let diagram: Diagram = typed.parse().unwrap();
+        assert_eq!(diagram.to_text("; "), printed);
+        assert_eq!([0, 1].map(|event| diagram.name(event)), events);
+        assert_eq!(printed.parse::<Diagram>().as_ref(), Ok(&diagram));
+        let edited = diagram.with_events(Vec::new()).unwrap().with_skew(0, 7).unwrap();
+        assert!(printed.starts_with(edited.process_name(0)) && printed.contains(edited.process_name(1)));
+    }
 }

@@ -15,7 +15,7 @@ use crate::ui::format::join_words;
 pub fn condition(name: &str, value: &str, config: &ClocksConfig) -> Option<Condition> {
     let scene = Scene::new(config, true);
     let (diagram, words): (_, Vec<&str>) = (scene.diagram, value.split(' ').collect());
-    let process = |name: &str| diagram.processes().iter().position(|it| name.chars().eq([it.name]));
+    let process = |name: &str| (0..diagram.processes().len()).find(|it| diagram.process_name(*it) == name);
     let first = |name: &str| scene.stamps.get(diagram.lane(process(name)?).next()?);
     let last = |name: &str| scene.stamps.get(diagram.lane(process(name)?).next_back()?);
     let (text, is_met) = match (name, &words[..]) {

@@ -1,6 +1,6 @@
 //! Edits of a space-time diagram. Each returns `None` if the result would be impossible or too crowded.
 
-use faultline_model::logical_time::{Diagram, Event, EventKind, LAST_TICK, Process};
+use faultline_model::logical_time::{Diagram, Event, EventKind, LAST_TICK};
 
 /// The most events, and the most broadcasts, that can be added in the picture.
 const EVENTS_MAX: usize = 24;
@@ -18,7 +18,7 @@ fn changed(diagram: &Diagram, (process, tick): Slot, change: impl FnOnce(&mut Ve
     if events.len() > diagram.events().len() && (events.len() > EVENTS_MAX || n_broadcasts > BROADCASTS_MAX) {
         return None;
     }
-    let diagram = Diagram::new(diagram.processes().to_vec(), events).ok()?;
+    let diagram = diagram.with_events(events).ok()?;
     let selected = diagram.at(process, tick);
     Some((diagram, selected))
 }
@@ -89,12 +89,6 @@ pub fn removed(diagram: &Diagram, index: usize) -> Option<Edited> {
     changed(diagram, (gone.process, gone.tick), |events| events.retain(is_kept))
 }
 
-pub fn with_skew(diagram: &Diagram, process: usize, skew_ms: i32) -> Option<Diagram> {
-    let mut processes: Vec<Process> = diagram.processes().to_vec();
-    processes[process].skew_ms = skew_ms;
-    Diagram::new(processes, diagram.events().to_vec()).ok()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -126,5 +120,11 @@ mod tests {
             }
             assert_eq!(diagram.events().len(), n_events);
         }
+    }
+
+    #[test]
+    fn an_edit_keeps_the_names_of_the_processes() {
+        let diagram: Diagram = "P1: local@1 ; Alice:".parse().unwrap();
+        assert_eq!(text(with_message(&diagram, (0, 1), (1, 3))), "P1: send(m1)@1; Alice: recv(m1)@3");
     }
 }

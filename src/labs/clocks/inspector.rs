@@ -90,7 +90,7 @@ fn skew(session: &Session<ClocksConfig>, scene: &Scene, process: usize, can_edit
     let (session, selected, skew_ms) = (session.clone(), scene.selected, scene.diagram.processes()[process].skew_ms);
     let oninput = Callback::from(move |event: InputEvent| {
         let skew_ms = event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or_default();
-        if let Some(diagram) = edit::with_skew(session.config.diagram(), process, skew_ms) {
+        if let Ok(diagram) = session.config.diagram().with_skew(process, skew_ms) {
             session.change(false, move |config| config.set_diagram(diagram, selected));
         }
     });
@@ -141,7 +141,7 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     let from = route[0] % n_processes;
     let to = Some(route[1]).filter(|to| *to != from && *to < n_processes).unwrap_or((from + 1) % n_processes);
     let menu = |end: usize, label: &'static str| {
-        let processes = diagram.processes().iter().enumerate().filter(|(process, _)| end == 0 || *process != from);
+        let processes = (0..n_processes).filter(|process| end == 0 || *process != from);
         let route = route.setter();
         let on_select = Callback::from(move |process: String| {
             let mut ends = [from, to];
@@ -150,7 +150,7 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
         });
         select(
             label,
-            processes.map(|(nth, it)| (nth.to_string(), it.name.to_string())).collect(),
+            processes.map(|nth| (nth.to_string(), diagram.process_name(nth).to_owned())).collect(),
             &[from, to][end].to_string(),
             on_select,
         )

@@ -148,17 +148,35 @@ impl Picture<'_> {
     }
 
     fn lines(&self) -> impl Iterator<Item = Html> {
-        let Geometry { left, size: [width, _], is_narrow, .. } = self.geometry;
+        let Geometry { left, size: [width, _], .. } = self.geometry;
         (0..self.scene.diagram.processes().len()).map(move |process| {
             let y = self.geometry.y(process);
             html! {
                 <g data-line={process.to_string()}>
                     { rect("line-target", [left, y - 22], [width - left, 44]) }
                     { path("process-line", format!("M{} {y}H{}", left + 4, width - 4)) }
-                    { text("", [left / 2 + 2, y + 6], if is_narrow { 15 } else { 20 }, self.scene.process_name(process).to_string()) }
+                    { self.process_name(process) }
                 </g>
             }
         })
+    }
+
+    /// Writes a process's name left of its line. On a phone, a long name is turned on its side and cut to fit.
+    fn process_name(&self, process: usize) -> Html {
+        let Geometry { left, pitch, is_narrow, .. } = self.geometry;
+        let (name, y) = (self.scene.process_name(process), self.geometry.y(process));
+        match (name.chars().count(), is_narrow) {
+            (1, _) => text("", [left / 2 + 2, y + 6], if is_narrow { 15 } else { 20 }, name.to_owned()),
+            (_, false) => text("end", [left - 2, y + 5], 16, name.to_owned()),
+            (2, true) => text("", [left / 2 + 2, y + 5], 13, name.to_owned()),
+            (n_chars, true) => {
+                let room = pitch as usize / 7;
+                // The end of a name such as `Replica 2` is what tells it from the others.
+                let cut = || name.chars().take(room - 2).chain(['…']).chain(name.chars().last()).collect();
+                let name: String = if n_chars <= room { name.to_owned() } else { cut() };
+                html! { <g transform={format!("translate({} {y}) rotate(-90)", left - 5)}>{ text("", [0, 0], 13, name) }</g> }
+            }
+        }
     }
 
     fn arrows(&self) -> Vec<Html> {

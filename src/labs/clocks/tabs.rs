@@ -84,7 +84,7 @@ pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
         let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "clocks", "");
         Some(random_diagram(rng, config.view == View::Broadcast))
     });
-    let clear = replace(|config| Diagram::new(config.diagram().processes().to_vec(), Vec::new()).ok());
+    let clear = replace(|config| config.diagram().with_events(Vec::new()).ok());
     html! {
         <>
             <div class="moves">{ action_button("primary", "Draw a random diagram", random) }{ exam_button(session) }</div>

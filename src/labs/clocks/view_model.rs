@@ -77,8 +77,8 @@ impl<'a> Scene<'a> {
         &self.diagram.events()[event].message
     }
 
-    pub fn process_name(&self, process: usize) -> char {
-        self.diagram.processes()[process].name
+    pub fn process_name(&self, process: usize) -> &'a str {
+        self.diagram.process_name(process)
     }
 }
 
@@ -92,7 +92,8 @@ pub struct Geometry {
     pub unit: i32,
     pub radius: i32,
     top: i32,
-    pitch: i32,
+    /// The distance between two processes.
+    pub pitch: i32,
     n_processes: i32,
 }
 
@@ -100,6 +101,13 @@ impl Geometry {
     pub fn new(scene: &Scene, is_narrow: bool) -> Geometry {
         let (size, left, top, radius) = if is_narrow { ([360, 264], 14, 50, 10) } else { ([760, 350], 30, 62, 14) };
         let n_processes = scene.diagram.processes().len() as i32;
+        let n_chars = (0..n_processes).map(|it| scene.process_name(it as usize).chars().count()).max().unwrap_or(1);
+        // A phone has no room for a margin, so it turns long names on their side.
+        let left = match (n_chars, is_narrow) {
+            (1, _) => left,
+            (_, true) => left + 6,
+            (_, false) => 14 + 10 * n_chars as i32,
+        };
         // Deliveries need a tick more on the right, and room for their tags at the bottom.
         let (ticks, bottom) = if scene.config.view == View::Broadcast { (17, top + 26) } else { (16, top + 4) };
         let pitch = (size[1] - top - bottom) / (n_processes - 1);

@@ -37,3 +37,9 @@ test("an embed that locks the cut has no handles", async ({ page }) => {
   await expect(lab.caption).toContainText(/^Consistent\./);
   await expect(lab.slider("Cut on A")).toHaveCount(0);
 });
+
+test("named processes are drawn with their names", async ({ page }) => {
+  const lab = await openLab(page, "clocks", "d=P1: send(m)@1;Alice(40ms): receive(m)@3");
+  await expect(page.locator(".clocks-picture [data-line] text")).toHaveText(["P1", "Alice"]);
+  await expect(lab.button(/^a1, receives m, at tick 3/)).toBeVisible();
+});

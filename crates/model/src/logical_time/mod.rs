@@ -53,7 +53,7 @@ pub struct Event {
 /// A process with its wall clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Process {
-    /// A capital letter.
+    /// A capital letter, after which its events are named. See [`Diagram::process_name`] for its full name.
     pub name: char,
     /// How far its clock is ahead of the true time.
     pub skew_ms: i32,
@@ -63,6 +63,8 @@ pub struct Process {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagram {
     processes: Vec<Process>,
+    /// The full name of each process.
+    names: Vec<String>,
     events: Vec<Event>,
 }
 
@@ -72,11 +74,37 @@ impl Diagram {
     /// # Errors
     /// Describes the first rule that the diagram breaks, without a full stop.
     pub fn new(processes: Vec<Process>, unsorted: Vec<Event>) -> Result<Diagram, String> {
+        let names = processes.iter().map(|process| process.name.to_string()).collect();
+        Diagram::from_named(processes, names, unsorted)
+    }
+
+    /// Returns a diagram with the same processes and other events, in any order.
+    ///
+    /// # Errors
+    /// As for [`Diagram::new`].
+    pub fn with_events(&self, events: Vec<Event>) -> Result<Diagram, String> {
+        Diagram::from_named(self.processes.clone(), self.names.clone(), events)
+    }
+
+    /// Returns the diagram with another skew for one process.
+    ///
+    /// # Errors
+    /// Fails if the skew is beyond [`SKEW_MAX_MS`].
+    ///
+    /// # Panics
+    /// Panics if there is no such process.
+    pub fn with_skew(&self, process: usize, skew_ms: i32) -> Result<Diagram, String> {
+        let mut processes = self.processes.clone();
+        processes[process].skew_ms = skew_ms;
+        Diagram::from_named(processes, self.names.clone(), self.events.clone())
+    }
+
+    fn from_named(processes: Vec<Process>, names: Vec<String>, unsorted: Vec<Event>) -> Result<Diagram, String> {
         if !(2..=4).contains(&processes.len()) || unsorted.iter().any(|event| event.process >= processes.len()) {
             return Err("a diagram needs two to four processes, as in `A: local@1 ; B: local@2`".to_owned());
         }
-        if let Some(Process { name, .. }) = processes.iter().find(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
-            return Err(format!("{name}’s clock can be off by at most {SKEW_MAX_MS} ms"));
+        if let Some(at) = processes.iter().position(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
+            return Err(format!("{}’s clock can be off by at most {SKEW_MAX_MS} ms", names[at]));
         }
         let mut events: Vec<Event> = Vec::new();
         for event in unsorted {
@@ -85,13 +113,13 @@ impl Diagram {
             }
             match events.binary_search_by_key(&(event.process, event.tick), |it| (it.process, it.tick)) {
                 Ok(_) => {
-                    let (name, tick) = (processes[event.process].name, event.tick);
+                    let (name, tick) = (&names[event.process], event.tick);
                     return Err(format!("{name} has two events at time {tick}; move one of them"));
                 }
                 Err(at) => events.insert(at, event),
             }
         }
-        let diagram = Diagram { processes, events };
+        let diagram = Diagram { processes, names, events };
         (0..diagram.events.len()).try_for_each(|event| diagram.check_message(event))?;
         Ok(diagram)
     }
@@ -126,6 +154,11 @@ impl Diagram {
 
     pub fn processes(&self) -> &[Process] {
         &self.processes
+    }
+
+    /// Returns a process's name as it was written, such as `A`, `P1` or `Alice`.
+    pub fn process_name(&self, process: usize) -> &str {
+        &self.names[process]
     }
 
     /// Returns the events, sorted by process and then by time.

@@ -3,6 +3,7 @@
 //! ```text
 //! A: local@1 send(m1)@3 ; B(-40): recv(m1)@5
 //! A: bcast(m1)@1 ; B: recv(m1)@3 ; C: recv(m1)@9
+//! Alice(40ms): send(m)@1 ; P2: receive(m)@2
 //! ```
 //!
 //! `;` or a new line separates processes. The number in brackets is a clock's skew in milliseconds, and `@` gives the
@@ -14,11 +15,17 @@ use super::{Diagram, Event, EventKind, Process};
 
 /// The longest name of a message that fits an event's circle.
 const NAME_MAX: usize = 4;
-const KINDS: [(&str, EventKind); 4] = [
+/// The longest name of a process, in characters.
+const PROCESS_NAME_MAX: usize = 12;
+/// The word that is printed for each kind, in the order of its declaration, and then other spellings.
+const KINDS: [(&str, EventKind); 7] = [
     ("local", EventKind::Local),
     ("send", EventKind::Send),
     ("recv", EventKind::Receive),
     ("bcast", EventKind::Broadcast),
+    ("receive", EventKind::Receive),
+    ("rcv", EventKind::Receive),
+    ("broadcast", EventKind::Broadcast),
 ];
 
 impl FromStr for Diagram {
@@ -26,18 +33,17 @@ impl FromStr for Diagram {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Diagram, String> {
-        let quote = |text: &str| text.chars().take(24).collect::<String>();
-        let (mut processes, mut events) = (Vec::<Process>::new(), Vec::new());
+        let (mut names, mut skews, mut events) = (Vec::new(), Vec::new(), Vec::new());
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
-            let Some((process, rest)) = line.split_once(':').and_then(|(head, rest)| Some((process(head)?, rest)))
-            else {
-                return Err(format!("`{}` needs a capital letter for its process, as in `A: local@1`", quote(line)));
+            let Some((head, rest)) = line.split_once(':') else {
+                return Err(format!("`{}` needs a process and a colon in front, as in `A: local@1`", quote(line)));
             };
-            if processes.iter().any(|other| other.name == process.name) {
-                return Err(format!("{} has two lines; join them", process.name));
+            let (name, skew_ms) = process(head)?;
+            if names.contains(&name) {
+                return Err(format!("{name} has two lines; join them"));
             }
             for word in rest.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()) {
-                events.push(event(word, processes.len()).ok_or_else(|| {
+                events.push(event(word, names.len()).ok_or_else(|| {
                     format!(
                         "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with names of up to \
                          {NAME_MAX} characters",
@@ -45,10 +51,16 @@ impl FromStr for Diagram {
                     )
                 })?);
             }
-            processes.push(process);
+            names.push(name);
+            skews.push(skew_ms);
         }
-        Diagram::new(processes, events)
+        let processes = letters(&names).into_iter().zip(skews).map(|(name, skew_ms)| Process { name, skew_ms });
+        Diagram::from_named(processes.collect(), names, events)
     }
+}
+
+fn quote(text: &str) -> String {
+    text.chars().take(24).collect()
 }
 
 /// Splits `name(argument)`. The argument is optional.
@@ -59,10 +71,38 @@ fn call(text: &str) -> Option<(&str, Option<&str>)> {
     }
 }
 
-fn process(text: &str) -> Option<Process> {
-    let (name, skew) = call(text)?;
-    let &[letter @ b'A'..=b'Z'] = name.as_bytes() else { return None };
-    Some(Process { name: letter.into(), skew_ms: skew.unwrap_or("0").trim().replace('−', "-").parse().ok()? })
+/// Parses a process's name and its skew in milliseconds.
+fn process(text: &str) -> Result<(String, i32), String> {
+    let bad_skew = || format!("`{}` needs a skew in whole milliseconds, as in `B(-40)` or `B(40ms)`", quote(text));
+    let (name, skew) = call(text).ok_or_else(bad_skew)?;
+    let is_name = name.starts_with(char::is_alphabetic)
+        && name.chars().all(|c| c.is_alphanumeric() || matches!(c, ' ' | '_' | '-' | '\''))
+        && name.chars().count() <= PROCESS_NAME_MAX;
+    if !is_name {
+        return Err(format!(
+            "`{}` is not a name for a process; start with a letter and use up to {PROCESS_NAME_MAX} letters and \
+             digits, as in `P1` or `Alice`",
+            quote(name)
+        ));
+    }
+    let skew = skew.unwrap_or("0").trim().replace('−', "-");
+    let skew_ms = skew.strip_suffix("ms").unwrap_or(&skew).trim_end().parse().map_err(|_| bad_skew())?;
+    Ok((name.to_owned(), skew_ms))
+}
+
+/// Chooses a different capital letter for each process: its initial if possible, or else the first free one.
+fn letters(names: &[String]) -> Vec<char> {
+    let initial = |name: &String| name.chars().next().map(|c| c.to_ascii_uppercase()).filter(char::is_ascii_uppercase);
+    let own = |name: &String| {
+        let is_unique = names.iter().filter(|other| initial(other) == initial(name)).count() == 1;
+        let is_capital = matches!(name.as_bytes(), [b'A'..=b'Z']);
+        // The second event of P1 must not be called p2.
+        initial(name).filter(|_| is_capital || is_unique && !name.contains(char::is_numeric))
+    };
+    let taken: Vec<Option<char>> = names.iter().map(own).collect();
+    let mut free = ('A'..='Z').filter(|letter| !taken.contains(&Some(*letter)));
+    // The letters run out only for far more processes than a diagram may have.
+    taken.iter().map(|own| own.or_else(|| free.next()).unwrap_or('Z')).collect()
 }
 
 fn event(text: &str, process: usize) -> Option<Event> {
@@ -82,11 +122,11 @@ impl Diagram {
     ///
     /// Fingerprints in released URLs depend on this text, so it must not change.
     pub fn to_text(&self, separator: &str) -> String {
-        let head = |Process { name, skew_ms }: &Process| match skew_ms {
+        let head = |(name, Process { skew_ms, .. }): (&String, &Process)| match skew_ms {
             0 => format!("{name}:"),
             _ => format!("{name}({skew_ms:+}):"),
         };
-        let mut lines: Vec<String> = self.processes.iter().map(head).collect();
+        let mut lines: Vec<String> = self.names.iter().zip(&self.processes).map(head).collect();
         for Event { process, tick, kind, message } in &self.events {
             lines[*process] += &match kind {
                 EventKind::Local => format!(" local@{tick}"),

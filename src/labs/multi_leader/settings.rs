@@ -212,6 +212,17 @@ impl MultiConfig {
         MultiConfig { compared: COMPARED, workload: Workload::Register, ..self.without_playhead() }
     }
 
+    /// Returns how many entries of the compared vectors count: one for each leader, and any further one that is set.
+    pub fn n_compared(&self) -> u8 {
+        let (VectorCounts([.., a]), VectorCounts([.., b])) = self.compared;
+        if a > 0 || b > 0 { SITES.1 } else { self.sites }
+    }
+
+    /// Returns the two version vectors that the user compares.
+    pub fn compared_vectors(&self) -> [VersionVector; 2] {
+        [self.compared.0, self.compared.1].map(|counts| counts.vector(self.n_compared(), 1 + self.followers))
+    }
+
     /// Returns the configuration with another workload and that workload's steps.
     pub fn with_workload(&self, workload: Workload) -> Self {
         let mut config = MultiConfig { workload, ..self.without_playhead() };
@@ -417,5 +428,18 @@ mod tests {
             a.vector(sites, 2).compare(&b.vector(sites, 2))
         };
         assert_eq!((compare(2), compare(3)), (CausalOrder::After, CausalOrder::Concurrent));
+    }
+
+    #[test]
+    fn a_third_entry_is_compared_even_with_two_leaders() {
+        for (query, n_entries, order) in [
+            ("a=2.1.0&b=2.0.1", 3, CausalOrder::Concurrent),
+            ("a=2.1.0&b=2.0.0", 2, CausalOrder::After),
+            ("sites=3&a=2.1&b=2.0", 3, CausalOrder::After),
+        ] {
+            let config = MultiConfig::from_query(query).0;
+            let [a, b] = config.compared_vectors();
+            assert_eq!((config.n_compared(), a.compare(&b)), (n_entries, order), "{query}");
+        }
     }
 }

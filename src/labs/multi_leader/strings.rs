@@ -9,7 +9,7 @@ use faultline_model::version::{CausalOrder, VersionVector};
 use faultline_model::world::Routing;
 
 use super::run::{AcceptedWrite, LostWrite, MultiLeaderRun, PropagationStats, single_leader_stats, write_latencies};
-use super::settings::{MultiConfig, VectorCounts, Workload};
+use super::settings::{MultiConfig, Workload};
 use crate::lab_kit::sim::client_stats::{ClientStats, Latencies};
 use crate::lab_kit::sim::conflicts::Conflict;
 use crate::lab_kit::sim::strings::{self, duration};
@@ -207,9 +207,8 @@ pub fn more(name: &str, leader: &str) -> String {
 
 /// Describes the vector plot for screen readers.
 pub fn describe_plot(config: &MultiConfig, order: CausalOrder) -> String {
-    let (a, b) = config.compared;
-    let vector = |counts: VectorCounts| counts.vector(config.sites, 1 + config.followers);
-    format!("A is {}, B is {}. {}", vector(a), vector(b), self::order(order))
+    let [a, b] = config.compared_vectors();
+    format!("A is {a}, B is {b}. {}", self::order(order))
 }
 
 /// Returns the comparison operator that holds between two counters.
@@ -256,9 +255,8 @@ pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
         run.propagation.n_sent, run.propagation.n_forwarded
     ));
     lines.push(format!("{OUT_OF_ORDER}: {}", run.propagation.n_out_of_order));
-    let (a, b) = config.compared;
-    let vector = |counts: VectorCounts| counts.vector(config.sites, 1 + config.followers);
-    lines.push(format!("A and B: {}", comparison(&vector(a), &vector(b))));
+    let [a, b] = config.compared_vectors();
+    lines.push(format!("A and B: {}", comparison(&a, &b)));
     lines.extend(strings::log(&stats.experiment));
     lines.join("\n")
 }

@@ -23,11 +23,10 @@ const MARGIN: i32 = 18;
 /// Renders the comparison panel.
 pub fn comparison_panel(session: &MultiLeaderSession) -> Html {
     let config = &session.config;
-    let (a, b) = config.compared;
-    let size = 1 + config.followers;
-    let order = a.vector(config.sites, size).compare(&b.vector(config.sites, size));
-    // Three leaders would need three dimensions, so they only get the table.
-    let svg = if config.sites == 2 { plot(config, order) } else { placeholder() };
+    let [a, b] = config.compared_vectors();
+    let order = a.compare(&b);
+    // Three entries would need three dimensions, so they only get the table.
+    let svg = if config.n_compared() == 2 { plot(config, order) } else { placeholder() };
     panel(
         "comparing",
         strings::COMPARING,
@@ -49,7 +48,7 @@ fn vectors(session: &MultiLeaderSession) -> Html {
         let cells = vec![stepper(session, "A", site, &leader), sign, stepper(session, "B", site, &leader)];
         Row { class: "", name: text(strings::row_label(&leader)), cells }
     };
-    table(strings::COMPARING, &head(&strings::COMPARED), (0..session.config.sites).map(row).collect())
+    table(strings::COMPARING, &head(&strings::COMPARED), (0..session.config.n_compared()).map(row).collect())
 }
 
 /// Renders a counter with decrement and increment buttons.

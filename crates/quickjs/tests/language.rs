@@ -118,6 +118,20 @@ fn timers_repeat_and_can_be_cancelled() {
 }
 
 #[test]
+fn the_console_shows_what_kind_of_object_a_value_is() {
+    for (value, shown) in [
+        ("ask(others, 1, 1), new Date()", "Promise {…} 2001-09-09T01:46:40.001Z"),
+        ("{ reply: (async () => 1)(), at: new Date(NaN) }", "{reply: Promise {…}, at: Invalid Date}"),
+        ("new Map([['a', new Set([1])]]), new RangeError('no')", r#"Map {"a" => Set {1}} RangeError: no"#),
+        ("/a+/g, new Uint8Array(2), Object(1)", "/a+/g Uint8Array {0: 0, 1: 0} Number {1}"),
+        ("new Map().keys(), new WeakSet(), Object.create(null)", "Map Iterator {} WeakSet {} {}"),
+    ] {
+        let output = console(&format!("function message() {{}}\nfunction read() {{ console.log({value}) }}"), READ);
+        assert_eq!(output.lines().next(), Some(shown));
+    }
+}
+
+#[test]
 fn randomness_and_time_depend_only_on_the_scenario() {
     let source = "function read() { console.log(Math.random(), Date.now(), new Date().toISOString()) }";
     let [first, again, other] = [1, 1, 2].map(|seed| run(source, READ, seed).unwrap().run.trace.notes);

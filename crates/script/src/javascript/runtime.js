@@ -102,7 +102,23 @@
     if (Array.isArray(value)) return `[${join(value, nested)}]`;
     if (value instanceof Set) return `Set {${join([...value], nested)}}`;
     if (value instanceof Map) return `Map {${join([...value], (entry) => entry.map(nested).join(" => "))}}`;
-    return `{${join(Object.entries(value), ([key, item]) => `${key}: ${nested(item)}`)}}`;
+    const fields = `{${join(Object.entries(value), ([key, item]) => `${key}: ${nested(item)}`)}}`;
+    const type = Object.prototype.toString.call(value);
+    return type === "[object Object]" ? fields : formatBuiltIn(value, type.slice("[object ".length, -1), fields);
+  }
+
+  /**
+   * Formats an object that keeps its contents outside its fields, and so would look like `{}`.
+   * @param {any} value
+   * @param {string} kind
+   * @param {string} fields
+   */
+  function formatBuiltIn(value, kind, fields) {
+    if (value instanceof Promise) return "Promise {…}";
+    if (value instanceof Date) return value.toJSON() ?? "Invalid Date";
+    if (value instanceof RegExp) return String(value);
+    const primitive = value.valueOf?.() ?? value;
+    return primitive === value ? `${kind} ${fields}` : `${kind} {${String(primitive)}}`;
   }
 
   // --- Serialisation: JSON, extended by the values that it would silently change

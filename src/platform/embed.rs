@@ -72,6 +72,11 @@ fn lists(key: &str, name: &str) -> bool {
     option(key).is_some_and(|names| names.split(',').any(|other| other == name))
 }
 
+/// Returns whether the page runs inside an LMS package.
+pub fn is_in_package() -> bool {
+    option("course").is_some()
+}
+
 /// Returns whether persistence is off, which is the default in an embed unless `store=1`.
 pub fn is_storage_disabled() -> bool {
     option("embed").is_some() && option("store").as_deref() != Some("1")

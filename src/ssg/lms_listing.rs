@@ -21,8 +21,9 @@
 //! ```
 //!
 //! Each line is a tab-separated record. This is all that xtask knows about the course content. `step` lines are the
-//! pages that the student goes through, and `also` lines are pages that the text links to. `chunk` lines name the
-//! code that those pages may load. A card is either marked automatically (`marked`) or self-assessed (`told`).
+//! pages that the student goes through, and `also` lines are pages that the text or a lab's buttons link to.
+//! `chunk` lines name the code that those pages may load. A card is either marked automatically (`marked`) or
+//! self-assessed (`told`).
 //!
 //! Other topics that the text mentions are not included, since they have their own packages.
 
@@ -32,7 +33,12 @@ use faultline_script::challenges::{CHALLENGES, Challenge};
 
 use crate::app::chunks::Chunk;
 use crate::content::{self, CardKind, TextBundle, Topic};
+use crate::lab_kit::history_link::HISTORY_LAB;
+use crate::lab_kit::real_system::catalogue::EXHIBITS;
 use crate::platform::route::Route;
+
+/// The labs that offer "Open this run as a history".
+const LABS_WITH_HISTORIES: [&str; 6] = ["cap", "families", "multi_leader", "quorum", "raft", "single_leader"];
 
 /// Returns the listing for all published topics in teaching order, followed by all challenges.
 pub fn listing() -> String {
@@ -59,8 +65,9 @@ fn topic_course(topic: &'static Topic) -> String {
     for (kind, route) in &steps {
         lines += &line(&["step", kind, &route.path(), &route.title()]);
     }
+    let reachable = with_button_targets([labs_of_topic.clone(), linked_labs(topic)].concat());
     let linked: Vec<Route> =
-        linked_labs(topic).into_iter().filter(|lab| !labs_of_topic.contains(lab)).chain([Route::Glossary]).collect();
+        reachable.into_iter().filter(|lab| !labs_of_topic.contains(lab)).chain([Route::Glossary]).collect();
     for route in &linked {
         lines += &line(&["also", &route.path()]);
     }
@@ -104,6 +111,23 @@ fn linked_labs(topic: &'static Topic) -> Vec<Route> {
     content::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
 }
 
+/// Returns `labs` and all labs that their buttons lead to, in teaching order.
+fn with_button_targets(mut labs: Vec<Route>) -> Vec<Route> {
+    let mut next = 0;
+    while let Some(Route::Lab(lab)) = labs.get(next) {
+        let id = lab.id;
+        // "Simulate the same steps" opens the lab that can replay a recording.
+        let simulators = EXHIBITS.iter().filter(|it| it.labs.contains(&id)).map(|it| it.scenario.lab);
+        for target in simulators.chain(LABS_WITH_HISTORIES.contains(&id).then_some(HISTORY_LAB)).map(Route::lab) {
+            if !labs.contains(&target) {
+                labs.push(target);
+            }
+        }
+        next += 1;
+    }
+    content::LABS.iter().map(Route::Lab).filter(|lab| labs.contains(lab)).collect()
+}
+
 /// Formats a tab-separated line, replacing tabs and newlines within values.
 fn line(values: &[&str]) -> String {
     let values: Vec<String> = values.iter().map(|value| value.replace(['\t', '\n'], " ")).collect();
@@ -135,6 +159,23 @@ mod tests {
         assert!(cap.contains("also\tlabs/quorum/\n") && cap.contains("also\tglossary/\n"), "{cap}");
         assert!(!cap.contains("also\tlabs/cap/"), "a step is not listed twice");
         assert!(!course("scaling").contains("labs/cap/"), "its text does not link there");
+    }
+
+    #[test]
+    fn the_labs_behind_a_labs_buttons_are_included() {
+        for (topic, labs) in [
+            ("single-leader", &["history"][..]),
+            ("quorums", &["history"]),
+            ("cap", &["history", "single_leader", "raft"]),
+            ("consensus", &["history", "single_leader"]),
+        ] {
+            let listed = course(topic);
+            for lab in labs {
+                let lines = [format!("\t{}", Route::lab(lab).path()), format!("words\tlab-{lab}.txt\n")];
+                assert!(lines.iter().all(|line| listed.contains(line)), "{topic} lacks {lab}");
+            }
+        }
+        assert!(EXHIBITS.iter().flat_map(|it| it.labs).all(|lab| LABS_WITH_HISTORIES.contains(lab)));
     }
 
     #[test]

@@ -18,7 +18,7 @@ use wasm_bindgen::JsValue;
 
 use super::web_worker::{self, WebWorker};
 use super::{Offload, POLL_MS, RemoteJob, RemoteStatus};
-use crate::platform::browser;
+use crate::platform::{browser, embed};
 
 /// The worker script's path, relative to the assets folder.
 const SCRIPT: &str = "jobs/jobs.js";
@@ -126,7 +126,9 @@ impl WorkerPort for PoolWorker {
 
 /// Spawns a worker, and passes it the compiled module if another worker has already provided it.
 fn spawn(id: u32) -> Option<PoolWorker> {
-    let folder = web_worker::assets_url().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
+    // An LMS package does not contain the worker.
+    let is_available = !browser::saves_data() && !embed::is_in_package();
+    let folder = web_worker::assets_url().filter(|folder| !folder.is_empty() && is_available)?;
     let worker = WebWorker::spawn(&(folder + SCRIPT), Rc::new(move |message| on_message(id, message)))?;
     worker.post(&MODULE.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(PoolWorker(worker))
 }

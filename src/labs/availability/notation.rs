@@ -38,16 +38,25 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
     let (mut pieces, mut rest) = (Vec::new(), text.as_str());
     let (mut previous, mut follows_amount) = ("", false);
     while !rest.is_empty() {
-        let (word, after) = rest.split_at(rest.find(is_delimiter).unwrap_or(rest.len()).max(1));
+        let word_end = |from: usize| rest[from..].find(is_delimiter).map_or(rest.len(), |at| from + at);
+        let mut end = word_end(0).max(1);
+        // Only a duration can have spaces between its thousands. Elsewhere, `web 1 100` is a name and a value.
+        while matches!(previous, "mtbf" | "mttr" | "down") && continues_number(rest, end) {
+            end = word_end(end + 1);
+        }
+        let (word, after) = rest.split_at(end);
         let next = after.trim_start();
         let is_number = word.starts_with(|c: char| c.is_ascii_digit());
-        let is_bare = is_number && word.chars().all(|c| c.is_ascii_digit() || c == '.' || c == ',');
+        let is_bare = is_number && word.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | ',' | ' ' | '\''));
         let ends_value = next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr");
         let read = |quantity: Quantity, suffix: &str| number::normalise(word, quantity, "").map(|plain| plain + suffix);
         let plain = match word {
             _ if is_bare && ends_value && !matches!(previous, "mtbf" | "mttr") => read(Quantity::Availability, "%"),
             _ if is_number && word.ends_with('%') => read(Quantity::Percent, "%"),
-            _ if is_bare && (next.starts_with('%') || next.starts_with("nine")) => read(Quantity::Percent, ""),
+            _ if is_bare && ["%", "percent", "nine"].iter().any(|unit| next.starts_with(unit)) => {
+                read(Quantity::Percent, "")
+            }
+            "percent" if follows_amount => Ok("%".to_owned()),
             _ if is_number => read(Quantity::Duration, ""),
             _ if follows_amount => number::time_unit(word).map(str::to_owned).ok_or(NumberError::Invalid),
             _ if next.starts_with("nines") => {
@@ -68,6 +77,13 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
         rest = after;
     }
     Ok(pieces)
+}
+
+/// Returns whether `text` has a digit before `at`, and then a space and a group of three digits.
+fn continues_number(text: &str, at: usize) -> bool {
+    let (before, after) = text.split_at(at);
+    let n_digits = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count();
+    before.ends_with(|c: char| c.is_ascii_digit()) && after.strip_prefix(' ').is_some_and(|it| n_digits(it) == 3)
 }
 
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
@@ -147,6 +163,8 @@ mod tests {
             ("a 99 mttr 1,5h > b mtbf 100h mttr 4h | db2", "a 99% mttr 1.5h > b mtbf 100h mttr 4h | db2"),
             ("a 0.9995 > b 99,95 % > c three nines > d ９９．９", "a 99.95% > b 99.95 % > c 3 nines > d 99.9%"),
             ("a mtbf 1200000 hours mttr 30 minutes", "a mtbf 1200000 h mttr 30 m"),
+            ("a mtbf 1 000 000 h mttr 4 hours > b 1 100", "a mtbf 1000000 h mttr 4 h > b 1 100%"),
+            ("a mtbf 1'000'000 hrs mttr 1h | b 99,5 percent", "a mtbf 1000000 h mttr 1h | b 99.5 %"),
             ("2 of 3 days mtbf 1,000,000 h mttr 1h", "2 of 3 days mtbf 1000000 h mttr 1h"),
         ] {
             assert_eq!(normalise(typed).as_deref(), Ok(expected));

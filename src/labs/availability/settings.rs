@@ -134,8 +134,9 @@ impl Config for AvailabilityConfig {
     fingerprint_field!(trace);
 }
 
+/// Parses a diagram. Only text that is invalid as it stands is read as typed text, so released links keep their meaning.
 fn parse_diagram(text: &str) -> Result<Diagram, String> {
-    text.parse().map_err(|error| format!("{error}"))
+    text.parse().or_else(|_| super::notation::normalise(text)?.parse().map_err(|error| format!("{error}")))
 }
 
 fn parse_mttr(text: &str) -> Result<Tick, String> {
@@ -259,5 +260,12 @@ mod tests {
         let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
         let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
+    }
+
+    #[test]
+    fn a_diagram_in_a_link_takes_numbers_as_the_fields_do() {
+        let typed = parse_diagram("a 99,95 % > b mtbf 1,000,000 h mttr 4 hours").expect("the numbers are clear");
+        assert_eq!(Ok(typed), parse_diagram("a 99.95% > b mtbf 1000000h mttr 4h"));
+        assert!(parse_diagram("a mtbf 1,000 h mttr 1h").is_err_and(|question| question.contains("1000 or 1.")));
     }
 }

@@ -1,7 +1,7 @@
 //! Describes a conflict in one sentence. The first pattern that matches is used, or else a general statement.
 
 use super::timeline::sorted_by;
-use super::{Completion, Conflict, History, Model, OpKind, SHORT_MAX};
+use super::{Completion, Conflict, History, Model, OpKind, SHORT_MAX, Time};
 
 /// Where the value that an operation read came from.
 #[derive(Clone, Copy, PartialEq)]
@@ -55,7 +55,7 @@ impl<'a> Explainer<'a> {
         let ops = &self.history.ops;
         for &read in self.ops.iter().filter(|read| ops[**read].reads()) {
             let has_value = self.model == Model::Linearizable && ops[read].completion != Completion::Failed;
-            let in_time = self.suppliers(read).filter(|write| has_value && ops[*write].start < ops[read].end);
+            let in_time = self.suppliers(read).filter(|write| has_value && ops[*write].start <= ops[read].end);
             let source = match self.source(read) {
                 Source::Write(write) => Some(write),
                 _ => in_time.max_by_key(|write| ops[*write].start),
@@ -136,12 +136,25 @@ impl<'a> Explainer<'a> {
             let (whose, key, expected) = (self.history.describe(read), &op.key, &op.expected);
             format!("{whose} fails, although {key} cannot hold anything but {expected} at that point.")
         } else if self.suppliers(read).next().is_none() {
-            format!("{finds}, a value that no other operation wrote.")
+            let advice = self
+                .near_match(read)
+                .map(|write| format!(" {write} comes close, but keys and values must match exactly."));
+            format!("{finds}, a value that no other operation wrote.{}", advice.unwrap_or_default())
         } else if self.model == Model::Linearizable {
             format!("{finds} before any write of that value has started.")
         } else {
             format!("{finds}, but the write of that value comes later in {}’s own program.", self.client(read))
         }
+    }
+
+    /// Names a write that would explain a read if its key and value were spelled as the read's.
+    fn near_match(&self, read: usize) -> Option<String> {
+        let ops = &self.history.ops;
+        let wanted = [fold(&ops[read].key), fold(self.seen(read))];
+        let is_near = |write: &usize| {
+            *write != read && ops[*write].writes() && [fold(&ops[*write].key), fold(&ops[*write].value)] == wanted
+        };
+        (0..ops.len()).find(is_near).map(|write| self.history.describe(write))
     }
 
     /// Describes two operations on one key, of which `b` does not precede `a`.
@@ -291,4 +304,11 @@ impl Source {
     fn write(self) -> Option<usize> {
         if let Source::Write(write) = self { Some(write) } else { None }
     }
+}
+
+/// Removes the differences that people overlook: letter case, full-width characters, and zeros around a number.
+fn fold(text: &str) -> String {
+    let narrow = |c: char| if ('！'..='～').contains(&c) { char::from((u32::from(c) - 0xfee0) as u8) } else { c };
+    let folded: String = text.trim().chars().map(|c| narrow(c).to_ascii_lowercase()).collect();
+    Time::parse(&folded).map_or(folded, |number| number.0.to_string())
 }

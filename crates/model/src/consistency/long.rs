@@ -1,6 +1,8 @@
 //! Checks a history of any length for linearizability, key by key, and narrows its first violation to a conflict.
 //!
-//! Linearizability is local: a history is linearizable if each key's history is (Herlihy and Wing 1990).
+//! Linearizability is local: a history is linearizable if each key's history is (Herlihy and Wing 1990). Program
+//! order between equal times is kept within each key only. So a violation that needs equal times on two keys is missed,
+//! as it is by any checker that goes by the times alone.
 
 use std::rc::Rc;
 
@@ -136,7 +138,11 @@ fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {
             (OpKind::Cas, _) => Test::Is(values.id(&op.expected) as u32),
         };
         let write = op.writes().then(|| values.id(&op.value) as u32);
-        accesses.push(Access { op: index, test, write, from, to, is_optional: op.is_timed_out() });
+        let (client, is_optional) = (op.client as u32, op.is_timed_out());
+        let is_tied = index
+            .checked_sub(1)
+            .is_some_and(|last| history.ops[last].end == op.start && history.ops[last].client == op.client);
+        accesses.push(Access { op: index, client, test, write, from, to, is_optional, is_tied, has_follower: false });
     }
     keys.into_iter().map(|(_, accesses)| accesses).collect()
 }

@@ -17,7 +17,8 @@
 //! Each key is a register. An order is *legal* if every read returns the latest write to its key. *Program order* is
 //! the order of one client's operations. A successful compare-and-set (CAS) is a read and a write in one step, and a
 //! failed one is a read of anything but the expected value. An operation that timed out takes effect once or never. It
-//! follows its client's earlier operations, and precedes nothing. [`Model`] has the six definitions.
+//! follows its client's earlier operations, and precedes nothing. Equal times order only one client's own operations.
+//! [`Model`] has the six definitions.
 //!
 //! # Limits
 //!
@@ -27,9 +28,11 @@
 
 mod explain;
 pub mod generate;
+mod lanes;
 mod long;
 mod notation;
 mod register_search;
+mod respace;
 mod short;
 mod shrink;
 mod timeline;
@@ -38,7 +41,7 @@ mod visited;
 use std::fmt;
 
 pub use long::LongCheck;
-pub use notation::ParseError;
+pub use notation::{ParseError, resolve_nil_spellings};
 pub use register_search::OPEN_MAX;
 pub use short::assess_short;
 pub use timeline::{POINTS_PER_TICK, Record, Time};
@@ -88,7 +91,8 @@ pub struct Op {
     /// The value that a CAS compares with; otherwise empty.
     pub expected: String,
     pub completion: Completion,
-    /// The times of the request and the response, in ticks. They are equal only if there was no response.
+    /// The times of the request and the response, in ticks. They are equal if there was no response, or if a coarse
+    /// clock gave several operations one time (see [`History::has_instantaneous_ops`]).
     pub start: u32,
     pub end: u32,
     /// The line of the file that it came from, counted from 1; or 0.

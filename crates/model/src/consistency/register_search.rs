@@ -2,8 +2,8 @@
 //!
 //! It is a depth-first search with just-in-time linearization (Lowe 2017): it goes through the responses in order, and
 //! lets operations take effect only when a response forces it to. A state is the next response, the register's value,
-//! the open operations that have taken effect, and the timed-out operations that have been used up. These rules keep
-//! the search small and complete:
+//! how many open operations of each lane (see `lanes`) have taken effect, and the timed-out operations that have
+//! been used up. These rules keep the search small and complete:
 //!
 //! - A read takes effect as soon as it fits.
 //! - A write that need not take effect does so only if something then reads its value.
@@ -15,6 +15,7 @@
 use std::ops::Range;
 
 use super::Obstacle;
+use super::lanes::{Lanes, OpenLane};
 use super::timeline::sorted_by;
 use super::visited::Visited;
 
@@ -50,6 +51,7 @@ impl Test {
 pub(super) struct Access {
     /// Its index in the history.
     pub op: usize,
+    pub client: u32,
     pub test: Test,
     pub write: Option<u32>,
     /// The interval in which it can take effect. `to` is `u64::MAX` if it timed out.
@@ -57,6 +59,10 @@ pub(super) struct Access {
     pub to: u64,
     /// Whether it need not take effect.
     pub is_optional: bool,
+    /// Whether it starts when its client's previous operation, on any key, ends.
+    pub is_tied: bool,
+    /// Whether an operation that it touches must wait for it. [`Lanes::new`] sets this.
+    pub has_follower: bool,
 }
 
 /// The result of a search.
@@ -69,24 +75,24 @@ pub(super) enum Finding {
 
 /// A response, with the operations that are in progress just before it.
 struct Response {
-    /// Indices into `open`. The operation that responds is the first.
+    /// Indices into `open`. The operation that responds is the first of the first lane.
     open: Range<usize>,
-    /// Whether any of them depends on the register's value.
+    /// Whether any of them may depend on the register's value.
     has_tests: bool,
 }
 
-/// Timed-out operations with the same test and value, by start time.
+/// Timed-out operations with the same test and value. Each can take effect whenever the next one can.
 struct Alike {
     test: Test,
     value: u32,
-    members: Vec<Access>,
+    members: Vec<usize>,
 }
 
 #[derive(Clone, Copy)]
 struct State {
     response: usize,
     value: u32,
-    /// The slots of the open operations that have taken effect.
+    /// For each open lane, the number of its operations that have taken effect (see [`OpenLane`]).
     done: u64,
     /// The offset in `counts` of how many members of each [`Alike`] are used up.
     used: u32,
@@ -103,10 +109,10 @@ struct Frame {
 }
 
 pub(super) struct RegisterSearch {
-    accesses: Vec<Access>,
+    lanes: Lanes,
     responses: Vec<Response>,
-    /// The open operations of every response, as slot and index into `accesses`.
-    open: Vec<(u8, u32)>,
+    /// The open lanes of every response.
+    open: Vec<OpenLane>,
     timeouts: Vec<Alike>,
     /// For each value, whether a timed-out CAS expects it.
     is_awaited: Vec<bool>,
@@ -126,10 +132,11 @@ pub(super) struct RegisterSearch {
 
 impl RegisterSearch {
     /// Prepares to explain the responses up to time `until`. `accesses` must be sorted by `from`.
-    pub fn new(accesses: Vec<Access>, until: u64, budget: u64) -> RegisterSearch {
+    pub fn new(mut accesses: Vec<Access>, until: u64, budget: u64) -> RegisterSearch {
+        merge_unobserved(&mut accesses);
         let mut search = RegisterSearch {
             n_steps: accesses.len() as u64,
-            accesses,
+            lanes: Lanes::new(accesses),
             responses: Vec::new(),
             open: Vec::new(),
             timeouts: Vec::new(),
@@ -144,7 +151,6 @@ impl RegisterSearch {
             counts: Vec::new(),
             budget,
         };
-        merge_unobserved(&mut search.accesses);
         search.list_responses(until);
         search.group_timeouts();
         search.restart(!search.timeouts.is_empty());
@@ -152,42 +158,58 @@ impl RegisterSearch {
     }
 
     fn list_responses(&mut self, until: u64) {
-        let accesses = &self.accesses;
-        let (mut in_progress, mut slots, mut n_started) = (Vec::<(u8, u32)>::new(), 0_u64, 0);
+        let Lanes { accesses, by_start, .. } = &self.lanes;
+        let (mut in_progress, mut taken, mut n_started) = (Vec::<OpenLane>::new(), 0_u64, 0);
+        // The lanes that respond soonest most likely took effect first.
+        let insert = |in_progress: &mut Vec<OpenLane>, lane: OpenLane| {
+            let to = accesses[lane.first as usize].to;
+            in_progress.insert(in_progress.partition_point(|other| accesses[other.first as usize].to <= to), lane);
+        };
         for index in sorted_by(accesses.len(), &|index| (0, accesses[index].to)) {
             let at = accesses[index].to;
             if at > until || at == u64::MAX {
                 return;
             }
-            while let Some(started) = accesses.get(n_started).filter(|access| access.from <= at) {
-                if started.to != u64::MAX {
-                    self.is_truncated = in_progress.len() == OPEN_MAX;
-                    if self.is_truncated {
-                        return;
-                    }
-                    let slot = slots.trailing_ones();
-                    slots |= 1 << slot;
-                    // Those that respond soonest most likely took effect first.
-                    let place = in_progress.partition_point(|(_, other)| accesses[*other as usize].to <= started.to);
-                    in_progress.insert(place, (slot as u8, n_started as u32));
-                }
+            while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
+                if accesses[started].to == u64::MAX {
+                    continue;
+                }
+                if self.lanes.leader(started).is_some() {
+                    let is_own = |lane: &&mut OpenLane| lane.first as usize + usize::from(lane.len) == started;
+                    in_progress.iter_mut().find(is_own).expect("a leader is open until its followers start").len += 1;
+                } else if let Some(lane) = self.lanes.open(started, taken) {
+                    taken |= lane.mask();
+                    insert(&mut in_progress, lane);
+                } else {
+                    self.is_truncated = true;
+                    return;
+                }
             }
-            let has_tests = in_progress.iter().any(|(_, open)| accesses[*open as usize].test != Test::Any);
+            let has_tests =
+                in_progress.iter().any(|lane| lane.len > 1 || accesses[lane.first as usize].test != Test::Any);
             self.responses.push(Response { open: self.open.len()..self.open.len() + in_progress.len(), has_tests });
             self.open.extend(&in_progress);
-            slots &= !(1 << in_progress.remove(0).0);
+            match in_progress.remove(0) {
+                lane @ OpenLane { len: 1, .. } => taken &= !lane.mask(),
+                lane => insert(&mut in_progress, OpenLane { first: lane.first + 1, len: lane.len - 1, ..lane }),
+            }
         }
     }
 
     fn group_timeouts(&mut self) {
-        for access in self.accesses.iter().filter(|access| access.to == u64::MAX) {
-            let (test, Some(value)) = (access.test, access.write) else { continue };
-            match self.timeouts.iter_mut().find(|alike| (alike.test, alike.value) == (test, value)) {
-                Some(alike) => alike.members.push(*access),
+        let lanes = &self.lanes;
+        for &index in lanes.by_start.iter().filter(|index| lanes.accesses[**index].to == u64::MAX) {
+            let Access { test, write: Some(value), from, .. } = lanes.accesses[index] else { continue };
+            let is_ready_first = |last: &usize| lanes.accesses[*last].from < from || lanes.leader(*last).is_none();
+            let is_alike = |alike: &&mut Alike| {
+                (alike.test, alike.value) == (test, value) && alike.members.last().is_some_and(is_ready_first)
+            };
+            match self.timeouts.iter_mut().find(is_alike) {
+                Some(alike) => alike.members.push(index),
                 // A CAS is tried before a write, which is of use in more states.
-                None if test == Test::Any => self.timeouts.push(Alike { test, value, members: vec![*access] }),
-                None => self.timeouts.insert(0, Alike { test, value, members: vec![*access] }),
+                None if test == Test::Any => self.timeouts.push(Alike { test, value, members: vec![index] }),
+                None => self.timeouts.insert(0, Alike { test, value, members: vec![index] }),
             }
             if let Test::Is(expected) = test {
                 mark(&mut self.is_awaited, expected);
@@ -238,7 +260,17 @@ impl RegisterSearch {
     }
 
     fn responder(&self, response: usize) -> Access {
-        self.accesses[self.open[self.responses[response].open.start].1 as usize]
+        self.lanes.accesses[self.open[self.responses[response].open.start].first as usize]
+    }
+
+    fn open_lanes(&self, state: State) -> &[OpenLane] {
+        &self.open[self.responses[state.response].open.clone()]
+    }
+
+    /// Returns the `nth` open lane's next operation, and the value of `done` once it has taken effect.
+    fn next_in_lane(&self, state: State, nth: usize) -> Option<(&Access, u64)> {
+        let lane = self.open[self.responses[state.response].open.start + nth];
+        Some((&self.lanes.accesses[lane.pending(state.done).next()?], state.done + (1 << lane.shift)))
     }
 
     /// Makes the next possible move from the top state, or backtracks if there is none.
@@ -247,11 +279,13 @@ impl RegisterSearch {
         self.order.truncate(frame.n_ordered);
         let response = &self.responses[frame.state.response];
         let (n_open, n_alike) = (response.open.len(), if response.has_tests { self.timeouts.len() } else { 0 });
-        let n_moves = 1 + n_open + n_alike * if self.is_awaited.is_empty() { 1 } else { 2 };
+        // Without ties, only the operation that responds is ever skipped.
+        let n_skips = if self.lanes.has_ties() { n_open } else { 1 };
+        let n_moves = n_skips + n_open + n_alike * if self.is_awaited.is_empty() { 1 } else { 2 };
         let (first, mut next) = (frame.n_tried, None);
         while next.is_none() && frame.n_tried < n_moves {
-            next = match frame.n_tried.checked_sub(1) {
-                None => self.skip(frame.state),
+            next = match frame.n_tried.checked_sub(n_skips) {
+                None => self.skip(frame.state, frame.n_tried),
                 Some(nth) if nth < n_open => self.apply_open(frame.state, nth),
                 Some(nth) => self.apply_timeout(frame.state, (nth - n_open) % n_alike, nth - n_open < n_alike),
             };
@@ -264,25 +298,23 @@ impl RegisterSearch {
         }
     }
 
-    /// Lets an optional operation respond without taking effect.
-    fn skip(&self, state: State) -> Option<State> {
-        let (slot, index) = self.open[self.responses[state.response].open.start];
-        (self.accesses[index as usize].is_optional && !state.is_unread)
-            .then_some(State { done: state.done | 1 << slot, ..state })
+    /// Passes over the `nth` lane's next operation, if it is optional and responds now or holds up another.
+    fn skip(&self, state: State, nth: usize) -> Option<State> {
+        let (access, done) = self.next_in_lane(state, nth)?;
+        (access.is_optional && (access.has_follower || nth == 0 && !state.is_unread)).then_some(State { done, ..state })
     }
 
-    /// Lets the `nth` open operation take effect, if it is a write that fits.
+    /// Lets the `nth` lane's next operation take effect, if it is a write that fits.
     fn apply_open(&mut self, state: State, nth: usize) -> Option<State> {
-        let (slot, index) = self.open[self.responses[state.response].open.start + nth];
-        let access = &self.accesses[index as usize];
-        let value = access.write.filter(|_| state.done >> slot & 1 == 0 && fits(access.test, state))?;
+        let (access, done) = self.next_in_lane(state, nth)?;
+        let (value, op) = (access.write.filter(|_| fits(access.test, state))?, access.op);
         // The operation that responds may be read by one that starts later.
         let is_unread = access.is_optional && nth > 0;
         if is_unread && (value == state.value || !self.is_wanted(state, value) && !is_marked(&self.is_awaited, value)) {
             return None;
         }
-        self.order.push(access.op);
-        Some(State { value, done: state.done | 1 << slot, is_unread, ..state })
+        self.order.push(op);
+        Some(State { value, done, is_unread, ..state })
     }
 
     /// Lets a timed-out operation take effect: for an open operation if `is_direct`, and otherwise for a timed-out CAS.
@@ -294,8 +326,10 @@ impl RegisterSearch {
             return None;
         }
         let (counts, mut used) = (state.used as usize, state.used);
-        let member = members.get(usize::from(self.counts[counts + nth]))?;
-        if member.from > self.responder(state.response).to {
+        let index = *members.get(usize::from(self.counts[counts + nth]))?;
+        let member = &self.lanes.accesses[index];
+        let is_pending = |leader| self.open_lanes(state).iter().any(|lane| lane.pending(state.done).contains(&leader));
+        if member.from > self.responder(state.response).to || self.lanes.leader(index).is_some_and(is_pending) {
             return None;
         }
         self.order.push(member.op);
@@ -310,9 +344,10 @@ impl RegisterSearch {
 
     /// Returns whether an open operation that has not taken effect could read `value`.
     fn is_wanted(&self, state: State, value: u32) -> bool {
-        self.open[self.responses[state.response].open.clone()].iter().any(|&(slot, index)| {
-            let test = self.accesses[index as usize].test;
-            state.done >> slot & 1 == 0 && test != Test::Any && test.accepts(value)
+        self.open_lanes(state).iter().any(|lane| {
+            let reads = |access: &Access| access.test != Test::Any && access.test.accepts(value);
+            let mut pending = self.lanes.accesses[lane.pending(state.done)].iter();
+            pending.find(|access| reads(access) || !access.is_optional).is_some_and(reads)
         })
     }
 
@@ -320,17 +355,19 @@ impl RegisterSearch {
     fn enter(&mut self, mut state: State) {
         while let Some(response) = self.responses.get(state.response) {
             let open = &self.open[response.open.clone()];
-            for &(slot, index) in open {
-                let access = &self.accesses[index as usize];
-                if state.done >> slot & 1 == 0 && access.write.is_none() && access.test.accepts(state.value) {
-                    (state.done, state.is_unread) = (state.done | 1 << slot, false);
+            for lane in open {
+                for access in &self.lanes.accesses[lane.pending(state.done)] {
+                    if access.write.is_some() || !access.test.accepts(state.value) {
+                        break;
+                    }
+                    (state.done, state.is_unread) = (state.done + (1 << lane.shift), false);
                     self.order.push(access.op);
                 }
             }
-            if state.done >> open[0].0 & 1 == 0 {
+            if state.done & open[0].mask() == 0 {
                 break;
             }
-            (state.response, state.done) = (state.response + 1, state.done & !(1 << open[0].0));
+            (state.response, state.done) = (state.response + 1, state.done - (1 << open[0].shift));
         }
         self.deepest = self.deepest.max(state.response);
         let (counts, n, n_steps) = (&self.counts, self.timeouts.len(), &mut self.n_steps);
@@ -338,7 +375,9 @@ impl RegisterSearch {
             *n_steps += (n / CHECKS_PER_STEP) as u64 + u64::from(other != state.used);
             counts[other as usize..][..n].iter().zip(&counts[state.used as usize..]).all(|(other, own)| other <= own)
         };
-        let key = (state.done, (state.response as u64) << 32 | u64::from(state.value));
+        // Skips can carry an unread write past a response, and such a state allows fewer moves than its twin.
+        let is_restricted = state.is_unread && self.lanes.has_ties();
+        let key = (state.done, u64::from(is_restricted) << 62 | (state.response as u64) << 32 | u64::from(state.value));
         if self.visited.insert(key, state.used, covers) {
             self.stack.push(Frame { state, n_tried: 0, n_ordered: self.order.len() });
         }

@@ -1,7 +1,8 @@
-//! The times of a history: reading them, replacing them with small whole numbers, and placing linearization points.
+//! The times of a history: reading them, comparing them, and placing linearization points.
 
 use std::collections::{BTreeMap, BinaryHeap};
 
+use super::respace::Ties;
 use super::{History, Op, ParseError};
 
 /// The resolution of a linearization point.
@@ -13,7 +14,7 @@ const TICK_MAX: i128 = 999_999_999;
 
 /// An exact decimal time in any unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Time(i128);
+pub struct Time(pub(super) i128);
 
 /// An operation as it was recorded. The client index and the times of `op` are ignored.
 #[derive(Clone, Debug)]
@@ -77,7 +78,8 @@ impl History {
     /// Builds a history from records that list each client's operations in program order. The clients in `first` come
     /// first, even if they have no operations.
     ///
-    /// Times are kept if they are small whole numbers. Otherwise only the order of the starts and ends is kept.
+    /// Times are kept if they are small whole numbers that can be drawn. Otherwise only the order of the starts and
+    /// ends is kept.
     ///
     /// # Errors
     /// Fails if one client's operations overlap.
@@ -106,75 +108,47 @@ impl History {
                 );
                 return Err(ParseError { line: op.line, message });
             }
-            let ticks = start.tick().zip(end.tick()).filter(|(start, end)| start < end || op.is_timed_out());
+            let ticks = start.tick().zip(end.tick()).filter(|(start, end)| start <= end);
             are_ticks &= ticks.is_some();
             let ticks = ticks.unwrap_or_default();
             history.ops.push(Op { client, start: ticks.0, end: ticks.1, ..op.clone() });
             spans.push([*start, *end]);
         }
-        if !are_ticks {
-            history.respace(&spans);
+        if !are_ticks || history.has_instantaneous_ops() {
+            let mut respaced = history.clone();
+            respaced.respace(&spans, Ties::Keep);
+            if !are_ticks || !respaced.has_instantaneous_ops() {
+                history = respaced;
+            }
         }
         Ok(history)
     }
 
-    /// Replaces the times with the smallest that keep the real-time order and give each operation two ticks. The last
-    /// tick is then at most three times the number of operations.
+    /// Returns whether an operation ends at the instant at which it starts, and so has no bar of its own to draw.
+    pub fn has_instantaneous_ops(&self) -> bool {
+        self.is_timed && self.ops.iter().any(|op| op.start == op.end && !op.is_timed_out())
+    }
+
+    /// Replaces the times with the smallest that keep the real-time order and, where that order allows it, give each
+    /// operation two ticks. The last tick is then at most three times the number of operations.
     pub fn compact(&mut self) {
-        let spans: Vec<[Time; 2]> = self.ops.iter().map(|op| [op.start.into(), op.end.into()]).collect();
-        self.respace(&spans);
+        self.respace(&self.spans(), Ties::Keep);
     }
 
-    fn respace(&mut self, spans: &[[Time; 2]]) {
-        // Events at one instant take turns: an operation that touches its client's previous one starts a turn later.
-        let mut turns = Vec::new();
-        let mut last = None;
-        for (op, &[start, end]) in self.ops.iter().zip(spans) {
-            let touched = last.filter(|&(client, at, _)| (client, at) == (op.client, start));
-            let turn = touched.map_or(0, |(_, _, turn): (_, _, u64)| turn + 1);
-            let end_turn = if start == end { turn } else { 0 };
-            turns.extend([turn, end_turn]);
-            if !op.is_timed_out() {
-                last = Some((op.client, end, end_turn));
-            }
-        }
-        // Event 2i is the start of operation i, and 2i + 1 its end. Within a turn, starts come first.
-        let key = |event: usize| (spans[event / 2][event % 2].0, turns[event] * 2 + event as u64 % 2);
-        let (mut now, mut was_end) = (0, false);
-        for event in sorted_by(turns.len(), &key) {
-            let (op, is_end, [start, end]) = (&mut self.ops[event / 2], event % 2 == 1, spans[event / 2]);
-            if !is_end {
-                now += u32::from(was_end);
-                (op.start, op.end, was_end) = (now, now, false);
-            } else if start < end || !op.is_timed_out() {
-                now = (now + u32::from(!was_end)).max(op.start + 2);
-                (op.end, was_end) = (now, true);
-            }
-        }
-        // A client may time out and go on at the same instant.
-        for next in 1..self.ops.len() {
-            if self.ops[next - 1].client == self.ops[next].client {
-                self.ops[next - 1].end = self.ops[next - 1].end.min(self.ops[next].start);
-            }
-        }
+    /// Like [`Self::compact`], but gives every operation two ticks, for drawing. That orders some operations whose times
+    /// were equal, so the verdicts may change.
+    pub fn spread(&mut self) {
+        self.respace(&self.spans(), Ties::Break);
     }
 
-    /// Returns the interval in which each operation can take effect, in half ticks. One operation precedes another in
-    /// real time if its interval ends strictly before the other's starts.
-    ///
-    /// So touching operations of two clients are concurrent. An operation that touches its own client's previous one
-    /// starts just after that instant, and follows everything that ended then.
+    fn spans(&self) -> Vec<[Time; 2]> {
+        self.ops.iter().map(|op| [op.start.into(), op.end.into()]).collect()
+    }
+
+    /// Returns the interval in which each operation can take effect. One operation precedes another in real time if its
+    /// interval ends strictly before the other's starts, so equal times order only one client's own operations.
     pub(super) fn intervals(&self) -> Vec<[u64; 2]> {
-        let mut last = None;
-        let interval = |op: &Op| {
-            let from = 2 * u64::from(op.start) + u64::from(last == Some((op.client, op.start)));
-            if op.is_timed_out() {
-                return [from, u64::MAX];
-            }
-            last = Some((op.client, op.end));
-            [from, from.max(2 * u64::from(op.end))]
-        };
-        self.ops.iter().map(interval).collect()
+        self.ops.iter().map(|op| [op.start.into(), if op.is_timed_out() { u64::MAX } else { op.end.into() }]).collect()
     }
 
     /// Returns the time of the last response.

@@ -1,6 +1,8 @@
 //! The consistency checkers, against a table of cases, a brute-force oracle and each other.
 
+mod equal_times;
 mod oracle;
+mod spellings;
 
 use expect_test::expect;
 use faultline_model::consistency::generate::long_history;
@@ -86,7 +88,7 @@ fn check_key_orders(history: &History, orders: &[Vec<usize>]) {
     for order in orders {
         let Some(key) = order.first().map(|op| &history.ops[*op].key) else { continue };
         let mut one_key = history.clone();
-        // Operations on other keys become optional, but still count for touching.
+        // Operations on other keys become optional.
         let others: Vec<usize> = (0..history.ops.len()).filter(|op| history.ops[*op].key != *key).collect();
         others.iter().for_each(|op| one_key.ops[*op].completion = Completion::TimedOut);
         assert!(oracle::is_witness(&one_key, Model::Linearizable, order), "{}", history.to_text(" ; "));
@@ -137,27 +139,32 @@ fn verdicts_witnesses_and_conflicts_agree_with_the_oracle() {
     assert!(patterns.len() >= 7, "the histories separate too few models: {patterns:?}");
 }
 
+/// Checks that the long search gives the short one's verdict on each key, with valid evidence. Returns whether it
+/// forbids the history.
+fn compare_searches(history: &History) -> bool {
+    let (long, text) = (check_long(history), history.to_text(" ; "));
+    let is_allowed = ["x", "y"].iter().all(|key| {
+        let ops = history.ops.iter().filter(|op| op.key == *key).cloned().collect();
+        assess(&History { ops, ..history.clone() }, long.model, FULL_BUDGET).verdicts[0] == Verdict::Allowed
+    });
+    assert_eq!(long.verdicts[0].is_allowed(), Some(is_allowed), "{text}");
+    // Only a client whose operations touch can link two keys.
+    if !history.ops.windows(2).any(|pair| pair[0].client == pair[1].client && pair[0].end == pair[1].start) {
+        assert_eq!(long.verdicts[0], assess(history, long.model, FULL_BUDGET).verdicts[0], "{text}");
+    }
+    match &long.evidence {
+        Evidence::KeyOrders(orders) => check_key_orders(history, orders),
+        Evidence::Conflict(conflict) if history.ops.len() <= 7 => {
+            assert!(!oracle::allows(history, long.model, &conflict.ops), "{text}");
+        }
+        _ => {}
+    }
+    !is_allowed
+}
+
 #[test]
 fn the_long_check_agrees_with_the_short_one() {
-    let mut n_forbidden = 0;
-    for seed in 0..20_000 {
-        let history = arbitrary(seed, 4 + seed as u32 % 13, 4);
-        let long = check_long(&history);
-        assert_eq!(
-            long.verdicts[0],
-            assess(&history, long.model, FULL_BUDGET).verdicts[0],
-            "{}",
-            history.to_text(" ; ")
-        );
-        match &long.evidence {
-            Evidence::KeyOrders(orders) => check_key_orders(&history, orders),
-            Evidence::Conflict(conflict) if history.ops.len() <= 7 => {
-                assert!(!oracle::allows(&history, long.model, &conflict.ops), "{}", history.to_text(" ; "));
-            }
-            _ => {}
-        }
-        n_forbidden += usize::from(long.conflict().is_some());
-    }
+    let n_forbidden = (0..20_000).filter(|seed| compare_searches(&arbitrary(*seed, 4 + *seed as u32 % 13, 4))).count();
     assert!((4_000..16_000).contains(&n_forbidden), "{n_forbidden}");
 }
 

@@ -81,9 +81,7 @@ impl Case<'_> {
     }
 
     fn must_precede(&self, model: Model, a: usize, b: usize) -> bool {
-        let (end, start) = (self.op(a).end, self.op(b).start);
-        let touches_own = || (0..b).any(|own| self.in_program(own, b) && self.op(own).end == start);
-        let in_time = self.op(a).completion != Completion::TimedOut && (end < start || end == start && touches_own());
+        let in_time = self.op(a).completion != Completion::TimedOut && self.op(a).end < self.op(b).start;
         self.in_program(a, b) || model == Model::Linearizable && in_time
     }
 

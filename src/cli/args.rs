@@ -84,9 +84,11 @@ pub enum Command {
     Check {
         /// A history: Jepsen EDN, a Jepsen log, CSV, JSON lines, or text such as `A: W(x)1@0..3; B: R(x)0@5..8`
         file: String,
-        /// Print one JSON object, with `true`, `false` or `null` (not decided) for each model
+        /// Print one JSON object, with `true`, `false` or `null` (not decided) for each model. Notes go to stderr
         #[arg(long)]
         json: bool,
+        #[command(flatten)]
+        assumptions: super::check::AssumptionArgs,
     },
     /// Print the licences of Faultline and of the libraries and fonts that it includes
     #[command(alias = "licenses")]

@@ -42,8 +42,9 @@ pub fn main() -> ExitCode {
             }
             Err(message) => Err(message),
         },
-        Command::Check { file, json } => match check::check(&file, json) {
-            Ok((text, code)) => {
+        Command::Check { file, json, assumptions } => match check::check(&file, json, &assumptions.into()) {
+            Ok(check::Output { text, notes, code }) => {
+                notes.iter().for_each(|note| eprintln!("{note}"));
                 print(text);
                 return ExitCode::from(code);
             }

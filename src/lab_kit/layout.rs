@@ -58,6 +58,8 @@ pub struct LabLayout {
     pub(super) state_id: usize,
     /// The part of a link that names the mode.
     pub(super) mode_query: String,
+    /// Why the run cannot be shared as a link, if so.
+    pub(super) no_link: Option<&'static str>,
     pub(super) brought: BroughtControls,
     pub(super) site: Site,
     pub(super) copied: UseStateHandle<CopyStatus>,
@@ -116,6 +118,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         has_moved,
         state_id: Rc::as_ptr(state) as usize,
         mode_query: state.mode_query(),
+        no_link: None,
         brought: BroughtControls::new(session),
         site: use_site(),
         copied: use_state(CopyStatus::default),
@@ -154,6 +157,11 @@ impl LabLayout {
     /// Returns the layout with a goal's controls bound to `session`, which in a live run is the one at the playhead.
     pub fn with_controls_of<C: Config>(&self, session: &Session<C>) -> LabLayout {
         LabLayout { brought: BroughtControls::new(session), ..self.clone() }
+    }
+
+    /// Returns a layout whose Share tab gives `reason`, if there is one, in place of its links.
+    pub fn without_link(&self, reason: Option<&'static str>) -> LabLayout {
+        LabLayout { no_link: reason, ..self.clone() }
     }
 
     /// Renders a button that makes a move.

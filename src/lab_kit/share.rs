@@ -71,7 +71,7 @@ pub fn share_panel(
         present_callback(site, lab, move || query())
     };
     // The host of an embed controls the screen, and has embedded the lab already.
-    let teaching = (!embed::is_embedded()).then(|| {
+    let teaching = (!embed::is_embedded() && layout.no_link.is_none()).then(|| {
         group(TEACHING_GROUP, html! {
             <><button type="button" onclick={present}>{ PRESENT }</button><a class="button" href={builder}>{ EMBED }</a></>
         })
@@ -81,8 +81,8 @@ pub fn share_panel(
     html! {
         <div class="take">
             <div class="share-groups">
-                { group(RUN_GROUP, html! {
-                    <button type="button" name="link" onclick={link} class="primary">{ COPY_LINK }</button>
+                { group([RUN_GROUP[0], layout.no_link.unwrap_or(RUN_GROUP[1])], html! {
+                    <button type="button" name="link" onclick={link} class="primary" hidden={layout.no_link.is_some()}>{ COPY_LINK }</button>
                 }) }
                 { for teaching }
                 { group(NOTES_GROUP, html! {

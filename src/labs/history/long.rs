@@ -20,8 +20,8 @@ pub fn render(props: &SheetProps) -> Html {
 
 #[component]
 fn LongSheet(props: &SheetProps) -> Html {
-    let job = use_job(props.history.clone(), || Some(LongCheck::new(props.history.clone())));
-    job.offload.single(LinearizabilityTask(props.history.clone()));
+    let job = use_job(props.judged.clone(), || Some(LongCheck::new(props.judged.clone())));
+    job.offload.single(LinearizabilityTask(props.judged.clone()));
     let is_shown = props.session.config.shows_verdicts && !props.is_asking;
     let sheet = SheetProps {
         assessment: job.output.filter(|_| job.is_settled && is_shown),

@@ -3,11 +3,13 @@
 //!
 //! `settings` maps the configuration to the query string, `edit` changes a history, and `view_model` lays it out.
 //! `svg` draws it, `sheet` adds the input and the verdicts, and `view` is the page. The lazily loaded chunks are `tabs`,
-//! `exam` (generated questions), `opener` (files and samples) and `long` (the search in a long history).
+//! `exam` (generated questions), `opener` with `file_panel` (files and samples) and `long` (the search in a long
+//! history).
 
 mod challenge;
 mod edit;
 mod exam;
+mod file_panel;
 mod inspector;
 mod long;
 mod opener;
@@ -51,7 +53,8 @@ impl LabSpec for HistoryConfig {
 
     fn picture(&self, props: &StaticViewProps) -> Html {
         let history = view_model::drawn(&self.history);
-        let assessment = self.shows_verdicts.then(|| assess(&history, self.model, QUICK_BUDGET));
+        let assessment =
+            self.shows_verdicts.then(|| assess(view_model::judged(&self.history, &history), self.model, QUICK_BUDGET));
         let (assessment, is_narrow) = (assessment.as_ref(), props.viewport.is_narrow);
         let window = Window::initial(&history, assessment, is_narrow);
         svg::render(&Scene::new(&history, assessment, window, is_narrow, false), &svg::Interaction::default())

@@ -6,10 +6,11 @@ use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::file_panel::interpret;
 use super::settings::HistoryConfig;
 use crate::lab_kit::editor_controls::action_button;
 use crate::platform::browser;
-use crate::platform::file_import::history::{self, BYTES_MAX, ImportedHistory, TOO_LARGE};
+use crate::platform::file_import::history::{BYTES_MAX, Choices, TOO_LARGE};
 use crate::platform::file_import::read_bytes;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{error_message, hint};
@@ -65,8 +66,8 @@ pub fn render(props: &OpenerProps) -> Html {
     html! { <Opener ..props.clone() /> }
 }
 
-fn config(history: History, origin: &str) -> HistoryConfig {
-    HistoryConfig { origin: Some(origin.into()), ..HistoryConfig::of(history, Model::Linearizable) }
+fn config(history: History, origin: &'static str) -> HistoryConfig {
+    HistoryConfig { origin: Some(origin), ..HistoryConfig::of(history, Model::Linearizable) }
 }
 
 async fn open(file: &File) -> Result<HistoryConfig, String> {
@@ -74,12 +75,9 @@ async fn open(file: &File) -> Result<HistoryConfig, String> {
         return Err(TOO_LARGE.to_owned());
     }
     let bytes = read_bytes(file).await.map_err(|_| "the browser could not read it; choose it again")?;
-    let ImportedHistory { history, format, n_left_out } = history::read(&bytes).map_err(|error| error.to_string())?;
-    let left_out = match n_left_out {
-        0 => String::new(),
-        n => format!(" Operations left out because they failed or returned nothing: {n}."),
-    };
-    Ok(config(history, &format!("{}, read as {format}.{left_out}", file.name())))
+    let mut config = HistoryConfig::default();
+    config.set_file(interpret(file.name(), bytes.into(), Choices::default()).await?);
+    Ok(config)
 }
 
 #[component]

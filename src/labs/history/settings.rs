@@ -12,6 +12,7 @@ use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
     state_row,
 };
+use crate::platform::file_import::history::{self as history_file, ImportedHistory};
 use crate::platform::query::{self, QUERY_MAX, truncate};
 use crate::platform::query_values::{Choices, parse_builtin};
 
@@ -28,6 +29,15 @@ const MODELS: Choices<Model> = &{
     choices
 };
 
+/// A file, and what was read from it.
+#[derive(Debug, PartialEq, Eq)]
+pub struct OpenedFile {
+    pub name: String,
+    pub bytes: Rc<[u8]>,
+    pub choices: history_file::Choices,
+    pub imported: ImportedHistory,
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct HistoryConfig {
     pub history: Rc<History>,
@@ -38,8 +48,10 @@ pub struct HistoryConfig {
     pub exam: u32,
     /// The id of the lab whose run the history is, or empty.
     pub from: String,
-    /// What is known about the file or sample that the history came from. It is not part of the URL.
-    pub origin: Option<Rc<str>>,
+    /// What is known about the sample that the history is. It is not part of the URL.
+    pub origin: Option<&'static str>,
+    /// The file that the history came from. It is not part of the URL.
+    pub file: Option<Rc<OpenedFile>>,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
@@ -53,12 +65,18 @@ impl Default for HistoryConfig {
 impl HistoryConfig {
     pub fn of(history: History, model: Model) -> HistoryConfig {
         let (history, from) = (history.into(), String::new());
-        HistoryConfig { history, model, shows_verdicts: true, exam: 0, from, origin: None, trace: None }
+        HistoryConfig { history, model, shows_verdicts: true, exam: 0, from, origin: None, file: None, trace: None }
     }
 
     /// Replaces the history with one that is no longer that of a file or a run.
     pub fn set_history(&mut self, history: Rc<History>) {
-        (self.history, self.origin, self.from) = (history, None, String::new());
+        (self.history, self.origin, self.file, self.from) = (history, None, None, String::new());
+    }
+
+    /// Replaces the history with that of a file.
+    pub fn set_file(&mut self, file: Rc<OpenedFile>) {
+        self.set_history(file.imported.history.clone());
+        self.file = Some(file);
     }
 }
 
@@ -75,7 +93,13 @@ pub fn parse_history(text: &str) -> Result<History, String> {
     if text == UNLINKABLE {
         return Err(strings::UNLINKABLE.to_owned());
     }
-    let history = text.parse::<History>().map_err(|error| error.message)?;
+    let is_file = || {
+        text.trim_start().starts_with(['{', '['])
+            || [":invoke", "start,", "start;", "start\t"].iter().any(|it| text.contains(it))
+    };
+    let history = text
+        .parse::<History>()
+        .map_err(|error| if is_file() { strings::LOOKS_LIKE_A_FILE.to_owned() } else { error.message })?;
     notation(&history, ";").map(|_| history).ok_or_else(|| strings::TOO_LONG_FOR_TEXT.to_owned())
 }
 
@@ -143,6 +167,19 @@ mod tests {
             model: expected linearizable, sequential, causal, pram, ryw, mr, not `strong`; used linearizable instead
             exam: expected a whole number from 0 to 9999999, not `-1`; used 0 instead"#]],
         );
+    }
+
+    #[test]
+    fn a_pasted_file_is_pointed_to_the_opener() {
+        for text in ["{:process 0, :type :invoke, :f :read}", "0\t:invoke\t:read\tnil", "client,op,value,start,end"] {
+            assert_eq!(parse_history(text).unwrap_err(), strings::LOOKS_LIKE_A_FILE);
+        }
+    }
+
+    #[test]
+    fn a_key_that_is_not_a_word_fits_a_link() {
+        let config = HistoryConfig::of(parse_builtin("A: W(\"user:1\")\"a b\""), Model::Linearizable);
+        assert_eq!(HistoryConfig::from_query(&config.to_query()), (config, Vec::new()));
     }
 
     #[test]

@@ -24,6 +24,8 @@ pub struct SheetProps {
     pub session: Session<HistoryConfig>,
     /// The history as it is drawn.
     pub history: Rc<History>,
+    /// The history as it is checked.
+    pub judged: Rc<History>,
     /// `None` while the verdicts are hidden or unknown.
     pub assessment: Option<Rc<Assessment>>,
     /// The caption if there is no assessment.
@@ -115,7 +117,7 @@ pub fn Sheet(props: &SheetProps) -> Html {
                     { overview }
                     { if history.is_long() { placeholder() } else { results::witness(history, assessment) } }
                 </div>
-                { results::caption(history, assessment, session.config.model, props.status) }
+                { results::caption(&props.judged, assessment, session.config.model, props.status) }
                 { results::hierarchy(assessment, session.config.model, (!is_asking).then_some(on_model)) }
                 { inspector(history, selected, on_edit.as_ref()) }
             </div>

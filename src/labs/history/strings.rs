@@ -12,13 +12,17 @@ pub const RESET: &str = "Start again";
 
 pub const HISTORY_LABEL: &str = "History as text";
 pub const HISTORY_HINT: &str =
-    "W(x)1 · R(x)0 · CAS(x)0>1 · CAS(x)0>1! failed · W(x)1? timed out · @2..5 times (optional)";
+    "W(x)1 · R(x)0 · CAS(x)0>1 · CAS(x)0>1! failed · W(x)1? timed out · @2..5 times (optional) · init 5 initial value";
 pub const MODEL_LABEL: &str = "Consistency model";
 pub const VERDICTS_LABEL: &str = "Show the verdicts";
 
 pub const UNLINKABLE: &str = "the history came from a file that does not fit a link, so open that file again";
 pub const TOO_LONG_FOR_TEXT: &str = "text and links hold up to 200 operations; open a longer history as a file";
 pub const NO_NOTATION: &str = "This history cannot be shown as text or shared as a link. Share its file instead.";
+pub const NO_LINK: &str = "This history does not fit a link. Send its file instead.";
+pub const LOOKS_LIKE_A_FILE: &str = "this looks like a log or a table; save it as a file, and choose “Open a history”";
+const EQUAL_TIMES: &str = "Some operations have equal times. They are drawn one after another, but only each client’s \
+                           own order is known.";
 pub const KEYS: &str = "Left and right arrows move an operation; with Shift they move only its end. Up and down arrows \
                         change its client. Enter selects it, and then changes its value. Delete removes it.";
 
@@ -91,9 +95,12 @@ static MODEL_TEXTS: [ModelText; 6] = [
 pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'static str, String) {
     let text = model_text(model);
     let (verdict, reason) = match (assessment.verdict(model), &assessment.evidence) {
-        (Verdict::Allowed, _) if history.ops.is_empty() => (text.verdicts[0], "There are no operations to explain."),
+        (Verdict::Allowed, _) if history.ops.is_empty() => ("Nothing to check.", "There are no operations."),
         (Verdict::Allowed, evidence) if *evidence == Evidence::None || assessment.model != model => {
             (text.verdicts[0], "This follows from a stronger model.")
+        }
+        (Verdict::Allowed, _) if model == Model::Linearizable && history.has_instantaneous_ops() => {
+            (text.verdicts[0], EQUAL_TIMES)
         }
         (Verdict::Allowed, _) => (text.verdicts[0], text.witness),
         (Verdict::Forbidden, _) => (text.verdicts[1], assessment.conflict().map_or("", |it| &it.sentence)),

@@ -55,8 +55,12 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
 pub fn render_tabs(props: &HistoryTabProps) -> Html {
     // Histories that do not fit a link all have the same query.
     let memo_key = format!("{} {:p}", props.session.memo_key(), props.session.config.history);
-    props.layout.render_tabs(props, &TABS, &memo_key, |props| {
-        props.session.config.to_permalink_query(&fingerprint(&props.session.config))
+    let no_link = notation(&props.session.config.history, ";").is_none().then_some(strings::NO_LINK);
+    props.layout.without_link(no_link).render_tabs(props, &TABS, &memo_key, |props| {
+        let config = &props.session.config;
+        // A link without its history must not claim to replay it.
+        notation(&config.history, ";")
+            .map_or_else(|| config.to_query(), |_| config.to_permalink_query(&fingerprint(config)))
     })
 }
 
@@ -104,7 +108,7 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
     let times = if config.history.is_timed { "Remove the times" } else { "Use the times as drawn" };
     let clear = replace(|_| History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) });
     let origin = match (&config.origin, content::lab(&config.from)) {
-        (Some(origin), _) => hint(origin.to_string()),
+        (Some(origin), _) => hint(*origin),
         (None, Some(lab)) => {
             let back = match can_go_back {
                 true => action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back()))),

@@ -4,6 +4,7 @@ use faultline_model::consistency::{QUICK_BUDGET, assess_short};
 use web_sys::File;
 use yew::prelude::*;
 
+use super::file_panel::{self, FilePanelProps};
 use super::opener::{self, OpenerProps};
 use super::settings::HistoryConfig;
 use super::sheet::{Sheet, SheetProps};
@@ -23,6 +24,7 @@ lazy_view! { static LAZY_PLAY: HistoryTabProps = history_tabs::history_play(tabs
 lazy_view! { static LAZY_NOTATION: HistoryTabProps = history_tabs::history_notation(tabs::render_notation); }
 lazy_view! { static LAZY_LONG: SheetProps = history_long::history_long(long::render); }
 lazy_view! { static LAZY_OPENER: OpenerProps = history_files::history_files(opener::render); }
+lazy_view! { static LAZY_FILE: FilePanelProps = history_files::history_file_panel(file_panel::render); }
 lazy_view! { static LAZY_EXAM: u32 => Question<HistoryConfig> = history_exam::history_exam(exam::question); }
 
 /// The lab's root component.
@@ -34,8 +36,9 @@ pub fn HistoryLab() -> Html {
     let config = exam.open.as_ref().map_or(&session.config, |question| &question.scene);
     let is_asking = layout.is_asking() || exam.is_asking;
     let history = (*use_memo(config.history.clone(), view_model::drawn)).clone();
+    let judged = view_model::judged(&config.history, &history).clone();
     let is_judged = config.shows_verdicts && !is_asking && !history.is_long();
-    let assessment = use_memo((history.clone(), config.model, is_judged), |(history, model, is_judged)| {
+    let assessment = use_memo((judged.clone(), config.model, is_judged), |(history, model, is_judged)| {
         is_judged.then(|| assess_short(history, *model, QUICK_BUDGET).into())
     });
     // `Some` while the panel for opening a history is shown, with the file that was dropped.
@@ -43,6 +46,7 @@ pub fn HistoryLab() -> Html {
     let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
     let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
     let (long, opener) = (use_lazy_if(&LAZY_LONG, history.is_long()), use_lazy_if(&LAZY_OPENER, opening.is_some()));
+    let file_panel = use_lazy_if(&LAZY_FILE, config.file.is_some());
 
     let on_open = (!embed::has_locks()).then(|| {
         let opening = opening.setter();
@@ -75,6 +79,7 @@ pub fn HistoryLab() -> Html {
             on_open.as_ref().map(|it| it.reform(|()| None)),
         ),
         history,
+        judged,
     };
     let ondrop = Callback::from(move |event: DragEvent| {
         event.prevent_default();
@@ -96,12 +101,15 @@ pub fn HistoryLab() -> Html {
             <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source) }</div>
         </>
     };
+    let file = config.file.clone().filter(|_| !is_asking);
+    let file =
+        file.map_or_else(placeholder, |file| file_panel.render(&FilePanelProps { session: session.clone(), file }));
     let page = PageSlots {
         class: "history editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
         stage,
-        play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),
+        play: exam.panel.clone().unwrap_or_else(|| html! { <><div>{ file }</div>{ play.render(&props) }</> }),
         controls,
         below: tabs.render(&props),
         ..PageSlots::default()

@@ -19,7 +19,7 @@ pub fn last_tick(history: &History) -> u32 {
     history.end().next_multiple_of(TICK_STEP).max(2 * TICK_STEP)
 }
 
-/// Returns the history with the times at which it is drawn. Its verdicts are the same.
+/// Returns the history with the times at which it is drawn.
 pub fn drawn(original: &Rc<History>) -> Rc<History> {
     let (mut history, n) = (History::clone(original), original.ops.len());
     if !history.is_timed {
@@ -29,6 +29,8 @@ pub fn drawn(original: &Rc<History>) -> Rc<History> {
             let start = previous.map_or(0, |previous| previous.end + 1);
             (history.ops[op].start, history.ops[op].end) = (start, start + 3);
         }
+    } else if history.has_instantaneous_ops() {
+        history.spread();
     } else if history.is_long() || history.end() > (4 * n as u32).next_multiple_of(TICK_STEP).max(UNSCROLLED_MAX) {
         history.compact();
     }
@@ -39,6 +41,11 @@ pub fn drawn(original: &Rc<History>) -> Rc<History> {
         op.end = if op.end > op.start { op.end } else { next.unwrap_or(u32::MAX).min(op.start + 3) };
     }
     if history == **original { original.clone() } else { history.into() }
+}
+
+/// Returns the history to check: the drawn one, unless drawing has had to order operations with equal times.
+pub fn judged<'a>(original: &'a Rc<History>, drawn: &'a Rc<History>) -> &'a Rc<History> {
+    if original.has_instantaneous_ops() { original } else { drawn }
 }
 
 /// The ticks in view.
@@ -176,7 +183,11 @@ impl<'a> Scene<'a> {
             pitch,
             bar: (pitch - if history.is_long() || pitch < 44 { 4 } else { 16 }).min(if is_narrow { 32 } else { 38 }),
         };
-        let points = orders.iter().map(with_points).collect();
+        // Operations with equal times are drawn in one order, and may take effect in another.
+        let is_on_bar = |&(op, at): &(usize, u64)| {
+            history.ops[op].is_timed_out() || at <= u64::from(history.ops[op].end) * POINTS_PER_TICK
+        };
+        let points = orders.iter().map(with_points).filter(|points: &Vec<_>| points.iter().all(is_on_bar)).collect();
         Scene { history, assessment, geometry, rows, shown, points, is_narrow, is_interactive }
     }
 
@@ -239,6 +250,20 @@ mod tests {
         assert_eq!(text("A: W(x)1?@1.. R(x)1@3..20"), "A: W(x)1?@1..3 R(x)1@3..20");
         assert_eq!(text("A: W(x)1@100..186; B: R(x)1@190..191"), "A: W(x)1@0..2; B: R(x)1@3..5");
         assert_eq!(text("A: W(x)1 R(x)1; B: R(x)0"), "A: W(x)1@0..3 R(x)1@4..7; B: R(x)0@0..3");
+    }
+
+    #[test]
+    fn operations_at_one_instant_get_bars_but_are_judged_as_concurrent() {
+        let original: Rc<History> =
+            Rc::new("A: W(x)1@5..5 W(x)2@5..5 W(x)3@5..5; B: R(x)0@5..5 R(x)0@5..5 R(x)0@5..5".parse().unwrap());
+        let history = drawn(&original);
+        let assessment = assess(judged(&original, &history), Model::Linearizable, QUICK_BUDGET);
+        assert!(history.ops.iter().all(|op| op.start < op.end) && assessment.conflict().is_none());
+        assert!(
+            Scene::new(&history, Some(&assessment), Window::initial(&history, None, false), false, true)
+                .points
+                .is_empty()
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
 // The consistency models lab.
+import { readFileSync } from "node:fs";
 import { openLab } from "../pages/lab.js";
 import { expect, STILL, test } from "../support/faultline.js";
 
@@ -32,6 +33,38 @@ test("a file and a long sample are checked, and a bad file is explained", async 
   await lab.button("Open a history").click();
   await lab.button("5,000 generated operations").click();
   await expect(lab.button("First violation")).toBeVisible();
+});
+
+async function openFile(page, lab, name, text) {
+  await lab.button("Open a history").click();
+  const buffer = text ? Buffer.from(text) : readFileSync(new URL(`../../histories/${name}`, import.meta.url));
+  await page.getByLabel("Choose a file").setInputFiles({ name, mimeType: "text/plain", buffer });
+}
+
+test("the assumptions that decide a file's verdict are stated and can be changed", async ({ page }) => {
+  const lab = await openLab(page, "history", "model=causal");
+  const panel = page.getByRole("region", { name: "How the file was read" });
+  await openFile(page, lab, "lost-write-reads-nil.edn");
+  await expect(lab.caption).toContainText("Not linearizable.");
+  await expect(panel).toContainText("The verdict depends on how nil is read");
+  await panel.getByLabel("Ignore reads of nil").check();
+  await expect(lab.caption).toContainText(/^Linearizable\./);
+  await openFile(page, lab, "starts-at-zero.txt");
+  await expect(panel).toContainText("on 1 key as Jepsen log. Keys start as 0.");
+  await expect(lab.caption).toContainText(/^Linearizable\./);
+  await panel.getByLabel("Initial value of every key").fill("nil");
+  await page.keyboard.press("Enter");
+  await expect(lab.caption).toContainText("Not linearizable.");
+});
+
+test("Share offers no link for a history that does not fit one", async ({ page }) => {
+  const lab = await openLab(page, "history", "model=causal");
+  const rows = Array.from({ length: 201 }, (_, at) => `a,write,${at},${at},${at}`);
+  await openFile(page, lab, "long.csv", ["client,op,value,start,end", ...rows].join("\n"));
+  await expect(lab.caption).toContainText(/^Linearizable\./);
+  await lab.tabs.open("Share");
+  await expect(page.getByText("This history does not fit a link.")).toBeVisible();
+  await expect(lab.button("Copy link")).toBeHidden();
 });
 
 for (const id of ["quorum", "single_leader", "multi_leader", "cap", "raft", "families"]) {

@@ -1,11 +1,12 @@
-//! Jepsen's histories: EDN maps, on their own or in one vector or list, and the lines of its text log.
+//! Jepsen's histories: EDN maps, on their own or in one vector or list.
 
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 use faultline_model::consistency::ParseError;
 
-use super::events::{Dialect, Event, Pairing};
-use super::{Datum, ImportedHistory, LineCounter, error};
+use super::events::{Event, Pairing};
+use super::recording::Recording;
+use super::{Datum, LineCounter, error};
 
 /// The deepest nesting that an operation needs: `[key [expected new]]`.
 const DEPTH_MAX: usize = 2;
@@ -26,9 +27,9 @@ pub fn starts_with_record(text: &str) -> bool {
 }
 
 /// Reads the entries one at a time, so that each has a line number.
-pub fn read(text: &str) -> Result<ImportedHistory, ParseError> {
-    let (mut pairing, mut lines, mut rest) =
-        (Pairing::new(Dialect::Knossos), LineCounter::new(text), skip_blanks(text));
+pub fn read(text: &str) -> Result<Recording, ParseError> {
+    let text = &simplify(text);
+    let (mut pairing, mut lines, mut rest) = (Pairing::default(), LineCounter::new(text), skip_blanks(text));
     let mut closer = [('[', ']'), ('(', ')')].into_iter().find(|(opener, _)| rest.starts_with(*opener)).map(|it| it.1);
     rest = &rest[usize::from(closer.is_some())..];
     loop {
@@ -40,7 +41,7 @@ pub fn read(text: &str) -> Result<ImportedHistory, ParseError> {
             return pairing.finish("Jepsen EDN");
         } else {
             let (entry, after) = edn::read(rest).map_err(|cause| syntax_error(line, &cause))?;
-            pairing.add(line, &event(&entry))?;
+            pairing.add(line, event(&entry))?;
             rest = after;
         }
     }
@@ -59,12 +60,18 @@ fn syntax_error(first_line: u32, cause: &Error) -> ParseError {
 }
 
 fn event(entry: &Edn) -> Event {
-    let entry = if let Edn::Tagged(_, inner) = entry { inner } else { entry };
-    let field = |name: &'static str| match entry {
-        Edn::Map(fields) => fields.get(&Edn::Key(name.into())).map_or(Datum::Nil, |value| datum(value, 0)),
-        _ => Datum::Nil,
-    };
-    Event { process: field("process"), stage: field("type"), function: field("f"), value: field("value") }
+    let (mut event, entry) = (Event::default(), if let Edn::Tagged(_, inner) = entry { inner } else { entry });
+    if let Edn::Map(fields) = entry {
+        for (name, value) in fields {
+            event.set(datum(name, DEPTH_MAX).text().unwrap_or("?"), datum(value, 0), || flatten(value));
+        }
+    }
+    event
+}
+
+/// Reads the first value of a text, and returns it with the rest.
+pub fn read_value(text: &str) -> Option<(Datum, &str)> {
+    edn::read(text).ok().map(|(value, rest)| (datum(&value, 0), rest))
 }
 
 fn datum(value: &Edn, depth: usize) -> Datum {
@@ -72,7 +79,11 @@ fn datum(value: &Edn, depth: usize) -> Datum {
         Edn::Nil => Datum::Nil,
         Edn::Key(text) | Edn::Symbol(text) | Edn::Str(text) => Datum::Atom(text.to_string()),
         Edn::Int(number) => Datum::Atom(number.to_string()),
+        Edn::Double(number) => Datum::Atom(number.to_string()),
         Edn::Bool(flag) => Datum::Atom(flag.to_string()),
+        Edn::Char(character) => Datum::Atom(character.to_string()),
+        // Such as `#uuid "…"`.
+        Edn::Tagged(_, inner) if matches!(**inner, Edn::Str(_)) => datum(inner, depth),
         Edn::Vector(items) | Edn::List(items) if depth < DEPTH_MAX => {
             Datum::List(items.iter().map(|item| datum(item, depth + 1)).collect())
         }
@@ -80,32 +91,66 @@ fn datum(value: &Edn, depth: usize) -> Datum {
     }
 }
 
-/// Reads a text log, or returns `None` if no line is an entry. Other lines are log messages, and are skipped.
-///
-/// ```text
-/// INFO  jepsen.util - 3   :invoke   :cas   [1 2]
-/// ```
-pub fn read_log(text: &str) -> Option<Result<ImportedHistory, ParseError>> {
-    let mut entries = (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, log_entry(text)?))).peekable();
-    entries.peek()?;
-    let mut pairing = Pairing::new(Dialect::Porcupine);
-    let added = entries.try_for_each(|(line, (process, rest))| {
-        let incomplete = |_| error(line, "this entry is incomplete; it needs a type, an operation and a value");
-        let (stage, rest) = edn::read(rest).map_err(incomplete)?;
-        let (function, rest) = edn::read(rest).map_err(incomplete)?;
-        let (value, _) = edn::read(rest).map_err(incomplete)?;
-        let [stage, function, value] = [stage, function, value].map(|it| datum(&it, 0));
-        pairing.add(line, &Event { process: Datum::Atom(process.to_owned()), stage, function, value })
-    });
-    Some(added.and_then(|()| pairing.finish("Jepsen log")))
+/// Lists the words and numbers in a value of any shape.
+fn flatten(value: &Edn) -> String {
+    let parts: Vec<String> = match value {
+        Edn::Vector(items) | Edn::List(items) => items.iter().map(flatten).collect(),
+        Edn::Set(items) => items.iter().map(flatten).collect(),
+        Edn::Map(fields) => fields.iter().flat_map(|(name, value)| [flatten(name), flatten(value)]).collect(),
+        Edn::Tagged(_, inner) => vec![flatten(inner)],
+        _ => return datum(value, DEPTH_MAX).text().unwrap_or_default().to_owned(),
+    };
+    parts.join(" ")
 }
 
-/// Splits a log line into its process number and the rest.
-fn log_entry(line: &str) -> Option<(&str, &str)> {
-    let message = line.split_once("jepsen.util").map_or(line, |(_, message)| message);
-    let (process, rest) = message.trim_start_matches([' ', '\t', '-', ':']).split_once([' ', '\t'])?;
-    let keyword = rest.trim_start().strip_prefix(':')?;
-    // The notation's `1 : W(x)1` looks similar.
-    let is_entry = keyword.starts_with(char::is_lowercase) && !keyword.split_whitespace().next()?.contains('(');
-    (is_entry && process.bytes().all(|byte| byte.is_ascii_digit())).then_some((process, rest))
+/// Rewrites the valid EDN that the parser lacks: the escapes `\u00e9`, `\b` and `\f`, and numbers such as `1N` and
+/// `1.5M` or beyond 64 bits. Lines keep their numbers.
+pub fn simplify(mut text: &str) -> String {
+    let is_boundary = |c: char| c.is_whitespace() || ",;\"\\()[]{}".contains(c);
+    let mut simple = String::with_capacity(text.len());
+    while let Some(first) = text.chars().next() {
+        let length = match first {
+            '"' => {
+                text = copy_string(text, &mut simple);
+                continue;
+            }
+            ';' => text.find('\n').unwrap_or(text.len()),
+            '\\' => text.chars().take(2).map(char::len_utf8).sum(),
+            _ if is_boundary(first) => first.len_utf8(),
+            _ => text.find(is_boundary).unwrap_or(text.len()),
+        };
+        let token;
+        (token, text) = text.split_at(length);
+        let number = token.strip_suffix(['N', 'M']).unwrap_or(token);
+        let digits = number.strip_prefix(['-', '+']).unwrap_or(number);
+        let is_number = digits.starts_with(|c: char| c.is_ascii_digit())
+            && digits.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.'));
+        match is_number {
+            true if !number.contains('.') && number.parse::<i64>().is_err() => simple.extend(["\"", number, "\""]),
+            true => simple.push_str(number),
+            false => simple.push_str(token),
+        }
+    }
+    simple
+}
+
+/// Copies the string at the start of `text` with the escapes that the parser lacks decoded, and returns the rest.
+fn copy_string<'a>(text: &'a str, simple: &mut String) -> &'a str {
+    let mut is_escaped = false;
+    let is_end = |&(_, c): &(usize, char)| {
+        let is_end = c == '"' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
+        is_end
+    };
+    let end = text.char_indices().skip(1).find(is_end).map_or(text.len(), |(at, _)| at + 1);
+    let (string, rest) = text.split_at(end);
+    // EDN's escapes are those of JSON.
+    let has_rare_escape = ["\\u", "\\b", "\\f", "\\/"].iter().any(|escape| string.contains(escape));
+    match has_rare_escape.then(|| serde_json::from_str::<String>(string).ok()).flatten() {
+        Some(decoded) => {
+            simple.extend(["\"", &decoded.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"), "\""]);
+        }
+        None => simple.push_str(string),
+    }
+    rest
 }

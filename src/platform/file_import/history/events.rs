@@ -1,127 +1,212 @@
-//! Pairs the invocations and completions of a Jepsen history. Their order in the file is their order in time.
+//! Pairs the invocations and completions of a Jepsen history. Their order in the file is their order in time, unless
+//! their own times show that several logs were joined.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_model::consistency::{Completion, History, OPS_MAX, Op, OpKind, ParseError, Record};
+use faultline_model::consistency::{Completion, Op, OpKind, ParseError, Record, Time};
 
-use super::{Datum, ImportedHistory, NIL, client_name, error, parse_kind};
+use super::recording::Recording;
+use super::{DEFAULT_KEY, Datum, client_name, error, parse_kind};
+use crate::platform::query::truncate;
 
-/// The conventions of the checker that a format was written for.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Dialect {
-    Knossos,
-    Porcupine,
-}
+const NOT_A_REGISTER: &str = "the value is not that of a register; use a number or a word, or `[key value]`";
 
 /// One entry of a history.
+#[derive(Default)]
 pub struct Event {
     pub process: Datum,
     /// `invoke`, `ok`, `fail` or `info`.
     pub stage: Datum,
     pub function: Datum,
+    pub key: Datum,
     pub value: Datum,
+    /// The reason for a failure, as text.
+    pub reason: Option<String>,
+    pub time: Option<Time>,
+    /// The names of the other fields.
+    pub unused: Vec<String>,
 }
 
+impl Event {
+    /// Stores a field of an EDN or JSON entry. `as_text` formats a value of any shape.
+    pub fn set(&mut self, name: &str, value: Datum, as_text: impl FnOnce() -> String) {
+        match name {
+            "process" => self.process = value,
+            "type" => self.stage = value,
+            "f" => self.function = value,
+            "key" => self.key = if let Datum::List(_) | Datum::Other = value { Datum::Atom(as_text()) } else { value },
+            "value" => self.value = value,
+            "error" if value == Datum::Nil => {}
+            "error" => self.reason = Some(as_text()),
+            "time" => self.time = value.text().and_then(Time::parse),
+            _ => self.unused.push(name.to_owned()),
+        }
+    }
+}
+
+/// An event with its line, and its position among the events.
+struct Placed {
+    line: u32,
+    position: u32,
+    event: Event,
+}
+
+/// An operation's invocation, and its completion if it has one.
+struct Call {
+    client: String,
+    kind: OpKind,
+    invoked: Placed,
+    completed: Option<Placed>,
+}
+
+#[derive(Default)]
 pub struct Pairing {
-    dialect: Dialect,
-    /// Each operation, and whether it says anything about its register.
-    records: Vec<(Record, bool)>,
+    calls: Vec<Call>,
     /// Each client's operation in progress.
     open: BTreeMap<String, usize>,
-    n_events: u32,
-    n_kept: usize,
+    unused: BTreeSet<String>,
+    /// The line, client and time of each event.
+    sequence: Vec<(u32, String, Option<Time>)>,
 }
 
-const NOT_A_REGISTER: &str = "the value is not that of a register; use a number or a word, or `[key value]`";
-
 impl Pairing {
-    pub fn new(dialect: Dialect) -> Pairing {
-        Pairing { dialect, records: Vec::new(), open: BTreeMap::new(), n_events: 0, n_kept: 0 }
-    }
-
-    pub fn add(&mut self, line: u32, event: &Event) -> Result<(), ParseError> {
-        self.n_events += 1;
-        self.pair(line, event).map_err(|message| error(line, message))?;
-        if self.n_kept > OPS_MAX { Err(ParseError::too_long(line)) } else { Ok(()) }
-    }
-
-    fn pair(&mut self, line: u32, event: &Event) -> Result<(), String> {
-        let (Datum::Atom(process), Datum::Atom(stage)) = (&event.process, &event.stage) else {
-            return Err("each entry needs a `process` and a `type`".to_owned());
+    pub fn add(&mut self, line: u32, mut event: Event) -> Result<(), ParseError> {
+        let (Datum::Atom(process), Datum::Atom(stage)) = (event.process.clone(), event.stage.clone()) else {
+            return Err(error(line, "each entry needs a `process` and a `type`"));
         };
         if process == "nemesis" {
             return Ok(());
         }
-        let (client, now) = (client_name(process), self.n_events.into());
-        let kind = parse_kind(event.function.text().unwrap_or_default())?;
-        let (key, value) = split_key(kind, &event.value);
-        if stage == "invoke" {
-            if let Some(open) = self.open.insert(client.clone(), self.records.len()) {
-                let line = self.records[open].0.op.line;
-                return Err(format!(
-                    "process {process} is still waiting for its operation on line {line}; add its completion"
-                ));
-            }
-            let op = Op { line, ..invocation(kind, key, value)? };
-            self.keep(kind != OpKind::Read, false);
-            self.records.push((Record { client, op, start: now, end: now }, kind != OpKind::Read));
-            return Ok(());
-        }
-        let Some(index) = self.open.remove(&client).filter(|index| self.records[*index].0.op.kind == kind) else {
-            return Err(format!("process {process} completes an operation that it did not start; add its `invoke`"));
-        };
-        let (is_knossos, (record, was_kept)) = (self.dialect == Dialect::Knossos, &mut self.records[index]);
-        let (completion, is_kept) = match stage.as_str() {
-            "ok" if kind == OpKind::Read => {
-                value.text().ok_or(NOT_A_REGISTER)?.clone_into(&mut record.op.value);
-                key.text().ok_or(NOT_A_REGISTER)?;
-                if let Datum::Atom(key) = key {
-                    record.op.key.clone_from(key);
+        let client = client_name(&process);
+        let kind = parse_kind(event.function.text().unwrap_or_default()).map_err(|message| error(line, message))?;
+        self.unused.extend(std::mem::take(&mut event.unused));
+        self.sequence.push((line, client.clone(), event.time));
+        let placed = Placed { line, position: self.sequence.len() as u32, event };
+        match stage.as_str() {
+            "invoke" => {
+                if let Some(open) = self.open.insert(client.clone(), self.calls.len()) {
+                    let waiting = self.calls[open].invoked.line;
+                    let message = format!(
+                        "process {process} is still waiting for its operation on line {waiting}; add its completion"
+                    );
+                    return Err(error(line, message));
                 }
-                (Completion::Ok, !(is_knossos && *value == Datum::Nil))
+                self.calls.push(Call { client, kind, invoked: placed, completed: None });
             }
-            "ok" => (Completion::Ok, true),
-            "fail" => (Completion::Failed, !is_knossos && kind == OpKind::Cas),
-            "info" => (Completion::TimedOut, kind != OpKind::Read),
-            _ => return Err("the type must be `invoke`, `ok`, `fail` or `info`".to_owned()),
-        };
-        (record.op.completion, record.end) = (completion, now);
-        let was_kept = std::mem::replace(was_kept, is_kept);
-        self.keep(is_kept, was_kept);
+            "ok" | "fail" | "info" => {
+                let Some(index) = self.open.remove(&client).filter(|index| self.calls[*index].kind == kind) else {
+                    let message =
+                        format!("process {process} completes an operation that it did not start; add its `invoke`");
+                    return Err(error(line, message));
+                };
+                self.calls[index].completed = Some(placed);
+            }
+            _ => return Err(error(line, "the type must be `invoke`, `ok`, `fail` or `info`")),
+        }
         Ok(())
     }
 
-    fn keep(&mut self, is_kept: bool, was_kept: bool) {
-        self.n_kept = self.n_kept + usize::from(is_kept) - usize::from(was_kept);
+    pub fn finish(mut self, format: &'static str) -> Result<Recording, ParseError> {
+        let (mut recording, mut first_altered) = (Recording::new(format), None);
+        for call in &self.calls {
+            let (op, is_altered) = call.op()?;
+            let (start, end) = (&call.invoked, call.completed.as_ref().unwrap_or(&call.invoked));
+            first_altered = first_altered.or(is_altered.then_some(end.line));
+            let times = start.event.time.zip(end.event.time).map(<[Time; 2]>::from);
+            let record =
+                Record { client: call.client.clone(), op, start: start.position.into(), end: end.position.into() };
+            recording.add(record, times, call.reason())?;
+        }
+        recording.resolve_nil();
+        let disorder = self.sequence.windows(2).find(|pair| pair[0].2.zip(pair[1].2).is_some_and(|(a, b)| a > b));
+        let disorder = disorder.map(|pair| [pair[0].0, pair[1].0]);
+        recording.prefers_times = disorder.filter(|_| self.has_usable_times()).map(|_| self.is_grouped_by_client());
+        if recording.prefers_times.is_none() && self.sequence.iter().any(|(.., time)| time.is_some()) {
+            self.unused.insert("time".to_owned());
+        }
+        recording.note_unused("Fields", self.unused.iter().map(|name| format!("`{}`", truncate(name))).collect());
+        recording.notes.extend(first_altered.map(|line| {
+            format!("Warning: the completion on line {line} has another key or value than its invocation, whose own were used.")
+        }));
+        recording.notes.extend(disorder.map(|[before, line]| {
+            format!("Warning: the file’s order contradicts `time`: line {line} is earlier than line {before}.")
+        }));
+        Ok(recording)
     }
 
-    pub fn finish(self, format: &'static str) -> Result<ImportedHistory, ParseError> {
-        let n_left_out = self.records.len() - self.n_kept;
-        let kept: Vec<Record> = self.records.into_iter().filter_map(|(it, is_kept)| is_kept.then_some(it)).collect();
-        let initial = if self.dialect == Dialect::Knossos { "0" } else { NIL };
-        Ok(ImportedHistory { history: History::from_records(&[], &kept, initial)?, format, n_left_out })
+    /// Returns whether every event has a time, and each client's times ascend.
+    fn has_usable_times(&self) -> bool {
+        let mut latest = BTreeMap::new();
+        self.sequence.iter().all(|(_, client, time)| time.is_some() && latest.insert(client, *time).flatten() <= *time)
+    }
+
+    /// Returns whether each client's events are adjacent, as in a file that joins one log for each.
+    fn is_grouped_by_client(&self) -> bool {
+        let mut seen = BTreeSet::new();
+        self.sequence.chunk_by(|a, b| a.1 == b.1).all(|run| seen.insert(&run[0].1))
     }
 }
 
-/// Splits the `[key value]` tuple of a test with independent keys. Otherwise the key is nil.
-fn split_key(kind: OpKind, value: &Datum) -> (&Datum, &Datum) {
-    if let Datum::List(items) = value
-        && let [key, inner] = &items[..]
-        && (kind != OpKind::Cas || matches!(inner, Datum::List(_)))
-    {
-        return (key, inner);
+impl Call {
+    /// Returns the operation, and whether its completion names another key or written value than its invocation.
+    fn op(&self) -> Result<(Op, bool), ParseError> {
+        let (Call { kind, invoked, .. }, completed) = (self, self.completed.as_ref());
+        let completion = match completed.and_then(|completed| completed.event.stage.text()) {
+            Some("ok") => Completion::Ok,
+            Some("fail") => Completion::Failed,
+            _ => Completion::TimedOut,
+        };
+        let (key, value) = split_key(*kind, &invoked.event);
+        // Only a successful completion is sure to repeat the value. Others may have a reason in its place.
+        let answer = completed.filter(|_| completion == Completion::Ok);
+        let (late_key, late_value) = answer.map(|answer| split_key(*kind, &answer.event)).unwrap_or_default();
+        let differs = |early: &Datum, late: &Datum| *early != Datum::Nil && *late != Datum::Nil && early != late;
+        let is_altered = differs(&key, &late_key) || *kind != OpKind::Read && differs(&value, &late_value);
+        let (value, line) = match answer {
+            Some(answer) if *kind == OpKind::Read || value == Datum::Nil => (late_value, answer.line),
+            _ if *kind == OpKind::Read => (Datum::Nil, invoked.line),
+            _ => (value, invoked.line),
+        };
+        let (expected, value) = match (kind, &value) {
+            (OpKind::Cas, Datum::List(pair)) if pair.len() == 2 => (pair[0].text(), pair[1].text()),
+            (OpKind::Cas, _) => return Err(error(line, "a `cas` needs two values, as in `[1 2]` or `[key [1 2]]`")),
+            _ => (Some(""), value.text()),
+        };
+        let key = [&key, &late_key].into_iter().find(|key| **key != Datum::Nil).map_or(Some(DEFAULT_KEY), Datum::text);
+        let [key, expected, value] =
+            [key, expected, value].map(|text| text.map(str::to_owned).ok_or_else(|| error(line, NOT_A_REGISTER)));
+        let op = Op {
+            kind: *kind,
+            key: key?,
+            expected: expected?,
+            value: value?,
+            completion,
+            line: invoked.line,
+            ..Op::default()
+        };
+        Ok((op, is_altered))
     }
-    (&Datum::Nil, value)
+
+    /// Returns the reason that a completion gives in its `error`, or in place of the two values of a CAS.
+    fn reason(&self) -> Option<&str> {
+        match &self.completed.as_ref()?.event {
+            Event { reason: Some(reason), .. } | Event { value: Datum::Atom(reason), .. } => Some(reason),
+            _ => None,
+        }
+    }
 }
 
-/// Creates an operation that counts as timed out until it completes.
-fn invocation(kind: OpKind, key: &Datum, value: &Datum) -> Result<Op, &'static str> {
-    let (expected, value) = match (kind, value) {
-        (OpKind::Cas, Datum::List(pair)) if pair.len() == 2 => (pair[0].text(), pair[1].text()),
-        (OpKind::Cas, _) => return Err("a `cas` needs two values, as in `[1 2]`"),
-        _ => (Some(""), value.text()),
+/// Returns an event's key, which is nil if it names none, and its value. A test with independent keys writes
+/// `[key value]`, and for a CAS `[key [old new]]` or `[key old new]`.
+fn split_key(kind: OpKind, Event { key, value, .. }: &Event) -> (Datum, Datum) {
+    let split = match (kind, value) {
+        (OpKind::Cas, Datum::List(items)) if items.len() == 3 => {
+            Some((items[0].clone(), Datum::List(items[1..].to_vec())))
+        }
+        (_, Datum::List(items)) if items.len() == 2 && (kind != OpKind::Cas || matches!(items[1], Datum::List(_))) => {
+            Some((items[0].clone(), items[1].clone()))
+        }
+        _ => None,
     };
-    let key = if *key == Datum::Nil { Some("x") } else { key.text() };
-    let [key, expected, value] = [key, expected, value].map(|text| text.map(str::to_owned).ok_or(NOT_A_REGISTER));
-    Ok(Op { kind, key: key?, expected: expected?, value: value?, completion: Completion::TimedOut, ..Op::default() })
+    split.filter(|(inner, _)| *key == Datum::Nil || inner == key).unwrap_or_else(|| (key.clone(), value.clone()))
 }

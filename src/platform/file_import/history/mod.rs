@@ -1,40 +1,43 @@
 //! Reads the history of some registers from a file, whose format is recognised by its content.
 //!
-//! | Format | Keys start as | A read of nil | `:fail` |
-//! |---|---|---|---|
-//! | Jepsen EDN or JSON, as Knossos reads it | 0 | says nothing | never happened |
-//! | Jepsen's text log, as Porcupine reads it | nil | saw nil | is a failed comparison for a CAS |
-//! | CSV or JSON lines, with a row per operation | nil | saw nil | is a failed comparison for a CAS |
-//! | The text notation | 0 | saw the initial value | |
+//! ```text
+//! bytes ──edn, log, json, csv──▶ Recording ──assumptions──▶ ImportedHistory
+//! ```
+//!
+//! A [`Recording`] has what the file says. What it leaves open, such as the initial value, is settled in
+//! [`assumptions`], in the same way for every format.
 
+mod assumptions;
+mod columns;
+mod csv;
 mod edn;
 mod events;
 mod json;
+mod log;
+mod recording;
 mod rows;
 #[cfg(test)]
 mod tests;
+mod times;
 
-use faultline_model::consistency::{History, OpKind, ParseError};
+use faultline_model::consistency::{OpKind, ParseError};
+use faultline_model::job;
 
 use super::{ImportBlocked, ImportOptions, encoding};
+use crate::platform::number::to_ascii;
+use crate::platform::query::truncate;
+pub use assumptions::{Assumptions, Change, Choices, Dependency, ImportedHistory, Interpretation};
+use recording::Recording;
 
 /// The largest file, in bytes.
 pub const BYTES_MAX: u64 = 5_000_000;
 /// The message for a larger one.
 pub const TOO_LARGE: &str = "the file is larger than 5 MB; split the history by key, or keep only its beginning";
 const NIL: &str = "nil";
+/// The key of a history that names none.
+const DEFAULT_KEY: &str = "x";
 
-/// A history from a file.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ImportedHistory {
-    pub history: History,
-    /// The name of the file's format.
-    pub format: &'static str,
-    /// The number of operations that had no effect and returned nothing.
-    pub n_left_out: usize,
-}
-
-/// A value in an EDN or JSON entry.
+/// A value in an entry, or a cell of a table.
 #[derive(Debug, Clone, Default, PartialEq)]
 enum Datum {
     #[default]
@@ -55,11 +58,19 @@ impl Datum {
     }
 }
 
-/// Reads a history in any supported format and encoding.
+/// Reads a history in any supported format and encoding, and finds out what its verdict depends on.
 ///
 /// # Errors
 /// Names the first problem, its line and its fix.
-pub fn read(bytes: &[u8]) -> Result<ImportedHistory, ParseError> {
+pub fn read(bytes: &[u8], choices: &Choices) -> Result<ImportedHistory, ParseError> {
+    start_reading(bytes, choices).map(job::run)
+}
+
+/// Does the part of [`read`] that takes no search, and returns the job for the rest.
+///
+/// # Errors
+/// Names the first problem, its line and its fix.
+pub fn start_reading(bytes: &[u8], choices: &Choices) -> Result<Interpretation, ParseError> {
     if bytes.len() as u64 > BYTES_MAX {
         return Err(error(0, TOO_LARGE));
     }
@@ -71,44 +82,44 @@ pub fn read(bytes: &[u8]) -> Result<ImportedHistory, ParseError> {
             return Err(error(0, "this is not a text file; unpack it, or save the table as CSV"));
         }
     };
-    let text = encoding::to_nfc(encoding::decode_as(bytes, label));
-    let imported = match edn::skip_blanks(&text).chars().next() {
-        Some('[' | '{') if json::is_json(&text) => json::read(&text)?,
-        Some('[' | '{' | '(') => edn::read(&text)?,
-        _ if edn::starts_with_record(&text) => edn::read(&text)?,
-        _ => match edn::read_log(&text).or_else(|| rows::read_csv(&text)) {
-            Some(imported) => imported?,
-            None => ImportedHistory { history: text.parse().map_err(name_formats)?, format: "text", n_left_out: 0 },
-        },
-    };
-    if imported.history.ops.is_empty() && imported.n_left_out == 0 {
-        return Err(error(0, "the file has no operations; write one such as `A: W(x)1@0..3`"));
-    }
-    Ok(imported)
+    let text = without_fences(&encoding::to_nfc(encoding::decode_as(bytes, label)));
+    Interpretation::new(parse(text)?, choices.clone())
 }
 
-/// Adds the other formats to the error for a file that is not in the text notation either.
-fn name_formats(mut error: ParseError) -> ParseError {
-    if error.message.contains("needs a client") {
-        error.message += "; a table needs a header with `client`, `op`, `value`, `start` and `end`";
+fn parse(text: String) -> Result<Recording, ParseError> {
+    let start = edn::skip_blanks(&text);
+    // A log's lines may start with a bracket too.
+    let has_entries = start.trim_start_matches(['[', '(']).trim_start().starts_with(['{', '#', ';', ']', ')']);
+    match start.chars().next() {
+        Some('[' | '{') if has_entries && json::is_json(&text) => json::read(&text),
+        Some('[' | '{' | '(') if has_entries => edn::read(&text),
+        _ if edn::starts_with_record(&text) => edn::read(&text),
+        _ => log::read(&text).or_else(|| csv::read(&text)).unwrap_or_else(|| Ok(Recording::of_notation(text))),
     }
-    error
+}
+
+/// Empties the lines of a Markdown code fence, which come along with text copied from a chat or a README.
+fn without_fences(text: &str) -> String {
+    text.split_inclusive('\n').map(|line| if line.starts_with("```") { "\n" } else { line }).collect()
 }
 
 fn error(line: u32, message: impl Into<String>) -> ParseError {
     ParseError { line, message: message.into() }
 }
 
+/// Spells a keyword in lower-case ASCII, without a colon in front or a full stop after it.
+fn keyword(text: &str) -> String {
+    let text: String = text.chars().map(|c| to_ascii(c).to_ascii_lowercase()).collect();
+    text.trim().trim_start_matches(':').trim_end_matches('.').to_owned()
+}
+
 fn parse_kind(name: &str) -> Result<OpKind, String> {
-    match name.to_ascii_lowercase().as_str() {
+    match keyword(name).as_str() {
         "read" | "r" | "get" => Ok(OpKind::Read),
         "write" | "w" | "put" | "set" => Ok(OpKind::Write),
-        "cas" => Ok(OpKind::Cas),
+        "cas" | "compare-and-set" | "compare-and-swap" => Ok(OpKind::Cas),
         "txn" => Err("transactions (`txn`) cannot be checked; only `read`, `write` and `cas` on registers can".into()),
-        _ => Err(format!(
-            "`{}` is not an operation on a register; use `read`, `write` or `cas`",
-            crate::platform::query::truncate(name)
-        )),
+        _ => Err(format!("`{}` is not an operation on a register; use `read`, `write` or `cas`", truncate(name))),
     }
 }
 

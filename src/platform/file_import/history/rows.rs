@@ -1,158 +1,152 @@
 //! Tables with one row per operation, from CSV or JSON lines.
 
-use faultline_model::consistency::{Completion, History, OPS_MAX, Op, OpKind, ParseError, Record, Time};
+use faultline_model::consistency::{Completion, Op, OpKind, ParseError, Record};
 
-use super::{ImportedHistory, NIL, client_name, error, parse_kind};
-use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS};
+use super::columns::{Column, Places, parse_outcome};
+use super::recording::Recording;
+use super::times::{self, Span};
+use super::{DEFAULT_KEY, Datum, NIL, client_name, error, parse_kind};
 use crate::platform::query::truncate;
-
-/// Each column's name, followed by its other spellings.
-pub const COLUMNS: [&[&str]; 8] = [
-    &["client", "process"],
-    &["op", "operation"],
-    &["value"],
-    &["start", "invoke"],
-    &["end", "complete"],
-    &["key"],
-    &["expected"],
-    &["outcome", "status", "result"],
-];
-/// How many of the first [`COLUMNS`] a header must have.
-const N_REQUIRED: usize = 5;
-/// The number of rows that are searched for the header, which may follow a title.
-const HEADER_ROWS_MAX: usize = 10;
-
-/// A row's cell in each of the [`COLUMNS`] that the table has.
-type Cells = [Option<String>; COLUMNS.len()];
-
-/// Returns the index in [`COLUMNS`] of a name, which may be followed by a unit in brackets.
-pub fn column_of(name: &str) -> Option<usize> {
-    let name = name.split(['(', '[']).next().unwrap_or_default().trim();
-    COLUMNS.iter().position(|names| names.iter().any(|known| known.eq_ignore_ascii_case(name)))
-}
 
 #[derive(Default)]
 pub struct Table {
-    records: Vec<Record>,
-    n_left_out: usize,
+    /// The names of the columns or fields.
+    pub names: Vec<String>,
+    /// The line of the names in a CSV file.
+    pub header_line: u32,
     /// The separator of a CSV file.
-    separator: Option<char>,
+    pub separator: Option<char>,
+    pub rows: Vec<Row>,
 }
 
-/// Reads a CSV file, or returns `None` if the text has no header with at least three known columns.
-pub fn read_csv(text: &str) -> Option<Result<ImportedHistory, ParseError>> {
-    SEPARATORS.into_iter().find_map(|separator| {
-        let mut rows = Rows::new(text, separator);
-        let is_header = |row: &Row| row.iter().filter(|(name, _)| column_of(name).is_some()).count() >= 3;
-        let header = rows.by_ref().take(HEADER_ROWS_MAX).flatten().find(is_header)?;
-        Some(read_rows(&header, rows, separator))
-    })
+pub struct Row {
+    pub line: u32,
+    /// Each cell with the position of its name.
+    pub cells: Vec<(usize, Datum)>,
 }
 
-fn read_rows(header: &Row, rows: Rows, separator: char) -> Result<ImportedHistory, ParseError> {
-    let mut places = [None; COLUMNS.len()];
-    for (place, (name, position)) in header.iter().enumerate() {
-        if let Some(column) = column_of(name).filter(|column| places[*column].replace(place).is_some()) {
-            return Err(error(position.line as u32, format!("two columns mean `{}`; rename one", COLUMNS[column][0])));
-        }
+impl Row {
+    fn at(&self, place: usize) -> Option<&Datum> {
+        self.cells.iter().find(|(own, _)| *own == place).map(|(_, cell)| cell)
     }
-    if let Some(missing) = places[..N_REQUIRED].iter().position(Option::is_none) {
-        return Err(error(header[0].1.line as u32, format!("the header needs a column `{}`", COLUMNS[missing][0])));
-    }
-    let mut table = Table { separator: Some(separator), ..Table::default() };
-    for row in rows {
-        let row = row.map_err(|cause| error(cause.position.line as u32, cause.message))?;
-        let line = row[0].1.line as u32;
-        if row.iter().skip(header.len()).any(|(cell, _)| !cell.trim().is_empty()) {
-            return Err(error(
-                line,
-                format!("this row has more cells than the header; put any `{separator}` in quotes"),
-            ));
-        }
-        let cell = |place: usize| row.get(place).map_or_else(String::new, |(cell, _)| cell.trim().to_owned());
-        table.add(line, places.map(|place| place.map(cell)))?;
-    }
-    table.finish("CSV")
+}
+
+/// A row whose columns are known.
+struct Cells<'a> {
+    row: &'a Row,
+    places: &'a Places,
+    is_csv: bool,
 }
 
 impl Table {
-    pub fn add(&mut self, line: u32, cells: Cells) -> Result<(), ParseError> {
-        match self.record(line, cells).map_err(|message| error(line, message))? {
-            Some(_) if self.records.len() == OPS_MAX => return Err(ParseError::too_long(line)),
-            Some(record) => self.records.push(record),
-            None => self.n_left_out += 1,
+    pub fn finish(&self, format: &'static str) -> Result<Recording, ParseError> {
+        let (places, is_csv) = (self.places()?, self.separator.is_some());
+        let rows: Vec<Cells> = self.rows.iter().map(|row| Cells { row, places: &places, is_csv }).collect();
+        let spans = rows.iter().map(|cells| cells.span().map_err(|message| error(cells.row.line, message)));
+        let (times, note) = times::read(&spans.collect::<Result<Vec<_>, _>>()?, self.separator)?;
+        let mut recording = Recording { compares_failed_cas: true, ..Recording::new(format) };
+        for (cells, (start, end)) in rows.iter().zip(times) {
+            let located = |message: String| error(cells.row.line, message);
+            if end.is_some_and(|end| end < start) {
+                return Err(located("the operation ends before it starts; correct its times".into()));
+            }
+            let (client, op, reason) = cells.op(end.is_some()).map_err(located)?;
+            recording.add(Record { client, op, start, end: end.unwrap_or(start) }, None, reason)?;
         }
-        Ok(())
+        // Rows with equal times keep their order, which is all that is known about one client's.
+        recording.entries.sort_by_key(|entry| (entry.record.start, entry.record.end));
+        recording.resolve_nil();
+        let has_cells = |place: usize| self.rows.iter().any(|row| row.at(place).and_then(Datum::text) != Some(""));
+        let unused = self.names.iter().enumerate().filter(|(place, _)| !places.is_used(*place));
+        let unused = unused.filter_map(|(place, name)| match name.is_empty() {
+            true => has_cells(place).then(|| format!("column {}", place + 1)),
+            false => Some(format!("`{}`", truncate(name))),
+        });
+        recording.note_unused(if is_csv { "Columns" } else { "Fields" }, unused.collect());
+        recording.notes.extend(note);
+        Ok(recording)
     }
 
-    /// Returns `None` for an operation that had no effect and returned nothing.
-    fn record(&self, line: u32, cells: Cells) -> Result<Option<Record>, String> {
-        let [client, kind, value, start, end, key, expected, outcome] = cells;
-        let client =
-            client.filter(|name| !name.is_empty()).ok_or("the `client` is missing; give it a name or a number")?;
-        let kind = parse_kind(&kind.ok_or("the `op` is missing; use `read`, `write` or `cas`")?)?;
-        let start = self.time("start", &start.unwrap_or_default())?;
-        let end = end.filter(|end| !is_nil(end)).map(|end| self.time("end", &end)).transpose()?;
-        let completion = match (outcome.unwrap_or_default().to_ascii_lowercase().as_str(), end) {
-            (_, Some(end)) if end < start => {
-                return Err("the operation ends before it starts; correct its times".into());
-            }
-            ("timeout" | "timed out" | "info" | "unknown", _) | ("", None) => Completion::TimedOut,
-            ("ok" | "", Some(_)) => Completion::Ok,
-            ("failed" | "fail", Some(_)) => Completion::Failed,
-            ("ok" | "failed" | "fail", None) => return Err("the `end` is missing; only a timeout may have none".into()),
-            (other, _) => {
-                return Err(format!("`{}` is not an outcome; use `ok`, `failed` or `timeout`", truncate(other)));
-            }
+    fn places(&self) -> Result<Places, ParseError> {
+        let all_cells = |place: usize, test: fn(&str) -> bool| {
+            self.rows
+                .iter()
+                .filter_map(|row| row.at(place))
+                .all(|cell| *cell == Datum::Nil || cell.text().is_some_and(test))
         };
-        if (kind == OpKind::Read && completion != Completion::Ok)
-            || (kind, completion) == (OpKind::Write, Completion::Failed)
-        {
-            return Ok(None);
+        let places = Places::new(&self.names, all_cells).map_err(|message| error(self.header_line, message))?;
+        match Column::REQUIRED.into_iter().find(|column| self.separator.is_some() && places.of(*column).is_none()) {
+            Some(missing) => Err(error(self.header_line, format!("the header needs a column `{}`", missing.name()))),
+            None => Ok(places),
         }
-        let value = canonical(value.ok_or("the `value` is missing; write `null` for nil")?);
-        let expected = match kind {
-            OpKind::Cas => canonical(expected.ok_or("a `cas` needs the value that it compares with, as `expected`")?),
+    }
+}
+
+impl<'a> Cells<'a> {
+    /// Returns a cell's text, which is empty for JSON's `null`, or `None` if the row lacks the column.
+    fn get(&self, column: Column) -> Result<Option<&'a str>, String> {
+        match self.places.of(column).and_then(|place| self.row.at(place)) {
+            None => Ok(None),
+            Some(Datum::Nil) => Ok(Some("")),
+            Some(Datum::Atom(text)) => Ok(Some(text)),
+            Some(_) if column == Column::Reason => Ok(Some("?")),
+            Some(_) => Err(format!("`{}` must be a number or a string", column.name())),
+        }
+    }
+
+    fn filled(&self, column: Column) -> Result<Option<&'a str>, String> {
+        Ok(self.get(column)?.filter(|text| !text.is_empty()))
+    }
+
+    fn span(&self) -> Result<Span<'a>, String> {
+        let (start, end) = (self.get(Column::Start)?.unwrap_or_default(), self.get(Column::End)?);
+        Ok(Span { line: self.row.line, start, end: end.filter(|end| !is_nil(end)) })
+    }
+
+    /// Returns the client, the operation, and the reason for its failure if the row gives one.
+    fn op(&self, has_end: bool) -> Result<(String, Op, Option<&'a str>), String> {
+        let client = self.filled(Column::Client)?.ok_or("the `client` is missing; give it a name or a number")?;
+        let kind = parse_kind(self.filled(Column::Op)?.ok_or("the `op` is missing; use `read`, `write` or `cas`")?)?;
+        let outcome = self.get(Column::Outcome)?.unwrap_or_default();
+        let reason = self.filled(Column::Reason)?.filter(|reason| !is_nil(reason));
+        let (completion, is_refused) = match (parse_outcome(outcome)?, has_end) {
+            (Some((Completion::TimedOut, _)), _) | (None, false) => (Completion::TimedOut, false),
+            (Some(_), false) => return Err("the `end` is missing; only a timeout may have none".into()),
+            (Some(outcome), true) => outcome,
+            (None, true) if reason.is_some() => {
+                return Err("the row has an error but no `outcome`; add `failed` if it had no effect, or `timeout` if it may have".into());
+            }
+            (None, true) => (Completion::Ok, false),
+        };
+        let output = self.get(Column::Output)?.filter(|_| kind == OpKind::Read);
+        let value = output.filter(|output| !output.is_empty()).or(self.get(Column::Value)?).or(output);
+        let is_void = kind == OpKind::Read && completion != Completion::Ok
+            || (kind, completion) == (OpKind::Write, Completion::Failed);
+        let value = value.or(is_void.then_some("")).ok_or("the `value` is missing; write `null` for nil")?;
+        let expected = match (kind, self.get(Column::Expected)?) {
+            (OpKind::Cas, None) => return Err("a `cas` needs the value that it compares with, as `expected`".into()),
+            (OpKind::Cas, Some(expected)) => self.value(expected)?,
             _ => String::new(),
         };
-        let key = key.filter(|key| !key.is_empty()).unwrap_or_else(|| "x".to_owned());
-        let op = Op { kind, key, value, expected, completion, line, ..Op::default() };
-        Ok(Some(Record { client: client_name(&client), op, start, end: end.unwrap_or(start) }))
+        let (key, value) = (self.word(self.filled(Column::Key)?.unwrap_or(DEFAULT_KEY))?, self.value(value)?);
+        let op = Op { kind, key, value, expected, completion, line: self.row.line, ..Op::default() };
+        Ok((client_name(&self.word(client)?), op, if is_refused { Some(outcome) } else { reason }))
     }
 
-    fn time(&self, column: &str, text: &str) -> Result<Time, String> {
-        if self.separator.is_some() && text.contains("E+") {
-            return Err(format!(
-                "a spreadsheet has rounded the `{column}` to `{}`; use the original file",
-                truncate(text)
-            ));
+    fn value(&self, text: &str) -> Result<String, String> {
+        if is_nil(text) { Ok(NIL.to_owned()) } else { self.word(text) }
+    }
+
+    /// Drops the `.0` that tools add to the numbers of a column with empty cells.
+    fn word(&self, text: &str) -> Result<String, String> {
+        if self.is_csv && times::is_rounded(text) {
+            return Err(format!("a spreadsheet has rounded a number to `{}`; use the original file", truncate(text)));
         }
-        // Spreadsheets that separate cells with semicolons write decimal commas.
-        let number = if self.separator == Some(';') { text.replace(',', ".") } else { text.to_owned() };
-        Time::parse(number.trim()).ok_or_else(|| {
-            format!("the `{column}` is `{}`; write a plain number such as 1200.5, in any one unit", truncate(text))
-        })
-    }
-
-    pub fn finish(mut self, format: &'static str) -> Result<ImportedHistory, ParseError> {
-        self.records.sort_by_key(|record| (record.start, record.end));
-        Ok(ImportedHistory {
-            history: History::from_records(&[], &self.records, NIL)?,
-            format,
-            n_left_out: self.n_left_out,
-        })
+        let is_whole = |(whole, zeros): &(&str, &str)| whole.parse::<i64>().is_ok() && ["0", "00"].contains(zeros);
+        Ok(text.split_once(['.', ',']).filter(is_whole).map_or(text, |(whole, _)| whole).to_owned())
     }
 }
 
 fn is_nil(text: &str) -> bool {
     ["", NIL, "null"].iter().any(|nil| text.eq_ignore_ascii_case(nil))
-}
-
-/// Spells nil in one way, and drops the `.0` that tools add to the numbers of a column with empty cells.
-fn canonical(value: String) -> String {
-    match value.strip_suffix(".0").filter(|whole| whole.parse::<i64>().is_ok()) {
-        Some(whole) => whole.to_owned(),
-        None if is_nil(&value) => NIL.to_owned(),
-        None => value,
-    }
 }

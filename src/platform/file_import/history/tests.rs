@@ -1,4 +1,5 @@
 use expect_test::expect;
+use faultline_model::consistency::{FULL_BUDGET, History, Model, assess};
 use proptest::prelude::*;
 
 use super::*;
@@ -13,17 +14,77 @@ const EDN: &str = "; A comment\n[{:process 0, :type :invoke, :f :write, :value 1
     {:process 2, :type :invoke, :f :read, :value nil}\n{:process 2, :type :ok, :f :read, :value 1}]\n";
 
 fn describe(bytes: impl AsRef<[u8]>) -> String {
-    match read(bytes.as_ref()) {
-        Ok(ImportedHistory { mut history, format, n_left_out }) => {
+    match read(bytes.as_ref(), &Choices::default()) {
+        Ok(imported) => {
+            let mut history = History::clone(&imported.history);
             history.compact();
-            format!("{format}, {n_left_out} left out: {}", history.to_text(" ; "))
+            history.to_text(" ; ")
+        }
+        Err(error) => error.to_string(),
+    }
+}
+
+/// Returns the verdict on linearizability with everything that the user is told, or the error.
+fn judge(text: &str) -> String {
+    match read(text.as_bytes(), &Choices::default()) {
+        Ok(ImportedHistory { history, summary, dependencies, .. }) => {
+            let verdict = assess(&history, Model::Linearizable, FULL_BUDGET).verdict(Model::Linearizable).word();
+            let told = summary.into_iter().chain(dependencies.into_iter().map(|it| it.sentence));
+            told.fold(verdict.to_owned(), |text, line| text + "\n  " + &line)
         }
         Err(error) => error.to_string(),
     }
 }
 
 #[test]
-fn each_format_is_recognised_and_read_in_its_dialect() {
+fn each_sample_file_gets_its_verdict_and_its_notes() {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/histories")).unwrap();
+    let paths: std::collections::BTreeSet<_> = folder.map(|entry| entry.unwrap().path()).collect();
+    let result = |path: &std::path::PathBuf| {
+        format!("{}: {}\n", path.file_name().unwrap().display(), judge(&std::fs::read_to_string(path).unwrap()))
+    };
+    expect_test::expect_file!["sample_verdicts.txt"].assert_eq(&paths.iter().map(result).collect::<String>());
+}
+
+#[test]
+fn one_run_is_read_alike_in_each_of_jepsens_formats() {
+    let events = [
+        (0, "invoke", "read", "nil", ""),
+        (0, "ok", "read", "0", ""),
+        (1, "invoke", "cas", "[0 1]", ""),
+        (1, "fail", "cas", "[0 1]", ""),
+        (1, "invoke", "cas", "[0 2]", ""),
+        (1, "fail", "cas", "[0 2]", "no-leader"),
+        (1, "invoke", "cas", "[5 3]", ""),
+        (1, "fail", "cas", "[5 3]", "precondition-failed"),
+    ];
+    let edn = events.map(|(process, stage, f, value, error)| {
+        let error = if error.is_empty() { String::new() } else { format!(":error [:{error} \"unexpected\"]") };
+        format!("{{:process {process} :type :{stage} :f :{f} :value {value} {error}}}\n")
+    });
+    let log = events.map(|(process, stage, f, value, error)| format!("{process}\t:{stage}\t:{f}\t{value}\t{error}\n"));
+    let json = events.map(|(process, stage, f, value, error)| {
+        let value = value.replace(' ', ",").replace("nil", "null");
+        let error = if error.is_empty() { "null".to_owned() } else { format!("\"{error}\"") };
+        format!("{{\"process\": {process}, \"type\": \"{stage}\", \"f\": \"{f}\", \"value\": {value}, \"error\": {error}}}\n")
+    });
+    for file in [edn.concat(), log.concat(), log.concat().replace('\t', "   "), json.concat()] {
+        assert_eq!(describe(&file), "P0: R(x)0@0..2 ; P1: CAS(x)5>3!@3..5", "{file}");
+        assert!(judge(&file).ends_with("found another value, the history is not linearizable."), "{file}");
+    }
+}
+
+#[test]
+fn valid_edn_that_is_rarely_written_is_read() {
+    let file = |value: &str| {
+        format!("{{:process 0 :type :invoke :f :write :value {value} :note \\\" :at #inst \"2026\"}} ; \"")
+    };
+    let values = ["1N", "1.5M", "123456789012345678901234567890", "\"d\\u00e9j\\u00e0 \\ud83d\\ude00\"", "\"1N\""];
+    expect![[r#""#]].assert_eq(&values.map(|value| describe(file(value))).join("\n"));
+}
+
+#[test]
+fn each_format_is_recognised_and_read() {
     let files = [
         CSV,
         EDN,
@@ -63,6 +124,16 @@ fn files_are_read_as_spreadsheets_and_windows_save_them() {
         CSV.replace(',', ";").replace("3.5", "3,5"),
         CSV.replace(',', "\t"),
         format!("Run 7\n\n{}\n,,,\n", CSV.replace("client,op", "Client, Operation").replace("start", "Start (ms)")),
+        format!("```csv\n{CSV}```\n"),
+        format!("sep=,\n{CSV}Total,,,11,,23,22.5,\n"),
+        CSV.replace("outcome\n", "outcome\n,,,,,ms,ms,\n"),
+        CSV.replace("ok\n", "OK.\n").replace("failed", "ｆａｉｌｅｄ").replace("3.5", "３．５"),
+        CSV.replace("3.5", "3.5E+00").replace(",9,", ",9.0,").replace("\n2,", "\n2.0,"),
+        CSV.replace("3.5", "\"3,5\""),
+        CSV.replace(",9,", ",\"9,000.5\","),
+        CSV.replace(',', ";").replace("3.5", "3,5").replace(";9;", ";9.000;"),
+        CSV.replace(',', ";").replace("3.5", "3,5").replace(";9;", ";9\u{a0}000,5;"),
+        CSV.replace("client,op,key", "thread,type,register").replace("start,end,outcome", "start_ns,End time,type"),
     ];
     for variant in variants {
         assert_eq!(describe(&variant), describe(CSV), "{variant}");
@@ -75,11 +146,13 @@ fn a_malformed_file_gets_the_line_and_the_fix() {
         String::new(),
         "PK\u{3}\u{4}".to_owned(),
         "name,age\nAna,7".to_owned(),
-        CSV.replace(",end", ",finish"),
+        CSV.replace(",end", ",until"),
         CSV.replace("3.5", "3,5"),
         CSV.replace("3.5", "soon"),
         CSV.replace("3.5", "1.76E+12"),
+        CSV.replace("3.5", "12:00:03"),
         CSV.replace("3.5", "4.5"),
+        "client,op,value,start,end,outcome\n1,write,1,0,1,failed\n1,read,,2,,timeout".to_owned(),
         CSV.replace("failed", "maybe"),
         CSV.replace("cas", "append"),
         EDN.replace("}]", "}"),
@@ -118,7 +191,7 @@ fn a_malformed_file_gets_the_line_and_the_fix() {
 fn files_beyond_the_limits_are_refused() {
     let rows =
         |n: usize| (0..n).fold("client,op,value,start,end\n".to_owned(), |csv, at| csv + &format!("1,w,1,{at},{at}\n"));
-    assert!(read(rows(20_000).as_bytes()).is_ok());
+    assert!(read(rows(20_000).as_bytes(), &Choices::default()).is_ok());
     assert!(describe(rows(20_001)).starts_with("line 20002: the history has more than 20,000 operations"));
     assert!(
         describe("0 :invoke :write 1\n0 :ok :write 1\n".repeat(20_001)).starts_with("line 40001: the history has more")
@@ -126,14 +199,36 @@ fn files_beyond_the_limits_are_refused() {
     assert_eq!(describe(vec![b' '; BYTES_MAX as usize + 1]), TOO_LARGE);
 }
 
+/// One file in each format.
+const FORMATS: [&str; 6] = [
+    CSV,
+    EDN,
+    include_str!("../../../../tests/histories/current-jepsen-log.txt"),
+    include_str!("../../../../tests/histories/grouped-by-process.edn"),
+    "{\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"key\": 1, \"value\": [0, 1], \"time\": 5}",
+    "init x=5\nAna: W(x)1@0..3 CAS(x)1>2!@3..3; Ben: get(x) => \"a\"@1..9",
+];
+
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), cases: 4_000, ..ProptestConfig::default() })]
+
     #[test]
-    fn a_damaged_file_is_read_or_explained(is_edn: bool, at in 0..150_usize, n_cut in 0..20_usize, junk in "\\PC{0,3}") {
-        let original = if is_edn { EDN } else { CSV };
-        let text = [&original[..at.min(original.len())], &junk, original.get(at + n_cut..).unwrap_or_default()].concat();
-        match read(text.as_bytes()) {
+    fn a_damaged_file_is_read_or_explained(
+        format in 0..FORMATS.len(),
+        at in 0..400_usize,
+        n_cut in 0..20_usize,
+        junk in r#"(\PC|[\]\[{}(),;:"\\\t\n.#0-9N]|E\+|\\u){0,4}"#,
+    ) {
+        let (original, at) = (FORMATS[format], at % FORMATS[format].len());
+        let text = [&original[..at], &junk, original.get(at + n_cut..).unwrap_or_default()].concat();
+        match read(text.as_bytes(), &Choices::default()) {
             Ok(imported) => prop_assert!(imported.history.ops.is_sorted_by_key(|op| (op.client, op.start))),
             Err(error) => prop_assert!(error.line as usize <= text.lines().count() + 1 && !error.message.is_empty()),
         }
+    }
+
+    #[test]
+    fn any_bytes_are_read_or_explained(bytes: Vec<u8>) {
+        prop_assert!(!describe(bytes).is_empty());
     }
 }

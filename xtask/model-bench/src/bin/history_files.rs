@@ -4,12 +4,15 @@
 use std::time::Instant;
 use std::{env, fs};
 
-use faultline::platform::history_file;
+use faultline::platform::history_file::{self, Choices};
 use faultline_model::consistency::{FULL_BUDGET, Model, assess};
 
 fn main() {
     for path in env::args().skip(1) {
-        let history = history_file::read(&fs::read(path).expect("the file exists")).expect("the file is valid").history;
+        // Porcupine's conventions, so that both checkers get the same problem.
+        let choices = Choices { initial: Some("nil".into()), compares_failed_cas: Some(true), ..Choices::default() };
+        let bytes = fs::read(path).expect("the file exists");
+        let history = history_file::read(&bytes, &choices).expect("the file is valid").history;
         let start = Instant::now();
         let assessment = assess(&history, Model::Linearizable, FULL_BUDGET);
         let ms = start.elapsed().as_secs_f64() * 1_000.0;

@@ -1,0 +1,109 @@
+//! Shows how the opened file was read, and lets the user change the assumptions. Part of the opener's chunk.
+
+use std::rc::Rc;
+
+use faultline_model::job::Job;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::settings::{HistoryConfig, OpenedFile};
+use crate::lab_kit::session::Session;
+use crate::platform::browser;
+use crate::platform::file_import::history::{self, Change, Choices};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{dynamic_text, error_message, message};
+
+const TITLE: &str = "How the file was read";
+const INITIAL_LABEL: &str = "Initial value of every key";
+/// The slices of a search between two chances to paint, and the steps in each. A slice also ends with its key.
+const SLICES: (usize, u32) = (100, 500);
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct FilePanelProps {
+    pub session: Session<HistoryConfig>,
+    pub file: Rc<OpenedFile>,
+}
+
+pub fn render(props: &FilePanelProps) -> Html {
+    html! { <FilePanel ..props.clone() /> }
+}
+
+/// Reads a file without blocking the page.
+///
+/// # Errors
+/// Names the file's first problem.
+pub async fn interpret(name: String, bytes: Rc<[u8]>, choices: Choices) -> Result<Rc<OpenedFile>, String> {
+    let mut job = history::start_reading(&bytes, &choices).map_err(|error| error.to_string())?;
+    loop {
+        match (0..SLICES.0).find_map(|_| job.advance(SLICES.1)) {
+            Some(imported) => return Ok(Rc::new(OpenedFile { name, bytes, choices, imported })),
+            None => browser::yield_now().await,
+        }
+    }
+}
+
+#[component]
+fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
+    let error = use_state(String::new);
+    // The file that is shown. A slow search must not bring back one that has been replaced since.
+    let current = use_mut_ref(|| None::<Rc<OpenedFile>>);
+    use_effect_with(Rc::as_ptr(file), {
+        let (current, file) = (current.clone(), file.clone());
+        move |_| {
+            current.replace(Some(file));
+            move || drop(current.take())
+        }
+    });
+    let on_change = {
+        let (session, file, error) = (session.clone(), file.clone(), error.setter());
+        Callback::from(move |change: Change| {
+            let (session, file, error, current) = (session.clone(), file.clone(), error.clone(), current.clone());
+            let mut choices = file.choices.clone();
+            choices.apply(change);
+            spawn_local(async move {
+                let reread = interpret(file.name.clone(), file.bytes.clone(), choices).await;
+                error.set(
+                    reread.as_ref().err().map(|it| format!("Cannot read the file that way: {it}.")).unwrap_or_default(),
+                );
+                if let Ok(reread) = reread
+                    && current.borrow().as_ref().is_some_and(|current| Rc::ptr_eq(current, &file))
+                {
+                    session.change(false, move |config| config.set_file(reread.clone()));
+                }
+            });
+        })
+    };
+    let imported = &file.imported;
+    let validate: Validator = Rc::new(|text| match text.trim() {
+        "" => Err(error_sentence("enter a value, such as 0, or nil for a key that does not exist yet")),
+        text => Ok(text.to_owned()),
+    });
+    let on_input = on_change.reform(|InputValue { text, .. }| Change::Initial(text));
+    html! {
+        <section class="file-panel" aria-label={TITLE}>
+            <div role="status">
+                <h2>{ dynamic_text(file.name.clone()) }</h2>
+                <div>{ for imported.dependencies.iter().map(|it| html! { <p class="decides">{ dynamic_text(it.sentence.clone()) }</p> }) }</div>
+                <div>{ for imported.summary.iter().map(|line| html! { <p class="hint">{ message(line) }</p> }) }</div>
+            </div>
+            <TextField id="initial" label={INITIAL_LABEL} value={imported.assumptions.initial.clone()} {validate} {on_input} />
+            <div>{ for imported.options.iter().filter_map(|change| checkbox(change, &on_change)) }</div>
+            { error_message((*error).clone()) }
+        </section>
+    }
+}
+
+/// Renders the checkbox whose next press makes `change`.
+fn checkbox(change: &Change, on_change: &Callback<Change>) -> Option<Html> {
+    let (label, turns_on) = match *change {
+        Change::Initial(_) => return None,
+        Change::IgnoresNilReads(is_on) => ("Ignore reads of nil", is_on),
+        Change::ComparesFailedCas(is_on) => ("A CAS that failed without a reason found another value", is_on),
+        Change::OrdersByTime(is_on) => ("Order the entries by their times", is_on),
+    };
+    let change = change.clone();
+    let onchange = on_change.reform(move |_: Event| change.clone());
+    Some(
+        html! { <label class="field check"><input type="checkbox" checked={!turns_on} {onchange} /><span>{ label }</span></label> },
+    )
+}

@@ -232,10 +232,12 @@ async function call() {
   console.log(`${name} ${Math.min(...times)}`);
 }
 
-/** Opens the tab that holds an element, unless it is visible already. What is in a closed tab renders late. */
+/** Opens the tab and the folded tables that hold an element, unless it is visible already. What is in a closed tab renders late. */
 async function reveal(page, locator) {
   const id = await locator.first().evaluate((element) => element.closest(".drawer:not(.open)")?.id);
   if (id) await page.click(`[aria-controls=${id}]`);
+  const summary = page.locator(".theory-details:not([open])", { has: locator }).locator("> summary");
+  if (await summary.count()) await summary.click();
 }
 
 /** The quorum lab with all its trials drawn, for every N: they are drawn by rising N. */

@@ -6,7 +6,8 @@ import { GOLDEN } from "../support/parity.js";
 
 /** Everything that these tests know about the pages' markup. */
 const SELECTORS = {
-  storyButton: ".story button.primary",
+  /** The main button, or "Show me" in a task. */
+  storyButton: ".story .moves button",
   storySentence: ".story .say",
   picture: ".stage svg",
   fingerprintNotice: ".notice",

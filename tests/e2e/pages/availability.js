@@ -12,6 +12,10 @@ export function availabilityLab(page) {
     tree,
     toolbar,
     block,
+    /** A component while a story's task is to crash one. It is then a button instead of a tree item. */
+    crashButton: (name) => lab.stage.getByRole("button", { name: new RegExp(`^${name}, .*: crash it$`) }),
+    /** The strip of outages under the diagram. */
+    year: lab.stage.locator(".year.strip"),
     /** The formulas under the diagram. */
     calculation: page.getByRole("region", { name: "Working" }),
     percent: page.getByLabel("Availability in percent"),

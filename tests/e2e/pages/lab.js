@@ -1,17 +1,29 @@
 // Page object for everything that labs share. Tests reach the lab page through it, so a redesign changes this file.
 // Elements are selected by role and name; a class is used only where the page offers neither.
-import { readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, open, parameter, ROUTES } from "../support/faultline.js";
 
 /** The ids of all labs in the built site. */
 export const LAB_IDS = ROUTES.filter((route) => /^labs\/./.test(route)).map((route) => route.split("/")[1]);
 
-const LABS_TOML = readFileSync(new URL("../../../content/labs.toml", import.meta.url), "utf8").split("[[lab]]");
+const CONTENT = new URL("../../../content/", import.meta.url);
+const LABS_TOML = readFileSync(new URL("labs.toml", CONTENT), "utf8").split("[[lab]]");
 
 /** Returns a lab's `title`, `question` or `terms` from content/labs.toml. */
 export function labField(id, key) {
   const entry = LABS_TOML.find((entry) => entry.includes(`\nid = "${id}"`));
   return JSON.parse(new RegExp(`^${key} = (.*)$`, "m").exec(entry)[1]);
+}
+
+/**
+ * Returns the `answer` of each step of a lab's story: "prediction", "decision", "task" or undefined. A step that has one
+ * shows its own outcome, so answering it does not open the next step.
+ */
+export function storyAnswers(id) {
+  const files = readdirSync(CONTENT).map((topic) => new URL(`${topic}/stories.toml`, CONTENT));
+  const stories = files.filter(existsSync).flatMap((file) => readFileSync(file, "utf8").split("[[stories]]"));
+  const [, ...steps] = stories.find((story) => story.includes(`\nlab = "${id}"`)).split("[[stories.steps]]");
+  return steps.map((step) => /^answer = "(\w+)"/m.exec(step)?.[1]);
 }
 
 /** Returns the slider of the setting `key` in a page or a frame, whatever its label. */
@@ -164,7 +176,10 @@ function story(page) {
   const numbers = region.getByRole("list", { name: "Steps" });
   const steps = numbers.getByRole("button", { name: /^Step / });
   const button = (name) => region.getByRole("button", { name, exact: true });
-  const next = region.locator(".moves > :first-child");
+  const moves = region.locator(".moves > *");
+  const ask = region.locator(".say .ask:not([hidden])");
+  const skip = button("Skip to the result");
+  const text = () => page.locator(".story .words").innerText();
   return {
     region,
     button,
@@ -174,11 +189,21 @@ function story(page) {
     selector: ".story",
     currentStep: region.locator("[aria-current=step]"),
     caption: region.locator(".say"),
-    /** What the story says about the user's prediction. */
+    /** The question or task at the end of the caption, while the step waits for an answer of its own. */
+    ask,
+    /** What the story says about the user's prediction or solution. */
     verdict: region.locator(".verdict"),
     choices: region.locator(".guess"),
     /** The main button, or a question's first choice. Its name changes with every step. */
-    next,
+    next: moves.first(),
+    /** All buttons and links below the text. */
+    moves,
+    showMe: button("Show me"),
+    /** Stands in for the main button while an outcome plays. */
+    skip,
+    /** The summary's links. */
+    cardsLink: region.getByRole("link", { name: "Try five cards" }),
+    onwardLink: region.getByRole("link", { name: /^Next/ }),
     /** "What you learned". */
     summary: region.locator(".learned"),
     goTo: (step) => steps.nth(step - 1).click(),
@@ -187,8 +212,22 @@ function story(page) {
     async follow(...names) {
       for (const name of names) await button(name).click();
     },
+    /**
+     * Answers the step's own question or task: presses "Show me", or each choice in turn until one is accepted.
+     * `press` gets the button and its index. `check` runs whenever an outcome has played.
+     */
+    async answer(press = (button) => button.click(), check = () => {}) {
+      await expect(ask).toBeVisible();
+      for (let nth = 0; await ask.isVisible(); nth += 1) {
+        const before = await text();
+        await press(moves.nth(nth), nth);
+        await expect.poll(text).not.toBe(before);
+        await expect(skip).toBeHidden({ timeout: 20_000 });
+        await check();
+      }
+    },
     /** All text of the current step. Found without its name, which a translator may change. */
-    text: () => page.locator(".story .words").innerText(),
+    text,
   };
 }
 
@@ -286,20 +325,34 @@ function tabs(page) {
     tab,
     panel: (name) => page.locator(`#${TAB_IDS[name]}`),
     panels: page.locator(".drawer"),
+    /** The numbered claims in a core lab's Theory tab. They are rendered only while that tab is open. */
+    chapters: page.locator(".theory > .chapter"),
+    /** The detailed tables that are folded below them. */
+    details: page.locator(".theory-details"),
     selected: page.locator(".drawer-names").getByRole("button", { expanded: true }),
     async open(name) {
       if ((await tab(name).getAttribute("aria-expanded")) !== "true") await tab(name).click();
     },
     /**
-     * Shows every tab's panel, until `showOne` or the next page load. The sections about a live run are
-     * rendered only after `open("This run")`.
+     * Shows every tab's panel and unfolds Theory's detailed tables, until `showOne` or the next page load. The sections
+     * about a live run are rendered only after `open("This run")`, and the `chapters` only after `open("Theory")`.
      */
     showAll: () =>
       page.evaluate(() => {
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(".drawer { display: block !important; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-        globalThis.showOneTab = () => sheet.replaceSync("");
+        const unfold = () => {
+          for (const details of document.querySelectorAll(".theory-details:not([open])")) details.open = true;
+        };
+        // A closed tab renders late, and `reopen` renders it anew.
+        const observer = new MutationObserver(unfold);
+        observer.observe(document.body, { subtree: true, childList: true });
+        unfold();
+        globalThis.showOneTab = () => {
+          sheet.replaceSync("");
+          observer.disconnect();
+        };
       }),
     showOne: () => page.evaluate(() => globalThis.showOneTab()),
   };

@@ -19,17 +19,27 @@ export const TOURS = [
 ];
 
 /**
- * Visits each step and the summary. A question is answered with its first choice.
+ * Visits each step and the summary. A question that the next step answers gets its first choice. A step that shows its
+ * own outcome is also visited after each of its choices, or after "Show me".
  * @param {LabDriver} driver
  */
 async function* storySteps(driver) {
+  const { page } = driver;
   await driver.open("step=1");
-  const steps = driver.page.locator(".story .story-steps button");
-  const firstChoice = driver.page.locator(".story .guess").first();
+  const steps = page.locator(".story .story-steps button");
+  const moves = page.locator(".story .moves > button");
+  const firstChoice = page.locator(".story .guess").first();
   const count = await steps.count();
   yield "step=1";
   for (let index = 1; index < count; index += 1) {
-    const isQuestion = (await firstChoice.count()) > 0;
+    const hasOutcomes = await page.locator(".story .say .ask").isVisible();
+    const answers = hasOutcomes ? await moves.allTextContents() : [];
+    for (const [nth, answer] of answers.entries()) {
+      if (nth > 0) await driver.press(steps.nth(index - 1));
+      await driver.press(moves.nth(nth));
+      yield `step=${index}, after “${answer}”`;
+    }
+    const isQuestion = !hasOutcomes && (await firstChoice.count()) > 0;
     await driver.press(isQuestion ? firstChoice : steps.nth(index));
     yield `step=${index + 1 < count ? index + 1 : "summary"}${isQuestion ? "&guess=1" : ""}`;
   }
@@ -77,6 +87,10 @@ async function* tabs(driver) {
   for (const tab of await driver.page.locator(".drawer-names button").all()) {
     await driver.press(tab);
     yield `Tab: ${await tab.evaluate((button) => button.firstChild?.textContent)}`;
+    const details = driver.page.locator(".drawer.open .theory-details > summary");
+    if (!(await details.count())) continue;
+    await driver.press(details);
+    yield "Tab: Theory, with its detailed tables";
   }
 }
 

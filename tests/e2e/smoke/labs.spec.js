@@ -1,7 +1,7 @@
 // Smoke tests of the labs. They run on the development build, so they must not need chunks, prerendered HTML or the
 // offline cache. Any console error, uncaught exception or failed request fails a test.
 import { openAvailabilityLab } from "../pages/availability.js";
-import { LAB_IDS, openLab, openLabWithAllTabs } from "../pages/lab.js";
+import { LAB_IDS, openLab, openLabWithAllTabs, storyAnswers } from "../pages/lab.js";
 import { expect, parameter, STILL, test } from "../support/faultline.js";
 
 /** A story step plays for as long as its sentence takes to read. */
@@ -15,6 +15,7 @@ test.describe("with reduced motion", () => {
       const lab = await openLab(page, id);
       await lab.waitUntilLoaded();
       await expect(lab.picture).toBeVisible();
+      if (storyAnswers(id)[0]) await lab.story.answer();
       await lab.story.next.click();
       await expect(lab.story.currentStep).toHaveText("2");
     });
@@ -25,20 +26,23 @@ test.describe("with reduced motion", () => {
     ["availability", ["series", "parallel"]],
     ["raft", ["leader", "election"]],
   ]) {
-    test(`the ${id} story marks a prediction, sums up and leads to a challenge`, async ({ page }) => {
+    test(`the ${id} story marks a prediction, sums up and leads on, and a challenge opens`, async ({ page }) => {
       const { story, challenges } = await openLab(page, id);
       await expect(story.next).toBeVisible();
       let nQuestions = 0;
-      for (let step = 1, count = await story.steps.count(); step <= count; step += 1) {
-        await expect(story.currentStep).toHaveText(String(step));
-        const isQuestion = (await story.choices.count()) > 0;
-        await story.next.click();
+      for (const [index, answer] of storyAnswers(id).entries()) {
+        await expect(story.currentStep).toHaveText(String(index + 1));
+        const isQuestion = answer ? answer === "prediction" : (await story.choices.count()) > 0;
+        await (answer ? story.answer() : story.next.click());
         if (isQuestion) await expect(story.verdict).toContainText(/You predicted it: |Correct: /);
+        if (answer) await story.next.click();
         nQuestions += Number(isQuestion);
       }
       expect(nQuestions).toBeGreaterThan(0);
       for (const term of terms) await expect(story.summary).toContainText(term, { ignoreCase: true });
-      await story.follow("Try a challenge");
+      await expect(story.cardsLink).toHaveAttribute("href", new RegExp(`cards/.+/\\?round=${id}$`));
+      await expect(story.onwardLink).toBeVisible();
+      await challenges.open();
       await challenges.button("Start with the first").click();
       await expect(challenges.button("Restart")).toBeVisible();
     });
@@ -75,7 +79,7 @@ test.describe("with reduced motion", () => {
 test("the quorum story plays in real time: a stale read, then R = 2 prevents it", async ({ page }) => {
   const lab = await openLab(page, "quorum");
   const { story } = lab;
-  await story.next.click();
+  await story.follow("Cut Ana’s link to C", "Let Ben read");
   await expect(story.choices).toHaveCount(3);
   const choice = (await story.choices.allTextContents()).indexOf("The new 2") + 1;
   await page.keyboard.press(String(choice));
@@ -83,11 +87,13 @@ test("the quorum story plays in real time: a stale read, then R = 2 prevents it"
   await expect(story.verdict).toContainText("Correct: “The old 1”.", STEP);
   await expect(lab.terms.inPicture("stale-read")).toBeVisible();
 
+  await story.follow("Fix it");
   await expect(lab.sliderOf("r")).toHaveValue("1");
-  await story.next.click();
+  await lab.sliderOf("r").press("ArrowRight");
   await expect(lab.sliderOf("r")).toHaveValue("2");
-  await expect(story.caption.locator("[data-term=quorum-overlap]")).toBeVisible(STEP);
-  await expect(lab.live.marks("wrong")).toHaveCount(1);
+  await expect(story.verdict).toHaveText("You fixed it.", STEP);
+  await expect(lab.caption).toContainText("Ben keeps the newer value, 2");
+  await expect(lab.terms.inPicture("stale-read")).toBeHidden();
 });
 
 test("in live mode a cut link causes a stale read, and the shared link replays it", async ({ page }) => {

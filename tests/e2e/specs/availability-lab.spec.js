@@ -12,29 +12,40 @@ const yearSentence = (page) => page.getByRole("status").filter({ hasText: "simul
 test("the story names each arrangement, shows its working and hides only the outcome of its question", async ({ page }) => {
   const lab = availabilityLab(page);
   const { story, calculation, result, terms } = lab;
+  const bench = page.locator(".bench");
   await lab.open();
-  await expect(calculation).toContainText("0.99 × 0.99 = 0.9801");
-  await expect(result).not.toContainText("target");
+  await expect(terms.inPicture("series")).toBeHidden();
+  await story.showMe.click();
   await terms.inPicture("series").click();
   await expect(terms.definition).toContainText("availabilities multiply");
   await page.keyboard.press("Escape");
 
-  // Adding the spare by hand counts as pressing the main button.
-  await lab.block("database, 99 %").click();
-  await lab.tool("Add in parallel").click();
+  await story.follow("Restart it");
   await expect(story.choices).toHaveCount(3);
-  await expect(terms.inPicture("parallel")).toBeVisible();
-  await expect(lab.picture).toContainText("1 − 0.01² = 0.9999");
-  await expect(calculation).toContainText("0.99 × 0.9999 = ?");
-  await expect(page.locator(".bench")).not.toContainText(/98\.99|3 d 16 h|single point|outages/);
+  await expect(bench).not.toContainText(/98\.01|0\.9801|7 d 6 h|single point|outages/, { useInnerText: true });
+  await story.follow("About 7 days a year");
+  await expect(calculation).toBeVisible();
+  await expect(calculation).toContainText("0.99 × 0.99 = 0.9801");
+  await expect(result).toContainText("7 d 6 h");
+  await expect(result).not.toContainText("target");
 
-  await story.follow("Half");
-  await expect(result).toContainText("3 d 16 h");
-  await expect(terms.inPicture("single-point-of-failure")).toBeVisible();
-  await story.follow("Add a second web server");
+  await story.follow("Crash the database");
+  await expect(terms.inPicture("parallel")).toBeHidden();
+  await story.follow("Add a database");
+  await expect(terms.inPicture("parallel")).toBeVisible();
+  await story.follow("Restart the database");
   await expect(terms.inPicture("single-point-of-failure")).toBeHidden();
+  await story.showMe.click();
+  await expect(terms.inPicture("single-point-of-failure")).toBeVisible();
+
+  await story.follow("Add a second web server");
+  await expect(story.choices).toHaveCount(3);
+  await expect(bench).not.toContainText(/99\.98|0\.9998|1 h 45 min|outages/, { useInnerText: true });
+  await story.follow("About 2 hours a year");
+  await expect(terms.inPicture("single-point-of-failure")).toBeHidden();
+  await expect(lab.picture).toContainText("1 − 0.01² = 0.9999");
   await expect(result).toContainText("1 h 45 min");
-  await story.follow("Sum it up");
+  await story.follow("Count the nines", "Sum it up");
   await expect(story.summary).toContainText("A = 1 − (1 − a)(1 − b)");
 });
 
@@ -331,7 +342,7 @@ test("the settings drive the results", async ({ page }) => {
     await target.fill("99.9999999");
     await page.keyboard.press("Tab");
     await expect(result).toContainText("Misses the target of 99.9999999 %");
-    await expect(page.getByText("99.9999999 % needs 3 replicas of a")).toBeVisible();
+    await expect(page.getByText("For the a stage alone, 99.9999999 % needs 3 replicas")).toBeVisible();
     await lab.expectParameter("target", "99.9999999");
     await target.fill("all");
     await expect(target).toHaveAccessibleDescription(/expected a number/);
@@ -479,7 +490,7 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
   });
 
   await test.step("the diagram and its working are on the first screen", async () => {
-    await lab.reopen();
+    await lab.reopen("mode=play");
     await expect(lab.picture).toBeInViewport({ ratio: 0.99 });
     await expect(lab.calculation).toBeInViewport({ ratio: 0.99 });
   });

@@ -56,13 +56,18 @@ test("a download that stalls shows a progress bar and then gives up", async ({ p
   await expect(page.getByRole("status")).toContainText("nothing arrived for 20 seconds");
 });
 
-for (const path of ["", "labs/quorum/", "labs/availability/"]) {
+for (const [path, selector] of [
+  ["", "main button.primary"],
+  ["labs/quorum/", "main button.primary"],
+  // This story opens with a task, whose only button is "Show me".
+  ["labs/availability/", ".story .moves button"],
+]) {
   test(`a press before the app is ready is acknowledged and carried out on /${path}`, async ({ page }) => {
     let release;
     const released = new Promise((resolve) => (release = resolve));
     await page.route("**/faultline_bg.*", (route) => released.then(() => route.continue()));
     await page.goto(path, { waitUntil: "domcontentloaded" });
-    const button = page.locator("main button.primary").first();
+    const button = page.locator(selector).first();
     const label = await button.textContent();
     await button.click();
     await expect(button).toHaveAttribute("aria-busy", "true");

@@ -23,6 +23,7 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
   await test.step("CA loses availability in a partition", async () => {
     await lab.reopen("seed=1");
     const panel = page.getByRole("region", { name: /Why not “CA”/ });
+    await expect(panel.getByRole("status")).toBeEmpty();
     await panel.getByRole("button", { name: "1. Try a “CA” system" }).click();
     await expect(page.getByRole("combobox", { name: "Systems" })).toHaveValue("ca");
     await panel.getByRole("button", { name: "2. Partition its network" }).click();
@@ -40,10 +41,12 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
   });
 
   await test.step("a prediction opens its run", async () => {
-    await lab.challenges.select("A partition, under CP");
-    await lab.challenges.choices.first().click();
-    await expect(lab.challenges.verdict).toBeVisible();
-    await expect(responses).toContainText("refused");
+    await lab.challenges.select("Ana’s side of a partition");
+    await lab.challenges.button("It is refused").click();
+    await expect(lab.challenges.verdict).toContainText("Correct: “It is saved”");
+    await expect(lab.challenges.region).toContainText("thinking that all writes stop");
+    await expect(lab.caption).toContainText("S1 saved Ana’s 2");
+    await lab.expectParameter("do", "47 partition r0 r1 | r2");
   });
 });
 
@@ -51,29 +54,37 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
 const corners = (lab, text) => lab.stage.getByRole("img", { name: new RegExp(`^${text}`) });
 
 test("a partition costs CP availability and AP consistency, until it heals", async ({ page }) => {
-  const lab = await openLab(page, "cap");
-  await expect(corners(lab, "Partition: none")).toHaveCount(2);
+  const lab = await openLab(page, "cap", "mode=play");
+  const radio = (name) => lab.controls.getByRole("radio", { name, exact: true });
+  const lost = corners(lab, "\\w+: lost");
+  const stepUntilLost = (name) => lab.playback.stepUntil(() => expect(lost).toHaveAccessibleName(name, { timeout: 50 }));
+  await expect(radio("CP")).toBeChecked();
+  await expect(corners(lab, "No partition: all servers connected")).toHaveCount(1);
   await lab.press("Partition the network");
-  await expect(lab.story.choices).toHaveCount(3);
-  await expect(corners(lab, "Partition: the network is split")).toHaveCount(2);
-  await expect(corners(lab, "\\w+: lost")).toHaveCount(0);
+  await expect(radio("Partitioned")).toBeChecked();
+  await expect(corners(lab, "Partition: the network is split")).toHaveCount(1);
+  await expect(lost).toHaveCount(0);
 
-  await lab.story.follow("Neither", "Look at the CP system");
-  await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Availability: lost: Ben was refused");
+  await stepUntilLost("Availability: lost: Ben was refused");
   await expect(lab.working).toContainText("A lost");
-  await page.getByRole("radio", { name: "AP", exact: true }).check();
-  await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Consistency: lost: Ben got a stale value");
+  await radio("AP").check();
+  await stepUntilLost("Consistency: lost: Ben got a stale value");
+  await expect(lab.working).toContainText("C lost");
+  await radio("Side by side").check();
+  await expect(corners(lab, "Partition: the network is split")).toHaveCount(2);
 
-  await page.getByRole("radio", { name: "Healthy" }).click();
-  await expect(lab.story.caption).toContainText("CAP theorem");
-  await expect(lab.working).toContainText("C and A");
-  await expect(corners(lab, "\\w+: lost")).toHaveCount(0);
+  await radio("Connected").click();
+  await lab.playback.stepUntil(() => expect(lab.working).toContainText("C and A", { timeout: 50 }));
+  await expect(corners(lab, "No partition: all servers connected")).toHaveCount(2);
+  await expect(lost).toHaveCount(0);
 });
 
 test("the bank is under Settings, and says why it declines Ben", async ({ page }) => {
   const lab = await openLab(page, "cap");
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Example" }).selectOption("bank");
+  await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/]);
+  await page.getByRole("radio", { name: "Side by side" }).check();
   await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/, /^AP bank/]);
   await lab.open("live=on&at=110ms");
   await expect(lab.caption).toContainText("declined Ben (only 20 left)");

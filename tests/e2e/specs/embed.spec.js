@@ -191,18 +191,26 @@ test("hiding the sidebar leaves the challenges, and hiding the panels leaves the
   await lab.story.goToSummary();
   await expect(lab.story.summary).toBeVisible();
   await expect(lab.sliderOf("n")).toBeVisible();
-  const hidden = [lab.tabs.tab("Share"), lab.modes.button("Challenges"), lab.story.button("Try a challenge")];
+  const hidden = [lab.tabs.tab("Share"), lab.modes.button("Challenges")];
   for (const part of hidden) await expect(part).toBeHidden();
+  // The summary offers nothing that is hidden.
+  await expect(lab.story.moves).toHaveText(["Try five cards", "Next: CAP"]);
 });
 
 test("with `fit`, the picture, the text and the buttons fit into the frame's height", async ({ page }) => {
   for (const width of [760, 1100]) {
     await page.setViewportSize({ width, height: 600 });
     const lab = await openLab(page, "quorum", "embed=1&fit=600");
-    for (const part of [...lab.live.essentials, lab.story.caption, lab.story.next, lab.sliderOf("r")]) {
-      await expect(part).toBeInViewport({ ratio: 0.99 });
-    }
-    expect((await lab.picture.boundingBox()).height).toBeGreaterThan(300);
+    const expectToShow = async (...parts) => {
+      for (const part of [...parts, lab.story.caption, lab.story.next, lab.sliderOf("r")]) {
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+      }
+      expect((await lab.picture.boundingBox()).height).toBeGreaterThan(300);
+    };
+    await expectToShow(lab.cluster, lab.caption);
+    // The history and the player appear once the student takes over.
+    await lab.press("Crash A");
+    await expectToShow(...lab.live.essentials);
   }
 });
 

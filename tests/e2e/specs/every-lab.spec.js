@@ -1,7 +1,7 @@
 // The checks that every lab must pass. Page loads dominate the running time, so each lab is loaded once as a page and
 // once as an embed, and a new check that applies to all labs belongs here as a step.
 import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
-import { LAB_IDS, labField, labPage, labPath, openLab } from "../pages/lab.js";
+import { LAB_IDS, labField, labPage, labPath, openLab, storyAnswers } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
 import { expect, knobsOf, STILL, test } from "../support/faultline.js";
 import { labChecks } from "../support/lab-checks.js";
@@ -22,6 +22,9 @@ test.use(STILL);
 
 /** The labs that stand for all others where a check concerns only shared code. */
 const CORE_LABS = ["quorum", "cap", "availability"];
+
+/** Scenes in which a lab's tabs draw all their pictures, if the default scene does not. */
+const TAB_QUERIES = { quorum: "r=1&w=1&lat=lnkd-ssd" };
 
 /** The smallest text in a picture, in screen pixels. */
 const MIN_PICTURE_FONT = 12;
@@ -48,7 +51,7 @@ for (const id of LAB_IDS) {
       asPhone(page, async () => {
         await lab.reopen();
         await expectPhoneLayout(page);
-        await walkStory(lab, () => lab.story.next.click());
+        await walkStory(lab, (button) => button.click());
       }));
     await test.step("presenter mode", () => atSize(page, PROJECTORS[0].size, () => checkPresenterMode(lab)));
     await test.step("all tabs fit small screens", () => checkAllTabsFit(lab));
@@ -65,45 +68,67 @@ for (const id of CORE_LABS) {
   test(`${id}: the story is followed by tapping`, { tag: "@phone-only" }, async ({ page }) => {
     const lab = await openLab(page, id);
     await lab.waitUntilLoaded();
-    await walkStory(lab, () => lab.story.next.tap());
+    await walkStory(lab, (button) => button.tap());
   });
 }
 
-/** Checks the layout of each step and calls `advance` to leave it. The story must name the lab's terms and sum up. */
-async function walkStory(lab, advance) {
+/**
+ * Checks the layout of each step and of each outcome that it shows. `press` gets the button that leads on and its index,
+ * and `check` adds checks. The story must mark its predictions, name the lab's terms and sum up.
+ */
+async function walkStory(lab, press, check = () => {}) {
   const { page, story } = lab;
-  await expect(story.next).toBeVisible();
-  const count = await story.steps.count();
-  expect(count).toBeGreaterThan(2);
+  const answers = storyAnswers(lab.id);
+  expect(answers.length).toBeGreaterThan(2);
+  await expect(story.steps).toHaveCount(answers.length);
   const texts = [];
-  for (let step = 1; step <= count; step += 1) {
+  const checkStep = async (step) => {
     await expect(story.currentStep).toHaveText(String(step));
     await Promise.all([
       expect(story.caption).toBeInViewport({ ratio: 1 }),
       expect(story.next).toBeInViewport({ ratio: 1 }),
       expect(lab.stage).toBeInViewport({ ratio: 0.3 }),
     ]);
-    for (const setting of await lab.controls.locator(".marked").all()) await expect(setting).toBeVisible();
+    // A step without controls does not offer the next step's either.
+    const hasControls = (await page.locator('[data-view~="no-controls"]').count()) === 0;
+    for (const setting of hasControls ? await lab.controls.locator(".marked").all() : []) await expect(setting).toBeVisible();
     await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
     texts.push(await story.text());
     expect(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT), `step ${step}`).toEqual([]);
-    await advance(step);
+    await check(step);
+  };
+  const expectVerdict = () => expect(story.verdict).toContainText(/You predicted it: |Correct: /, { timeout: 20_000 });
+  for (const [index, answer] of answers.entries()) {
+    await checkStep(index + 1);
+    if (answer) await story.answer(press, () => checkStep(index + 1));
+    if (answer === "prediction") await expectVerdict();
+    const isAnsweredByNextStep = !answer && (await story.choices.count()) > 0;
+    await press(story.next, 0);
+    if (isAnsweredByNextStep) await expectVerdict();
   }
   await expect(story.summary).toContainText("What you learned");
   await expect(story.next).toBeInViewport();
-  const told = [...texts, await story.text()].join(" ").toLowerCase();
+  const told = [...texts, await story.text()].join(" ").replaceAll("\u00a0", " ").toLowerCase();
   expect(labField(lab.id, "terms").filter((term) => !told.includes(term.toLowerCase())), "missing terms").toEqual([]);
 }
 
 async function checkStoryByKeyboard(lab) {
   const { page, story } = lab;
   await story.next.focus();
-  await walkStory(lab, async (step) => {
-    if (CORE_LABS.includes(lab.id)) expect(await violations(page, { within: story.selector }), `step ${step}`).toEqual([]);
-    const isQuestion = (await story.choices.count()) > 0;
-    await page.keyboard.press(isQuestion ? "1" : "Enter");
-    if (isQuestion) await expect(story.verdict).toContainText(/You predicted it: |Correct: /, { timeout: 20_000 });
+  const press = async (button, nth) => {
+    if (await story.choices.count()) await page.keyboard.press(String(nth + 1));
+    else {
+      // A task puts the focus on its sentence, so that a second Enter does not give the solution away.
+      if (await story.caption.and(page.locator(":focus")).count()) {
+        for (let stop = await story.caption.getByRole("button").count(); stop >= 0; stop -= 1) await page.keyboard.press("Tab");
+      }
+      await expect(button).toBeFocused();
+      await page.keyboard.press("Enter");
+    }
     await expect(page.locator(":focus")).toBeVisible();
+  };
+  await walkStory(lab, press, async (step) => {
+    if (CORE_LABS.includes(lab.id)) expect(await violations(page, { within: story.selector }), `step ${step}`).toEqual([]);
   });
 }
 
@@ -129,37 +154,51 @@ async function checkPresenterMode(lab) {
   const { next, layoutProblems } = presenter(lab);
   await lab.reopen("present=1");
   await expect(next).toBeVisible();
-  const count = await story.steps.count();
-  expect(count).toBeGreaterThan(2);
+  const answers = storyAnswers(lab.id);
+  await expect(story.steps).toHaveCount(answers.length);
   const projectors = [...PROJECTORS];
-  // The summary is the last slide.
-  for (let step = 1; step <= count + 1; step += 1) {
-    await expect(story.currentStep).toHaveAccessibleName(step <= count ? `Step ${step}` : "What you learned");
+  const checkSlide = async (name, state = "") => {
+    await expect(story.currentStep).toHaveAccessibleName(name);
     for (const { size, minFontSize } of projectors) {
       await page.setViewportSize(size);
-      const message = `step ${step} at ${size.width} px`;
+      const message = `${name}${state} at ${size.width} px`;
       await expect(lab.picture, message).toBeInViewport({ ratio: 0.9 });
       await expect.poll(() => layoutProblems(minFontSize), { message }).toEqual([]);
     }
-    // The next step starts at the current size, which halves the resizes.
+    // The next slide starts at the current size, which halves the resizes.
     projectors.reverse();
-    await page.keyboard.press(step <= count ? "PageDown" : "PageUp");
+  };
+  for (const [index, answer] of answers.entries()) {
+    await checkSlide(`Step ${index + 1}`);
+    if (answer) {
+      await expect(next).toHaveText("Show it");
+      await page.keyboard.press("PageDown");
+      await expect(next).not.toHaveText(/^(Show it|Skip|Resume)$/);
+      await checkSlide(`Step ${index + 1}`, ", answered,");
+    }
+    await page.keyboard.press("PageDown");
   }
-  await expect(story.currentStep).toHaveText(String(count));
+  await checkSlide("What you learned");
+  await page.keyboard.press("PageUp");
+  await expect(story.currentStep).toHaveText(String(answers.length));
 }
 
 async function checkAllTabsFit(lab) {
   const { page } = lab;
-  await lab.reopen("seed=1");
+  await lab.reopen(TAB_QUERIES[lab.id] ?? "seed=1");
   await lab.tabs.showAll();
   await expect(lab.tabs.panels.first()).toBeVisible();
+  if (CORE_LABS.includes(lab.id)) {
+    await lab.tabs.open("Theory");
+    await expect(lab.tabs.chapters).toHaveCount(3, { timeout: 30_000 });
+  }
   await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
   for (const size of [FRAME, PHONE]) await atSize(page, size, () => expect(() => expectToFit(page)).toPass({ timeout: 5_000 }));
 }
 
 async function checkExport(lab) {
   const { page, id } = lab;
-  const sections = [lab.stage, ...labChecks(id).pictures.map((name) => page.locator(`section.${name}`))];
+  const sections = [lab.stage, ...labChecks(id).pictures.map((name) => page.locator(`section.${name}:not(.chapter)`))];
   for (const section of sections) await expect(section.locator("svg").first()).toBeVisible({ timeout: 15_000 });
   const [stage, ...others] = await Promise.all(sections.map((section) => section.getAttribute("aria-label")));
   const { open, pictures, save } = imageDialog(lab);

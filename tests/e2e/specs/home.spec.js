@@ -46,7 +46,7 @@ test.describe("without Save-Data", () => {
 test("an address without its last slash, or with index.html, opens the same page", async ({ page }) => {
   for (const path of ["labs/availability", "labs/availability/index.html"]) {
     await open(page, path);
-    await expect(page.getByRole("tree", { name: "Block diagram" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
   }
 });
 
@@ -66,7 +66,8 @@ test.describe("without JavaScript", () => {
       await expect(page.getByRole("heading", { level: 2, name: "What do components in series cost?" })).toBeVisible();
       await expect(page.getByText("Only the ratio counts")).toBeVisible();
       await page.getByRole("link", { name: "Open the lab" }).click();
-      await expect(page.getByText("98.01 %", { exact: true }).first()).toBeVisible();
+      await expect(page.getByText("Ana is ordering from a shop")).toBeVisible();
+      await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
       await page.getByRole("link", { name: "Glossary", exact: true }).first().click();
       await expect(page.getByRole("heading", { level: 1, name: "Glossary" })).toBeVisible();
     });
@@ -79,6 +80,6 @@ test("a wrong address gets a page that helps on, in the site's own look", async 
   await page.goto(`${origin}/no/such/page`);
   await expect(page.getByRole("heading", { level: 1, name: "There is no page at this address" })).toBeVisible();
   await page.getByRole("main").getByRole("link", { name: "Availability in series and parallel lab" }).click();
-  await expect(page.getByRole("tree", { name: "Block diagram" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
   expect(new URL(page.url()).pathname).toBe("/labs/availability/");
 });

@@ -21,7 +21,14 @@ const FAULTS = {
     outcomes: ["none"],
   },
   cap: {
+    // The link has both systems, of which a phone shows CP.
     query: "live=130ms&story=bank&lat=3ms&timeout=14ms&do=",
+    fault: "Partition the network",
+    outcomes: ["none"],
+  },
+  "cap, AP": {
+    id: "cap",
+    query: "live=130ms&side=ap&story=bank&lat=3ms&timeout=14ms&do=",
     fault: "Partition the network",
     outcomes: ["wrong"],
   },
@@ -42,8 +49,8 @@ const QUORUM = FAULTS.quorum.query;
 test.describe("on a phone-sized screen with reduced motion", () => {
   test.use({ ...STILL, viewport: PHONE });
 
-  for (const [id, { query, fault, outcomes }] of Object.entries(FAULTS)) {
-    test(`${id}: everything fits, a fault by keyboard shows in the history, and the link replays it`, async ({ page }) => {
+  for (const [name, { id = name, query, fault, outcomes }] of Object.entries(FAULTS)) {
+    test(`${name}: everything fits, a fault by keyboard shows in the history, and the link replays it`, async ({ page }) => {
       const { live, press, playback } = await openLab(page, id, query);
       for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
       await press(fault);
@@ -100,10 +107,14 @@ test("the goals lead from a stale read to R = 2, and are counted", async ({ page
   await press("Cut the link between Ana and C");
   await expect(challenges.reached).toBeVisible({ timeout: 20_000 });
   await challenges.button("Next challenge").click();
+  await expect(challenges.title).toHaveText("Two replies that differ");
+  await challenges.button("The new 2").click();
+  await challenges.button("Next challenge").click();
+  await expect(challenges.title).toHaveText("Fresh despite a cut link");
   await expect(challenges.reached).toBeHidden();
   await sliderOf("r").press("ArrowRight");
   await expect(challenges.reached).toBeVisible({ timeout: 30_000 });
-  await expect(modes.button("Challenges")).toContainText("2/");
+  await expect(modes.button("Challenges")).toContainText("3/");
 });
 
 test("the keyboard crashes and restarts a server, inspects the history and undoes", async ({ page }) => {

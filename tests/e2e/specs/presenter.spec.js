@@ -11,9 +11,11 @@ test("the audience votes, and the run gives the answer", async ({ page }) => {
   await expect(next).toBeFocused();
   await expect(next).not.toHaveText("Skip", { timeout: 15_000 });
   await page.keyboard.press("PageDown");
+  await expect(next).toHaveText("Let Ben read", { timeout: 15_000 });
+  await page.keyboard.press("PageDown");
   await expect(next).toHaveText("Show it");
   await expect(lab.working).toBeHidden();
-  await lab.expectParameter("present", "2");
+  await lab.expectParameter("present", "3");
   const correct = (await pollOptions.allTextContents()).indexOf("The old 1");
   // Votes are typed as an option's letter followed by the count.
   await page.keyboard.type("a31b40c9");
@@ -23,11 +25,11 @@ test("the audience votes, and the run gives the answer", async ({ page }) => {
   await expect(correctOption).toHaveText("The old 1", { timeout: 15_000 });
   await expect(story.region).toContainText(`${[31, 41, 9][correct]} of 81 answered correctly.`);
   // The cause stays on screen with the result.
-  await expect(story.caption).toHaveText(/^Ben takes the first reply.+stale read/, { useInnerText: true });
+  await expect(story.caption).toHaveText(/^Ben asks all three replicas.+stale read/, { useInnerText: true });
 });
 
 test("a remote pauses a run, rewinds it and blanks the screen", async ({ page }) => {
-  const lab = await openLab(page, "quorum", "present=3");
+  const lab = await openLab(page, "quorum", "present=2");
   const { story } = lab;
   const { next } = presenter(lab);
   await expect(next).toHaveText("Skip", { timeout: 15_000 });
@@ -36,17 +38,17 @@ test("a remote pauses a run, rewinds it and blanks the screen", async ({ page })
   await page.keyboard.press("PageDown");
   await expect(next).toHaveText("Skip");
   await page.keyboard.press("PageDown");
-  await expect(next).toHaveText("Raise R to 2");
+  await expect(next).toHaveText("Let Ben read");
   await page.keyboard.press("r");
   await expect(next).toHaveText("Resume");
-  await expect(story.currentStep).toHaveText("3");
-  await page.keyboard.press("PageUp");
   await expect(story.currentStep).toHaveText("2");
+  await page.keyboard.press("PageUp");
+  await expect(story.currentStep).toHaveText("1");
   await page.keyboard.press(".");
   await expect(story.region).toBeHidden();
   await page.keyboard.press("PageDown");
   await expect(story.region).toBeVisible();
-  await expect(story.currentStep).toHaveText("2");
+  await expect(story.currentStep).toHaveText("1");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toBeVisible();
   expect(parameter(page, "present")).toBeNull();
@@ -56,7 +58,7 @@ test.describe("with reduced motion", () => {
   test.use(STILL);
 
   test("Page Up returns from a takeover, the summary and every further question", async ({ page }) => {
-    const lab = await openLab(page, "quorum", "present=5");
+    const lab = await openLab(page, "quorum", "present=7");
     const { story } = lab;
     const { next } = presenter(lab);
     const press = (key) => page.keyboard.press(key);
@@ -64,11 +66,11 @@ test.describe("with reduced motion", () => {
     await lab.target("Crash A").click();
     await expect(story.currentStep).toHaveCount(0);
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("5");
+    await expect(story.currentStep).toHaveText("7");
     await press("PageDown");
     await expect(story.summary).toBeInViewport({ ratio: 1 });
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("5");
+    await expect(story.currentStep).toHaveText("7");
     const slides = [];
     for (const name of ["Next question", "Show it", "Next question", "Show it"]) {
       await press("PageDown");
@@ -78,11 +80,11 @@ test.describe("with reduced motion", () => {
     await press("PageUp");
     await expect(story.caption).toHaveText(slides[1]);
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("5");
+    await expect(story.currentStep).toHaveText("7");
   });
 
   test("the remote works inside a vote count, and the counts survive a reload", async ({ page }) => {
-    const lab = await openLab(page, "quorum", "present=2");
+    const lab = await openLab(page, "quorum", "present=3");
     const { story } = lab;
     const count = (name) => page.getByRole("textbox", { name: `Votes for ${name}` });
     await expect(presenter(lab).next).toBeFocused();
@@ -97,6 +99,20 @@ test.describe("with reduced motion", () => {
     await expect(count("B")).toHaveValue("9");
     await count("B").press("ArrowRight");
     await expect(story.region).toContainText("of 40 answered correctly.");
+  });
+
+  test("the class decides without a vote, and Page Up returns to the question", async ({ page }) => {
+    const lab = await openLab(page, "cap", "present=2");
+    const { story } = lab;
+    const { next, pollOptions } = presenter(lab);
+    await expect(next).toHaveText("Show it");
+    await expect(pollOptions).toHaveCount(0);
+    await story.follow("Answer “1”");
+    await expect(story.caption).toContainText("You kept A and gave up C");
+    await expect(next).toHaveText("Rewind and refuse instead");
+    await page.keyboard.press("PageUp");
+    await expect(story.caption).toContainText("What do you tell Ben?");
+    await expect(story.currentStep).toHaveText("2");
   });
 
   test("the screen stays awake until the presentation ends", async ({ page }) => {
@@ -132,7 +148,7 @@ test.describe("with reduced motion", () => {
 
   test("at 1024 × 768 the picture takes the width of the screen", async ({ page }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
-    const lab = await openLab(page, "quorum", "present=2");
+    const lab = await openLab(page, "quorum", "present=3");
     await expect(presenter(lab).pollOptions).toHaveCount(3);
     const drawnWidth = () => lab.picture.evaluate((svg) => svg.viewBox.baseVal.width * svg.getScreenCTM().a);
     await expect.poll(drawnWidth).toBeGreaterThan(900);

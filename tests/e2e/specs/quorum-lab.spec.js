@@ -15,6 +15,9 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
   await challenges.choices.first().click();
   await lab.expectParameter("r", "1");
   await expect(challenges.verdict).toBeVisible();
+  // A prediction has no player until the student explores its run.
+  await expect(lab.playback.playhead).toBeHidden();
+  await challenges.button("Explore this run").click();
   await lab.playback.playhead.press("End");
   await expect(verdicts.violated("No stale read")).toBeVisible();
 
@@ -43,7 +46,7 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
 
   await test.step("sampled staleness is shown beside the published figures", async () => {
     await lab.reopen("r=1&w=1&lat=lnkd-ssd");
-    const staleness = lab.region("Chance of a stale read");
+    const staleness = lab.region("Share of fresh reads");
     await expect(staleness).toContainText("97.4 % at once, 99.9 % after 1.85 ms");
     await expect(staleness).toContainText(/97\.\d\d\s% \(97\.\d\d to 97\.\d\d\s%, 100,000 trials\)/);
   });

@@ -15,10 +15,27 @@ test("a step's result appears once it has played, and again after Replay", async
   const { story } = await openLab(page, "quorum");
   const result = story.caption.locator("[data-term=stale-read]");
   await story.goTo(3);
+  await story.follow("The old 1");
   await expect(result).toBeVisible(STEP);
   await story.follow("Replay");
   await expect(result).toBeHidden();
   await expect(result).toBeVisible(STEP);
+
+  await test.step("Skip to the result does not wait for the run", async () => {
+    await story.follow("Replay");
+    await expect(story.verdict).toHaveText("You said “The old 1”.");
+    await story.skip.click();
+    await expect(result).toBeVisible({ timeout: 1_000 });
+    await expect(story.next).toHaveText("Fix it");
+  });
+
+  await test.step("a step without a question adds its result to its sentence", async () => {
+    const quorum = story.caption.locator("[data-term=quorum]");
+    await story.goTo(2);
+    await expect(story.caption).toHaveText("Ana changes the value to 2.");
+    await expect(quorum).toBeVisible(STEP);
+    await expect(story.caption).toContainText("Ana changes the value to 2.");
+  });
 });
 
 test("a definition opens, playback waits for it, and Escape returns the focus", async ({ page }) => {
@@ -59,18 +76,20 @@ test.describe("with reduced motion", () => {
     await expect(lab.suggestedTarget).toHaveAccessibleName("Cut the link between Ana and C");
     await lab.suggestedTarget.press("Enter");
     await expect(story.currentStep).toHaveText("2");
-    await story.choices.first().click();
-    await expect(story.currentStep).toHaveText("3");
+    await story.goTo(5);
     await expect(lab.highlightedSettings.locator("#r")).toBeVisible();
-    await lab.sliderOf("r").press("ArrowRight");
-    await expect(story.currentStep).toHaveText("4");
+    await story.showMe.click();
+    await expect(lab.sliderOf("r")).toHaveValue("4");
+    await story.follow("Find the rule", "R + W > N");
+    await expect(lab.suggestedTarget).toHaveAccessibleName("Crash B");
     await lab.press("Crash B");
-    await expect(story.currentStep).toHaveText("5");
+    await expect(story.currentStep).toHaveText("7");
   });
 
   test("a label in the picture opens its definition, and a press elsewhere closes it", async ({ page }) => {
     const { story, terms, heading } = await openLab(page, "quorum");
     await story.goTo(3);
+    await story.answer();
     await terms.inPicture("stale-read").click();
     await expect(terms.definition).toContainText(/stale read/i);
     await heading.click();

@@ -13,11 +13,17 @@ test("a translated story goes on, sentence by sentence", async ({ page }) => {
   await openTranslated(page, "labs/quorum/");
   const { story } = labPage(page, "quorum");
   const seen = story.text;
-  await expect.poll(seen).toMatch(/N\s=\s3 REPLICAS/);
-  await story.goTo(3);
+  await expect.poll(seen).toMatch(/REPLICA, AND THEIR NUMBER IS N\s=\s3/);
+  await story.goTo(2);
   // The result is appended once the step has played.
-  await expect.poll(seen, { timeout: 15_000 }).toContain("STALE READ");
+  await expect.poll(seen, { timeout: 15_000 }).toContain("WRITE QUORUM");
   expect(await seen()).not.toMatch(/N\s=\s3/);
+  await story.goTo(3);
+  await expect.poll(seen).toContain("WHAT DOES BEN GET?");
+  await story.choices.first().click();
+  // An outcome's result replaces its sentence.
+  await expect.poll(seen, { timeout: 15_000 }).toContain("STALE READ");
+  expect(await seen()).not.toMatch(/READ QUORUM|BEN ASKS/);
 });
 
 test("a translated result follows what is typed", async ({ page }) => {

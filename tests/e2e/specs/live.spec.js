@@ -21,13 +21,7 @@ const FAULTS = {
     outcomes: ["none"],
   },
   cap: {
-    // The link has both systems, of which a phone shows CP.
-    query: "live=130ms&story=bank&lat=3ms&timeout=14ms&do=",
-    fault: "Partition the network",
-    outcomes: ["none"],
-  },
-  "cap, AP": {
-    id: "cap",
+    // A phone shows one system at a time, and only AP overdraws.
     query: "live=130ms&side=ap&story=bank&lat=3ms&timeout=14ms&do=",
     fault: "Partition the network",
     outcomes: ["wrong"],
@@ -49,8 +43,8 @@ const QUORUM = FAULTS.quorum.query;
 test.describe("on a phone-sized screen with reduced motion", () => {
   test.use({ ...STILL, viewport: PHONE });
 
-  for (const [name, { id = name, query, fault, outcomes }] of Object.entries(FAULTS)) {
-    test(`${name}: everything fits, a fault by keyboard shows in the history, and the link replays it`, async ({ page }) => {
+  for (const [id, { query, fault, outcomes }] of Object.entries(FAULTS)) {
+    test(`${id}: everything fits, a fault by keyboard shows in the history, and the link replays it`, async ({ page }) => {
       const { live, press, playback } = await openLab(page, id, query);
       for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
       await press(fault);
@@ -61,6 +55,15 @@ test.describe("on a phone-sized screen with reduced motion", () => {
       await expect.poll(live.markLabels).toEqual(history);
     });
   }
+
+  test("cap: a released link to both banks shows the CP bank, which fails a request in a partition", async ({ page }) => {
+    const { live, stage, press, playback } = await openLab(page, "cap", "live=130ms&story=bank&lat=3ms&timeout=14ms&do=");
+    await expect(stage.getByRole("heading")).toHaveText([/^CP bank/]);
+    for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
+    await press("Partition the network");
+    await playback.stepUntil(async () => expect(await live.tally.textContent()).toContain("with a failed request"));
+    await expect(live.marks("wrong")).toHaveCount(0);
+  });
 
   test("families: everything fits, a fault shows in the table, and the link replays it", async ({ page }) => {
     const { live, press, playback } = await openLab(page, "families", "live=400ms&between=20ms&do=");

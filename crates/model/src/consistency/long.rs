@@ -1,19 +1,23 @@
 //! Checks a history of any length for linearizability, key by key, and narrows its first violation to a conflict.
 //!
 //! Linearizability is local: a history is linearizable if each key's history is (Herlihy and Wing 1990). Program
-//! order between equal times is kept within each key only. So a violation that needs equal times on two keys is missed,
-//! as it is by any checker that goes by the times alone.
+//! order between equal times is the exception, which `across_keys` checks afterwards.
 
 use std::rc::Rc;
 
 use super::register_search::{Access, Finding, INITIAL, RegisterSearch, Test, merge_unobserved};
 use super::shrink::Shrinker;
 use super::timeline::{Interner, sorted_by};
-use super::{Assessment, Completion, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, Verdict, explain};
+use super::{
+    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, SHORT_MAX, Verdict, across_keys,
+    explain,
+};
 use crate::job::Job;
 
 /// The steps per operation that a key may take even if other keys have used up the budget.
 const RESERVED_STEPS: u64 = 50;
+/// How many operations may be looked at in all for violations across keys. Each crossing looks at every operation.
+const CROSSING_BUDGET: usize = 2_000_000;
 
 /// The job that checks linearizability. If it holds, so do the other models; otherwise they stay undecided.
 pub struct LongCheck {
@@ -29,12 +33,19 @@ pub struct LongCheck {
     violation: Option<(usize, Access)>,
     /// Once all keys are checked, shrinks the violation. Its suspects are indices into the key's operations.
     shrinker: Option<Shrinker>,
+    /// The instants that are left to check across keys, latest first.
+    crossings: Vec<Vec<usize>>,
 }
 
 impl LongCheck {
     pub fn new(history: Rc<History>) -> LongCheck {
+        let keys = if history.is_timed { accesses_by_key(&history) } else { Vec::new() };
+        let mut crossings = if keys.len() > 1 { across_keys::crossings(&history) } else { Vec::new() };
+        crossings.retain(|crossing| crossing.len() <= SHORT_MAX);
+        crossings.drain(..crossings.len().saturating_sub(CROSSING_BUDGET / history.ops.len().max(1)));
         LongCheck {
-            keys: if history.is_timed { accesses_by_key(&history) } else { Vec::new() },
+            keys,
+            crossings,
             obstacle: (!history.is_timed).then_some(Obstacle::NoTimes),
             history,
             n_checked: 0,
@@ -78,14 +89,21 @@ impl LongCheck {
         self.n_checked += 1;
     }
 
+    /// Once the keys are done, checks the next instant across keys. Returns the result if it is then known.
+    fn check_a_crossing(&mut self) -> Option<Assessment> {
+        let Some(crossing) = self.crossings.pop().filter(|_| self.violation.is_none()) else {
+            return Some(self.assessment());
+        };
+        across_keys::conflict(&self.history, &crossing).map(forbidden)
+    }
+
     fn assessment(&mut self) -> Assessment {
         let model = Model::Linearizable;
         let mut verdicts = [Verdict::Undecided(Obstacle::TooLong); 6];
         let mut evidence = Evidence::None;
         if let (Some((key, culprit)), Some(shrinker)) = (self.violation, &self.shrinker) {
             let ops: Vec<usize> = shrinker.conflict().into_iter().map(|nth| self.keys[key][nth].op).collect();
-            let conflict = explain::conflict(&self.history, model, &ops, culprit.op, shrinker.is_minimal);
-            (verdicts[0], evidence) = (Verdict::Forbidden, Evidence::Conflict(conflict));
+            return forbidden(explain::conflict(&self.history, model, &ops, culprit.op, shrinker.is_minimal));
         } else if let Some(obstacle) = self.obstacle {
             verdicts[0] = Verdict::Undecided(obstacle);
         } else {
@@ -100,7 +118,7 @@ impl Job for LongCheck {
 
     fn advance(&mut self, units: u32) -> Option<Assessment> {
         let Some(mut search) = self.search.take().or_else(|| self.next_search()) else {
-            return Some(self.assessment());
+            return self.check_a_crossing();
         };
         match search.advance(units.max(1).into()) {
             Some(finding) => {
@@ -117,6 +135,12 @@ impl Job for LongCheck {
         let current = self.search.as_ref().filter(|_| self.shrinker.is_none()).map_or(0, RegisterSearch::done_permille);
         ((self.n_checked as u64 * 1_000 + current) * 9 / (10 * self.keys.len().max(1) as u64)) as u16
     }
+}
+
+fn forbidden(conflict: Conflict) -> Assessment {
+    let mut verdicts = [Verdict::Undecided(Obstacle::TooLong); 6];
+    verdicts[0] = Verdict::Forbidden;
+    Assessment { verdicts, model: Model::Linearizable, evidence: Evidence::Conflict(conflict) }
 }
 
 fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {

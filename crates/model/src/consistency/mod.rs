@@ -26,6 +26,7 @@
 //! consistency (Bouajjani et al. 2017). So every search has a budget, and gives [`Verdict::Undecided`] when it runs
 //! out. Above [`SHORT_MAX`] operations only linearizability is searched, by [`LongCheck`].
 
+mod across_keys;
 mod explain;
 pub mod generate;
 mod lanes;

@@ -5,10 +5,10 @@
 use super::timeline::sorted_by;
 use super::{History, Op, Time};
 
-/// What becomes of an instant at which one client's operations touch while another client's starts or ends.
+/// What becomes of an instant at which several clients each have operations that touch.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Ties {
-    /// The touching events share a tick, so the other client's operations stay concurrent with them.
+    /// The touching events share a tick, so the clients' operations stay concurrent.
     Keep,
     /// The events take turns, so every operation gets a length.
     Break,
@@ -60,8 +60,7 @@ impl History {
         events.retain(|&event| !is_end(event) || time(event - 1) < time(event) || !self.ops[event / 2].is_timed_out());
         let mut clock = Clock::default();
         for instant in events.chunk_by(|a, b| time(*a) == time(*b)) {
-            let is_shared = instant.iter().any(|event| self.ops[event / 2].client != self.ops[instant[0] / 2].client);
-            if ties == Ties::Break || !is_shared || !instant.iter().any(|event| is_touching[*event]) {
+            if ties == Ties::Break || !instant.iter().any(|event| is_touching[*event]) {
                 instant.iter().for_each(|event| clock.place(&mut self.ops, *event));
                 continue;
             }
@@ -69,7 +68,11 @@ impl History {
                 sorted_by(instant.len(), &|nth| (0, instant[nth] as u64)).into_iter().map(|nth| instant[nth]);
             let (touching, free): (Vec<usize>, Vec<usize>) = in_order.partition(|event| is_touching[*event]);
             free.iter().filter(|event| !is_end(**event)).for_each(|event| clock.place(&mut self.ops, *event));
-            clock.place_together(&mut self.ops, &touching);
+            if touching.iter().all(|event| self.ops[event / 2].client == self.ops[touching[0] / 2].client) {
+                touching.iter().for_each(|event| clock.place(&mut self.ops, *event));
+            } else {
+                clock.place_together(&mut self.ops, &touching);
+            }
             free.iter().filter(|event| is_end(**event)).for_each(|event| clock.place(&mut self.ops, *event));
         }
         // A client may time out and go on at the same instant.

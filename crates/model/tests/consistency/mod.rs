@@ -143,15 +143,8 @@ fn verdicts_witnesses_and_conflicts_agree_with_the_oracle() {
 /// forbids the history.
 fn compare_searches(history: &History) -> bool {
     let (long, text) = (check_long(history), history.to_text(" ; "));
-    let is_allowed = ["x", "y"].iter().all(|key| {
-        let ops = history.ops.iter().filter(|op| op.key == *key).cloned().collect();
-        assess(&History { ops, ..history.clone() }, long.model, FULL_BUDGET).verdicts[0] == Verdict::Allowed
-    });
+    let is_allowed = assess(history, long.model, FULL_BUDGET).verdicts[0] == Verdict::Allowed;
     assert_eq!(long.verdicts[0].is_allowed(), Some(is_allowed), "{text}");
-    // Only a client whose operations touch can link two keys.
-    if !history.ops.windows(2).any(|pair| pair[0].client == pair[1].client && pair[0].end == pair[1].start) {
-        assert_eq!(long.verdicts[0], assess(history, long.model, FULL_BUDGET).verdicts[0], "{text}");
-    }
     match &long.evidence {
         Evidence::KeyOrders(orders) => check_key_orders(history, orders),
         Evidence::Conflict(conflict) if history.ops.len() <= 7 => {

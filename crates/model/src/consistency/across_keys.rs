@@ -1,0 +1,56 @@
+//! Violations that no single key shows.
+//!
+//! Equal times order a client's own operations, and that order is not local: `A: W(x)1@0..2 R(y)0@2..4` and
+//! `B: W(y)1@0..2 R(x)0@2..4` pass key by key, but not together. Such a cycle lies within one instant, at which at least
+//! two clients turn from one key to another. The short search judges each such instant whose operations are few enough.
+
+use super::timeline::sorted_by;
+use super::{Conflict, History, Model, Op, OpKind, QUICK_BUDGET, assess_short, explain};
+
+/// Lists the operations that touch across keys, for each instant at which those of several clients do. The latest
+/// instant comes first.
+pub(super) fn crossings(History { ops, .. }: &History) -> Vec<Vec<usize>> {
+    let is_turn = |&next: &usize| {
+        let (last, next) = (&ops[next - 1], &ops[next]);
+        last.end == next.start && last.client == next.client && last.key != next.key
+    };
+    let turns: Vec<usize> = (1..ops.len()).filter(is_turn).collect();
+    let by_time = sorted_by(turns.len(), &|nth| (0, (u32::MAX - ops[turns[nth]].start).into()));
+    let shared = by_time
+        .chunk_by(|a, b| ops[turns[*a]].start == ops[turns[*b]].start)
+        .filter(|instant| instant.iter().any(|nth| ops[turns[*nth]].client != ops[turns[instant[0]]].client));
+    shared.map(|instant| instant.iter().flat_map(|nth| [turns[*nth] - 1, turns[*nth]]).collect()).collect()
+}
+
+/// Judges the operations of one crossing together with the writes that they may have seen.
+pub(super) fn conflict(history: &History, crossing: &[usize]) -> Option<Conflict> {
+    let ops = &history.ops;
+    let from = crossing.iter().map(|op| ops[*op].start).min()?;
+    let to = crossing.iter().map(|op| if ops[*op].is_timed_out() { u32::MAX } else { ops[*op].end }).max()?;
+    // Each key's last write before the crossing hides the writes that ended before it started.
+    let last_write = |op: &usize| {
+        let is_earlier = |it: &Op| it.end < from && it.writes() && !it.is_timed_out() && it.key == ops[*op].key;
+        (0..ops.len()).filter(|write| is_earlier(&ops[*write])).max_by_key(|write| ops[*write].start)
+    };
+    let last_writes: Vec<usize> = crossing.iter().filter_map(last_write).collect();
+    let is_visible = |write: &Op| {
+        let is_hidden = || last_writes.iter().any(|last| write.end < ops[*last].start && ops[*last].key == write.key);
+        write.start <= to
+            && (write.is_timed_out() || !is_hidden())
+            && crossing.iter().any(|read| ops[*read].can_read_from(write))
+    };
+    let is_needed = |op: &usize| crossing.contains(op) || last_writes.contains(op) || is_visible(&ops[*op]);
+    let needed: Vec<usize> = (0..ops.len()).filter(is_needed).collect();
+    let unconditional = |op: &usize| match crossing.contains(op) {
+        true => ops[*op].clone(),
+        false => Op { kind: OpKind::Write, ..ops[*op].clone() },
+    };
+    let (clients, initial) = (history.clients.clone(), history.initial.clone());
+    let window = History { clients, ops: needed.iter().map(unconditional).collect(), initial, is_timed: true };
+    let assessment = (!window.is_long()).then(|| assess_short(&window, Model::Linearizable, QUICK_BUDGET))?;
+    let found = assessment.conflict()?;
+    let is_involved = |nth: &usize| found.ops.contains(nth) || last_writes.contains(&needed[*nth]);
+    let involved: Vec<usize> = (0..needed.len()).filter(is_involved).map(|nth| needed[nth]).collect();
+    let is_minimal = found.is_minimal && involved.len() == found.ops.len();
+    Some(explain::conflict(history, Model::Linearizable, &involved, needed[found.culprit], is_minimal))
+}

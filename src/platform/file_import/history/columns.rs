@@ -82,7 +82,7 @@ impl Places {
                 "type" | "kind" => all_cells(*place, |cell| parse_kind(cell).is_ok()),
                 _ => true,
             };
-            let other = others.iter().filter_map(|other| names.iter().position(|name| name == other)).find(fits);
+            let other = others.iter().find_map(|other| (0..names.len()).find(|it| names[*it] == *other && fits(it)));
             places[column] = places[column].or(other);
         }
         Ok(Places(places))

@@ -80,7 +80,12 @@ fn valid_edn_that_is_rarely_written_is_read() {
         format!("{{:process 0 :type :invoke :f :write :value {value} :note \\\" :at #inst \"2026\"}} ; \"")
     };
     let values = ["1N", "1.5M", "123456789012345678901234567890", "\"d\\u00e9j\\u00e0 \\ud83d\\ude00\"", "\"1N\""];
-    expect![[r#""#]].assert_eq(&values.map(|value| describe(file(value))).join("\n"));
+    expect![[r#"
+        init nil ; P0: W(x)1?@0..
+        init nil ; P0: W(x)1.5?@0..
+        init nil ; P0: W(x)123456789012345678901234567890?@0..
+        init nil ; P0: W(x)"déjà 😀"?@0..
+        init nil ; P0: W(x)1N?@0.."#]].assert_eq(&values.map(|value| describe(file(value))).join("\n"));
 }
 
 #[test]
@@ -103,13 +108,13 @@ fn each_format_is_recognised_and_read() {
         "# Stale\nAna: W(x)1@0..3\n1 :r(x)0@5..8",
     ];
     expect![[r#"
-        CSV, 1 left out: init nil ; P1: W(x)1@0..2 CAS(x)1>2!@3..5 ; P2: R(x)nil@0..2 W(y)7?@3..
-        Jepsen EDN, 2 left out: P0: W(x)1?@0..2 ; P2: R(x)1@3..5
-        Jepsen EDN, 0 left out: P0: CAS(k)0>1@0..2 R(k)1@3..5
-        Jepsen log, 0 left out: init nil ; P0: R(x)nil@0..2 ; P1: CAS(x)1>2!@3..5 W(x)3?@6..8
-        JSON lines, 0 left out: init nil ; Ana: W(x)1@0..2 ; Ben: R(x)nil@3..5
-        Jepsen JSON, 0 left out: P0: CAS(x)0>1@0..2
-        text, 0 left out: Ana: W(x)1@0..2 ; 1: R(x)0@3..5"#]]
+        init nil ; P1: W(x)1@0..2 CAS(x)1>2!@3..5 ; P2: R(x)nil@0..2 W(y)7?@3..
+        init nil ; P0: W(x)1?@0..2 ; P1: R(x)nil@0..2 ; P2: R(x)1@3..5
+        P0: CAS(k)0>1@0..2 R(k)1@3..5
+        init nil ; P0: R(x)nil@0..2 ; P1: W(x)3?@3..5
+        init nil ; Ana: W(x)1@0..2 ; Ben: R(x)nil@3..5
+        P0: CAS(x)0>1@0..2
+        Ana: W(x)1@0..2 ; 1: R(x)0@3..5"#]]
     .assert_eq(&files.map(describe).join("\n"));
 }
 
@@ -173,7 +178,9 @@ fn a_malformed_file_gets_the_line_and_the_fix() {
         line 2: this row has more cells than the header; put any `,` in quotes
         line 2: the `end` is `soon`; write a plain number such as 1200.5, in any one unit
         line 2: a spreadsheet has rounded the `end` to `1.76E+12`; use the original file
+        line 2: the `end` is the time of day `12:00:03`; convert it to a number, such as milliseconds since the start
         line 4: P1 starts CAS(x)1→2 before W(x)1 has ended; a client does one thing at a time, so correct the times or give one of them to another client
+        there is nothing to check, because every operation failed or returned nothing
         line 4: `maybe` is not an outcome; use `ok`, `failed` or `timeout`
         line 4: `append` is not an operation on a register; use `read`, `write` or `cas`
         line 11: a bracket or a string is not closed, or a key has no value; is the file cut short?

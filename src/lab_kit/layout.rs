@@ -133,6 +133,13 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     const MAIN_BUTTON: &str = ".beside > .guide .moves > :not([hidden])";
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
     let is_summary = *mode == Mode::Summary;
+    let is_challenge = matches!(mode, Mode::Challenge { .. });
+    // The list of challenges may be longer than the screen.
+    use_effect_with(is_challenge, move |is_challenge| {
+        if *is_challenge && has_moved && !embed::is_embedded() {
+            browser::scroll_up_to(".bench");
+        }
+    });
     use_effect_with(n_cues, move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.

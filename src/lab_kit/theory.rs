@@ -24,7 +24,7 @@ pub fn chapters(controls: Html, all: [Chapter; 3]) -> Html {
     let chapter = |(number, Chapter { part, title, paragraphs, figure, note }): (u8, Chapter)| {
         let paragraphs = paragraphs.iter().filter(|text| !text.is_empty());
         html! {
-            <section class={classes!("chapter", part)}>
+            <section class={classes!("chapter", part)} aria-label={title}>
                 <div>
                     <h2><i>{ number.to_string() }</i>{ " " }{ title }</h2>
                     { for paragraphs.map(|text| html! { <p>{ with_emphasis(text) }</p> }) }

@@ -137,11 +137,14 @@ pub fn save_scroll() {
     let _ = history.replace_state(&JsValue::from_f64(y), "");
 }
 
-/// Restores the current history entry's scroll position, or scrolls to the top.
+/// Restores the current history entry's scroll position. Without one, scrolls to the URL's fragment or to the top.
 pub fn restore_scroll() {
     let Some(window) = window() else { return };
-    let y = window.history().ok().and_then(|history| history.state().ok()?.as_f64()).unwrap_or(0.0);
-    window.scroll_to_with_x_and_y(0.0, y);
+    let fragment = || document()?.get_element_by_id(window.location().hash().ok()?.strip_prefix('#')?);
+    match (window.history().ok().and_then(|history| history.state().ok()?.as_f64()), fragment()) {
+        (None, Some(target)) => target.scroll_into_view(),
+        (y, _) => window.scroll_to_with_x_and_y(0.0, y.unwrap_or(0.0)),
+    }
 }
 
 /// Scrolls to the element that the URL targets (marked `data-asked`), or to the top.
@@ -182,6 +185,11 @@ pub fn focus(selector: &str) {
 /// visible wherever the user has scrolled.
 pub fn focus_and_scroll_up(selector: &str) {
     focus(selector);
+    scroll_up_to(selector);
+}
+
+/// Scrolls up to the first matching element if its top is above the viewport.
+pub fn scroll_up_to(selector: &str) {
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
     if let Some(element) = element.filter(|element| element.get_bounding_client_rect().top() < 0.0) {
         element.scroll_into_view();

@@ -15,7 +15,7 @@ use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use super::strings;
 use super::triangle::UNAVAILABLE;
-use super::verdict::{Reply, Response, Responses};
+use super::verdict::{Reply, Response, Responses, is_up};
 use crate::lab_kit::live::{
     ClientResult, CompletedOp, Essential, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel,
     Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
@@ -64,11 +64,13 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     }
     sort_by_time(&mut marks, |(result, _)| result.returned);
     let results = marks.iter().map(|(result, _)| result.clone()).collect();
+    let nacks = systems.iter().flat_map(|system| &system.panel.hops).filter(|hop| hop.glyph == MessageGlyph::Nack);
+    let nacks: Vec<MessageHop> = nacks.cloned().collect();
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     let explain = move |nth: usize| {
         let (result, op) = &marks[nth];
         let server = if n_systems == 1 { "it" } else { server_name(op) };
-        format!("{}{}.", result.caption, cause(op, result, server, &actions))
+        format!("{}{}.", result.caption, cause(op, result, server, &actions, &nacks))
     };
     LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
@@ -191,14 +193,35 @@ fn server_name(op: &CompletedOp) -> &'static str {
 }
 
 /// Returns the clause that explains a bad outcome at `server`, or nothing for a good one.
-fn cause(op: &CompletedOp, result: &ClientResult, server: &str, actions: &[UserAction]) -> String {
+fn cause(
+    op: &CompletedOp,
+    result: &ClientResult,
+    server: &str,
+    actions: &[UserAction],
+    nacks: &[MessageHop],
+) -> String {
     let [writer, reader] = COORDINATORS.map(Participant::Server);
+    let home = COORDINATORS[usize::from(op.client)];
+    let is_preempting = |nack: &MessageHop| {
+        nack.to == Participant::Server(home) && (result.invoked..result.returned).contains(&nack.sent)
+    };
     match op.status {
         OpStatus::Ok => String::new(),
+        OpStatus::Failed if result.has_refusal && nacks.iter().any(is_preempting) => {
+            format!(", because {server} had fallen behind, had to ask the others again and ran out of time")
+        }
         OpStatus::Failed if result.has_refusal => {
             format!(", because {server} could not reach a [majority](term:majority) in time")
         }
-        OpStatus::Failed => format!(", because {server} is down or slow. CAP is only about running servers"),
+        OpStatus::Failed if [result.invoked, result.returned].iter().any(|at| !is_up(actions, *at, home)) => {
+            format!(", because {server} was down. CAP is only about running servers")
+        }
+        OpStatus::Failed
+            if is_link_down(actions, result.invoked, Participant::Client(op.client), Participant::Server(home)) =>
+        {
+            format!(", because the link to {server} was cut")
+        }
+        OpStatus::Failed => ": no reply arrived in time".to_owned(),
         OpStatus::Anomaly if is_link_down(actions, result.invoked, writer, reader) => {
             format!(", because a cut link kept the write from reaching {server}")
         }

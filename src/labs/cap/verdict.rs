@@ -146,7 +146,7 @@ fn network(actions: &[UserAction], at: Tick, n_servers: u8) -> Network {
     }
 }
 
-fn is_up(actions: &[UserAction], at: Tick, server: u8) -> bool {
+pub fn is_up(actions: &[UserAction], at: Tick, server: u8) -> bool {
     let latest = actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match action.kind {
         UserActionKind::Step(Action::Crash(target)) if target == server => Some(false),
         UserActionKind::Step(Action::Restart(target)) if target == server => Some(true),

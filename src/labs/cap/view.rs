@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::ids::OpId;
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::controls::controls;
@@ -16,7 +18,6 @@ use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use crate::lab_kit::sim::system::System;
@@ -44,14 +45,15 @@ pub fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
         *size = (size.0 + width, size.1 + height);
     }
     for (index, system) in run.sides.iter().enumerate() {
-        finite.panel_mut(index).lab_data = Responses::lab_data(system.side, &[], responses(&system.stats.experiment));
+        finite.panel_mut(index).lab_data = Responses::lab_data(system.side, &[], responses(config, system));
     }
     finite
 }
 
 /// Returns what each response of a finished run says about consistency and availability.
-fn responses(experiment: &Experiment) -> Vec<Response> {
-    let (mut responses, violating) = (Vec::new(), experiment.violating_ops());
+fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
+    let experiment = &system.stats.experiment;
+    let (mut responses, violating, end) = (Vec::new(), experiment.violating_ops(), experiment.recording.end());
     for operation in experiment.recording.operations() {
         let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
         let reply = match &operation.outcome {
@@ -63,11 +65,28 @@ fn responses(experiment: &Experiment) -> Vec<Response> {
         let response = Response { client, server, is_read, invoked, returned, reply };
         responses.push(response);
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && reply == Reply::Correct) {
-            let reply = if is_read { Reply::Stale } else { Reply::LostWrite };
-            responses.push(Response { returned: returned.max(*at), reply, ..response });
+            let (reply, at) = match is_read {
+                true => (Reply::Stale, *at),
+                // Finding the moment takes several runs, and the triangle only needs one.
+                false if responses.iter().any(|it| it.reply == Reply::LostWrite) => (Reply::LostWrite, end),
+                false => (Reply::LostWrite, lost_at(config, system, operation.id, returned, end)),
+            };
+            responses.push(Response { returned: returned.max(at), reply, ..response });
         }
     }
     responses
+}
+
+/// Returns the moment, to a tenth of a millisecond, from which no server stores an acknowledged write.
+fn lost_at(config: &CapConfig, system: &SideRun, write: OpId, mut kept: Tick, mut lost: Tick) -> Tick {
+    while kept + Tick(100) < lost {
+        let middle = Tick(kept.0.midpoint(lost.0));
+        match system.stored_at(config, middle).iter().flat_map(|(values, _)| values).any(|it| it.write == write) {
+            true => kept = middle,
+            false => lost = middle,
+        }
+    }
+    lost
 }
 
 /// Returns the displayed systems.

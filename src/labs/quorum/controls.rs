@@ -23,8 +23,8 @@ pub fn sizes(session: &QuorumSession) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let sign = if r + w > n { ">" } else { "≤" };
     // The story lets the student find the rule first, even one who has taken over.
-    let is_early =
-        matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. } if step.has_view(NO_RULE));
+    let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
+        if step.has_view(NO_RULE) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(NO_RULE)));
     let hides_rule = is_early || session.mode().has_view(NO_RULE);
     html! {
         <>

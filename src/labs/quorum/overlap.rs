@@ -34,7 +34,7 @@ pub fn overlap(config: &QuorumConfig) -> Html {
         _ => format!("A read and a write share at least {n_shared} replicas."),
     };
     html! {
-        <svg class="overlap" viewBox="0 -11 140 161" role="img" aria-label={label}>
+        <svg class="overlap" viewBox="0 -13 140 163" role="img" aria-label={label}>
             <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="142" rx="4" />
             <g>{ for (0..n).map(column) }</g>
             <text class="heading" x="70" y="-1">{ "Worst case" }</text>

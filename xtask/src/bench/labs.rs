@@ -42,7 +42,11 @@ const PRESSES: [(&str, &str, &str); 2] = [
         "cap/?live=on&side=both",
         "#picture [aria-label$='the network']",
     ),
-    ("availability lab: select a block", "availability/", "#picture [role=treeitem]:not([aria-selected=true])"),
+    (
+        "availability lab: select a block",
+        "availability/?mode=play",
+        "#picture [role=treeitem]:not([aria-selected=true])",
+    ),
 ];
 
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
@@ -71,7 +75,7 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     let frames = in_chromium(&["play", "play", &format!("{lab}?{}", busy_query())])?;
     rows.extend(frame_rate_rows(&frames)?);
     for lab in pages.iter().filter_map(|page| page.strip_suffix("/index.html")) {
-        let times = in_chromium(&["control", "control", &format!("{site}labs/{lab}/")])?;
+        let times = in_chromium(&["control", "control", &format!("{site}labs/{lab}/?mode=play")])?;
         // Not every lab has a slider or a drop-down next to its visualisation.
         if !times.is_empty() {
             rows.extend(latency_rows(&format!("lab {lab}: first control"), "control", &times)?);

@@ -9,8 +9,8 @@ use super::register_search::{Access, Finding, INITIAL, RegisterSearch, Test, mer
 use super::shrink::Shrinker;
 use super::timeline::{Interner, sorted_by};
 use super::{
-    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, SHORT_MAX, Verdict, across_keys,
-    explain,
+    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, SHORT_MAX, Verdict,
+    across_keys, explain,
 };
 use crate::job::Job;
 

@@ -28,7 +28,7 @@ impl NarratedMessage for Message {
             Message::Stored { .. } => format!("{from} acknowledges the write to {to}"),
             Message::Fetch { key, .. } => format!("{from} asks {to} for its value of {key}"),
             Message::Fetched { key, versions, .. } => format!("{from} replies to {to} with {key}={}", Values(versions)),
-            Message::Repair { key, versions } => format!("{from} sends {to} a read repair: {key}={}", Values(versions)),
+            Message::Repair { key, versions } => format!("{from} sends {to} a repair: {key}={}", Values(versions)),
             Message::Keep { owner, key, versions, .. } => {
                 format!("{from} asks {to} to hold a hint: {key}={} for {}", Values(versions), names.server(*owner))
             }

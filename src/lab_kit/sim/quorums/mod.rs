@@ -9,11 +9,12 @@ use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Leaderless, Message};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 pub use self::finite::finite_run;
 pub use self::marks::marks;
 use super::narration::violations::all_of;
+use crate::viz::cluster::actions::server_list;
 
 /// Who collects the replies to a request, as the picture shows it.
 #[derive(Clone, Copy)]
@@ -65,6 +66,8 @@ struct MissedWrite {
     sender: Endpoint,
     /// What became of its message to the first server that replied, if one was sent.
     fate: Option<DeliveryStatus>,
+    /// Whether that message had arrived before the read began.
+    had_arrived: bool,
 }
 
 impl QuorumTrace<'_> {
@@ -73,9 +76,9 @@ impl QuorumTrace<'_> {
         let operations = &self.trace.operations;
         let mut replies: Vec<Vec<Reply>> =
             operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
-        let mut stores: Vec<Vec<(u8, DeliveryStatus)>> = vec![Vec::new(); operations.len()];
+        let mut stores: Vec<Vec<&MessageRecord>> = vec![Vec::new(); operations.len()];
         for (record, payload) in self.trace.journeys.iter().zip(&self.trace.parcels) {
-            let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(to)) =
+            let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
                 (payload, record.from, record.to)
             else {
                 continue;
@@ -84,7 +87,7 @@ impl QuorumTrace<'_> {
                 Message::Stored { task, .. } | Message::Kept { task, .. } => (task, false, String::new()),
                 Message::Fetched { task, versions, .. } => (task, true, self.text(versions.iter().map(|it| &it.value))),
                 Message::Store { task, .. } => {
-                    stores[task.0 as usize].push((to, record.fate));
+                    stores[task.0 as usize].push(record);
                     continue;
                 }
                 _ => continue,
@@ -99,7 +102,7 @@ impl QuorumTrace<'_> {
         operations.iter().zip(replies).map(|(operation, replies)| self.round(operation, replies, &stores)).collect()
     }
 
-    fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<(u8, DeliveryStatus)>]) -> Round {
+    fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
         let sizes = self.sizes.iter().rfind(|(from, ..)| *from <= operation.invoked);
         let n_needed = sizes.map_or(1, |(_, r, w)| usize::from(if operation.action.is_write() { *w } else { *r }));
         let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
@@ -116,9 +119,13 @@ impl QuorumTrace<'_> {
         }
         let missed = self.missed[operation.id.0 as usize].map(|write| {
             let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
-            let to_first = sent.iter().rfind(|(to, _)| replies.first().is_some_and(|first| first.server == *to));
+            let to_first =
+                sent.iter().rfind(|it| replies.first().is_some_and(|first| it.to == Endpoint::Replica(first.server)));
             let sender = coordinator.map_or(Endpoint::Client(write.client), |_| Endpoint::Replica(write.replica));
-            MissedWrite { value: self.value_of(write), sender, fate: to_first.map(|(_, fate)| *fate) }
+            let fate = to_first.map(|it| it.fate);
+            let arrived = to_first.filter(|_| fate == Some(DeliveryStatus::Delivered)).and_then(|it| it.ended);
+            let had_arrived = arrived.is_some_and(|at| at <= operation.invoked);
+            MissedWrite { value: self.value_of(write), sender, fate, had_arrived }
         });
         let earlier = &self.trace.operations[..operation.id.0 as usize];
         let write = earlier.iter().rfind(|it| it.action.is_write() && it.key == operation.key);
@@ -169,5 +176,11 @@ impl Round {
         with(false)
             .zip(with(true))
             .filter(|_| self.is_read() && self.operation.outcome.is_done() && self.missed.is_none())
+    }
+
+    /// Names the servers that returned `value`.
+    fn returners(&self, value: &str) -> String {
+        let has_value = |server: &u8| self.replies.iter().any(|reply| reply.server == *server && reply.value == value);
+        server_list(&self.servers().into_iter().filter(has_value).collect::<Vec<_>>())
     }
 }

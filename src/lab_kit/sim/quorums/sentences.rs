@@ -49,16 +49,28 @@ impl Round {
             return format!("{servers} confirmed the {value}. That meets W\u{a0}=\u{a0}{n_needed}, so it is saved.");
         }
         if let Some(missed) = &self.missed {
-            return format!("{servers} {replied}, but had missed the {}{}.", missed.value, self.cause(missed));
+            let newer = &missed.value;
+            return match (self.replies.first(), self.coordinator) {
+                (Some(first), Some(_)) if missed.had_arrived => {
+                    let first = display_name(Endpoint::Replica(first.server));
+                    format!("{first} had received the {newer}, but kept a write with a later timestamp.")
+                }
+                (_, None) if value == "0" => format!(
+                    "{servers} {replied}, but had missed the {newer}{}. The 0 stands for “no value”.",
+                    self.cause(missed)
+                ),
+                _ => format!("{servers} {replied}, but had missed the {newer}{}.", self.cause(missed)),
+            };
         }
         match (self.outvoted(), self.coordinator.map(|_| self.operation.outcome.seen().len())) {
             (_, Some(0)) => format!("{servers} {replied}, with no value."),
             (_, Some(2..)) => format!("{servers} {replied}, with the values of concurrent writes."),
-            (Some((older, newer)), _) => {
-                let [behind, current] = [older, newer].map(|reply| display_name(Endpoint::Replica(reply.server)));
+            (Some((older, _)), _) => {
                 let (old, client) = (&older.value, self.client());
+                let [behind, current] = [old, value].map(|value| self.returners(value));
+                let and = if *n_needed > 2 { ";" } else { " and" };
                 format!(
-                    "{behind} returned {old} and {current} returned {value}. {client} keeps the newer value, {value}."
+                    "{behind} returned {old}{and} {current} returned {value}. {client} keeps the newer value, {value}."
                 )
             }
             (None, _) if self.follows_failed_write => {

@@ -85,7 +85,8 @@ fn valid_edn_that_is_rarely_written_is_read() {
         init nil ; P0: W(x)1.5?@0..
         init nil ; P0: W(x)123456789012345678901234567890?@0..
         init nil ; P0: W(x)"déjà 😀"?@0..
-        init nil ; P0: W(x)1N?@0.."#]].assert_eq(&values.map(|value| describe(file(value))).join("\n"));
+        init nil ; P0: W(x)1N?@0.."#]]
+    .assert_eq(&values.map(|value| describe(file(value))).join("\n"));
 }
 
 #[test]

@@ -58,7 +58,7 @@ pub fn switch(
 
 /// Renders a term's definition with its source.
 pub fn definition(name: &'static str, meaning: &'static str, source: &'static str) -> Html {
-    html! { <div key={name} class="sheet-definition"><p><b>{ name }{ ". " }</b>{ meaning }</p><cite>{ source }</cite></div> }
+    html! { <div key={name} class="sheet-definition"><p><b>{ "Definition: " }{ name }{ ". " }</b>{ meaning }</p><cite>{ source }</cite></div> }
 }
 
 /// Renders the text area with a picture's notation. `canonical` parses typed text and formats it again.

@@ -206,6 +206,7 @@ fn bar_lines(name: &str, kind: OpKind, completion: Completion, room: i32, has_tw
         vec![format!("{name}{mark}")],
         vec![head.to_owned(), format!("{value}{mark}")],
         vec![short],
+        vec![format!("{}{mark}", &name[..1])],
     ];
     // Arrows and capitals are wider than the average.
     let fits = |line: &String| !line.is_empty() && (line.len() as i32) < room + i32::from(line.len() < 3);

@@ -10,6 +10,8 @@ use super::parse;
 fn each_spelling_is_read_as_the_plain_notation() {
     let cases = [
         ("P1: W(x)a ; P2: R(x)None R(x)- R(x)_ R(x)undefined R(x)⊥", "P1: W(x)a; P2: R(x)0 R(x)0 R(x)0 R(x)0 R(x)0"),
+        ("P1: W(x)0@1..3; P2: R(x)NIL@5..7 R(x)⊥@8..9", "init nil; P1: W(x)0@1..3; P2: R(x)nil@5..7 R(x)nil@8..9"),
+        ("init 0; A: W(x)0 R(x)NIL", "A: W(x)0 R(x)0"),
         ("A: W(x)None R(x)None R(y)None", "A: W(x)None R(x)None R(y)0"),
         ("P1: W1(x)a W₁(x)b; Ana: W_2(x)c", "P1: W(x)a W(x)b; Ana: W(x)c"),
         ("W1(x)a R₂(x)a, R1(x)a", "P1: W(x)a R(x)a; P2: R(x)a"),

@@ -120,6 +120,15 @@ fn each_format_is_recognised_and_read() {
 }
 
 #[test]
+fn the_summary_says_what_a_separator_was_taken_to_mean() {
+    for (times, meaning) in [("900,\"1,100\"", "thousands"), ("\"1,100\",900", "decimals")] {
+        let file = format!("client,op,value,start,end\nA,write,1,{times}\nB,read,1,\"1,200\",\"1,300\"\n");
+        let summary = faultline_model::job::run(start_reading(file.as_bytes(), &Choices::default()).unwrap()).summary;
+        assert!(summary.iter().any(|line| line.contains(&format!("taken to mark {meaning}"))), "{summary:?}");
+    }
+}
+
+#[test]
 fn files_are_read_as_spreadsheets_and_windows_save_them() {
     for original in [CSV, EDN] {
         let utf16: Vec<u8> = format!("\u{feff}{original}").encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -179,7 +188,7 @@ fn a_malformed_file_gets_the_line_and_the_fix() {
         line 2: this row has more cells than the header; put any `,` in quotes
         line 2: the `end` is `soon`; write a plain number such as 1200.5, in any one unit
         line 2: a spreadsheet has rounded the `end` to `1.76E+12`; use the original file
-        line 2: the `end` is the time of day `12:00:03`; convert it to a number, such as milliseconds since the start
+        line 2: the `end` is the clock time `12:00:03`; convert it to a number, such as milliseconds since the start
         line 4: P1 starts CAS(x)1→2 before W(x)1 has ended; a client does one thing at a time, so correct the times or give one of them to another client
         there is nothing to check, because every operation failed or returned nothing
         line 4: `maybe` is not an outcome; use `ok`, `failed` or `timeout`

@@ -63,9 +63,10 @@ pub fn read(spans: &[Span], separator: Option<char>) -> Result<(Vec<Times>, Opti
         _ if has_one_order(&cells) => 0,
         (Some(cell), _, [true, false] | [false, true]) => {
             let mark = usize::from(is_possible[1]);
-            let (meaning, text) = (["point", "comma"][mark], truncate(cell.text));
+            let meaning = if cell.text.contains(MARKS[mark]) { "decimals" } else { "thousands" };
             note = Some(format!(
-                "Times such as `{text}` were read as having a decimal {meaning}, because otherwise an operation would end before it starts."
+                "The separator in times such as `{}` was taken to mark {meaning}, because otherwise an operation would end before it starts.",
+                truncate(cell.text)
             ));
             mark
         }
@@ -97,7 +98,7 @@ fn parse_cell<'a>(line: u32, column: &str, text: &'a str, unit: &str, is_csv: bo
         }
         _ if readings != [None; 2] => return Ok(Cell { line, text, readings }),
         text if number.contains(':') => format!(
-            "the `{column}` is the time of day `{text}`; convert it to a number, such as milliseconds since the start"
+            "the `{column}` is the clock time `{text}`; convert it to a number, such as milliseconds since the start"
         ),
         text => format!("the `{column}` is `{text}`; write a plain number such as 1200.5, in any one unit"),
     };

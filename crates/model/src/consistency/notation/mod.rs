@@ -5,8 +5,9 @@
 //! ```
 //!
 //! `;` or a new line separates clients, and `#` starts a comment. `!` marks a failed CAS, and `?` a timeout, whose end
-//! is optional. `NIL` stands for the initial value, which is 0 unless `init` sets it. Times are given for all operations
-//! or for none. A key or a value that is not a word goes in quotes. `cursor` lists the textbooks' spellings.
+//! is optional. `NIL` stands for the initial value. Unless `init` sets it, that is 0, or nil if a key that is read as
+//! `NIL` is also written a 0. Times are given for all operations or for none. A key or a value that is not a word goes in
+//! quotes. `cursor` lists the textbooks' spellings.
 
 mod cursor;
 mod print;
@@ -94,7 +95,6 @@ impl History {
 /// Replaces `None`, `undefined`, `⊥` and the like by `nil` wherever an operation sees one that was never written to its
 /// key.
 pub fn resolve_nil_spellings(records: &mut [Record], nil: &str) {
-    let is_spelling = |value: &str| NIL_SPELLINGS.iter().any(|spelling| spelling.eq_ignore_ascii_case(value));
     let writes = records.iter().map(|record| &record.op).filter(|op| op.writes() && is_spelling(&op.value));
     // Collecting a set would link in a sort.
     let mut written = BTreeSet::new();
@@ -105,6 +105,10 @@ pub fn resolve_nil_spellings(records: &mut [Record], nil: &str) {
             nil.clone_into(seen);
         }
     }
+}
+
+fn is_spelling(value: &str) -> bool {
+    NIL_SPELLINGS.iter().any(|spelling| spelling.eq_ignore_ascii_case(value))
 }
 
 fn is_nil(value: &str) -> bool {
@@ -173,8 +177,22 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Returns whether the default initial value would make a read of "no value" look like one of a written 0.
+    fn needs_nil(&self) -> bool {
+        let ops = || self.records.iter().map(|record| &record.op);
+        let mut zeroed = BTreeSet::new();
+        zeroed.extend(ops().filter(|op| op.writes() && op.value == DEFAULT_INITIAL).map(|op| &op.key));
+        ops().filter(|op| op.reads() && zeroed.contains(&op.key)).any(|op| {
+            let seen = if op.kind == OpKind::Cas { &op.expected } else { &op.value };
+            is_nil(seen) || is_spelling(seen)
+        })
+    }
+
     /// Returns the one value with which the keys in use start.
     fn initial(&self) -> Result<&'a str, ParseError> {
+        if self.initials.is_empty() && self.needs_nil() {
+            return Ok("nil");
+        }
         let of = |key: &str| self.initials.get(key).or(self.initials.get("")).copied().unwrap_or((DEFAULT_INITIAL, 0));
         let first = self.records.first().map_or("", |record| &record.op.key);
         let Some(Record { op, .. }) = self.records.iter().find(|record| of(&record.op.key).0 != of(first).0) else {

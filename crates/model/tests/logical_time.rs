@@ -153,6 +153,9 @@ fn mistakes_in_a_diagram_are_named() {
         "A: send(m1)@2 send(m1)@3; B: recv(m1)@5",
         "A: bcast(m1)@2; B: recv(m1)@3; C:",
         "A: bcast(m1)@2 local@4; B: recv(m1)@3",
+        "A: send(m)@1; B: recv(m)@2; C: recv(m)@2",
+        "A: send(m)@1; B: recv(m)",
+        "A: recv(b) send(a); B: recv(a) send(b)",
     ];
     expect![[r#"
         a diagram needs two to four processes, as in `A: local@1 ; B: local@2`
@@ -166,12 +169,15 @@ fn mistakes_in_a_diagram_are_named() {
         times run from 1 to 15
         A has two events at time 1; move one of them
         nobody sends m1; add `send(m1)` to another process
-        m1 needs exactly one `recv`
+        m1 never arrives; add its `recv`, or write a lost message as `local`, which has the same timestamps
         m1 must arrive after it is sent
         m1 must go to another process
         m1 is sent twice; give each message its own name
         m1 needs one `recv` at every other process
-        a diagram with `bcast` can have only `bcast` and `recv` events"#]]
+        a diagram with `bcast` can have only `bcast` and `recv` events
+        m arrives twice; send one message to each receiver, or use `bcast`
+        `recv(m)` has no tick; give one such as `@2` to all events or to none
+        a chain of events is longer than 15, or a message arrives before it is sent; remove or reorder some"#]]
     .assert_eq(&texts.map(|text| text.parse::<Diagram>().unwrap_err()).join("\n"));
 }
 
@@ -180,6 +186,7 @@ fn processes_keep_their_names_and_their_events_get_distinct_ones() {
     for (typed, printed, events) in [
         ("P1: send(m)@1; P2: receive(m)@2", "P1: send(m)@1; P2: recv(m)@2", ["a1", "b1"]),
         ("Alice: broadcast(m)@1; Carol(−5 ms): rcv(m)@2", "Alice: bcast(m)@1; Carol(-5): recv(m)@2", ["a1", "c1"]),
+        ("P1: recv(m) local; P2: local send(m)", "P1: recv(m)@8 local@11; P2: local@2 send(m)@5", ["a1", "a2"]),
         ("A(40ms): local@1; q: local@1", "A(+40): local@1; q: local@1", ["a1", "q1"]),
         ("Ana: local@1; A: local@1", "Ana: local@1; A: local@1", ["b1", "a1"]),
         ("Node 1: local@1; Éva: local@1", "Node 1: local@1; Éva: local@1", ["a1", "b1"]),

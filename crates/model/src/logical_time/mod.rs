@@ -143,7 +143,10 @@ impl Diagram {
             EventKind::Receive if *tick <= sent.tick => "must arrive after it is sent",
             EventKind::Receive => return Ok(()),
             _ if origin != index => "is sent twice; give each message its own name",
-            EventKind::Send if n_receipts != 1 => "needs exactly one `recv`",
+            EventKind::Send if n_receipts == 0 => {
+                "never arrives; add its `recv`, or write a lost message as `local`, which has the same timestamps"
+            }
+            EventKind::Send if n_receipts > 1 => "arrives twice; send one message to each receiver, or use `bcast`",
             EventKind::Broadcast if [n_receipts, n_reached] != [self.processes.len() - 1; 2] => {
                 "needs one `recv` at every other process"
             }

@@ -7,11 +7,11 @@
 //! ```
 //!
 //! `;` or a new line separates processes. The number in brackets is a clock's skew in milliseconds, and `@` gives the
-//! tick.
+//! tick. If no event has one, each happens as early as it can.
 
 use std::str::FromStr;
 
-use super::{Diagram, Event, EventKind, Process};
+use super::{Diagram, Event, EventKind, LAST_TICK, Process};
 
 /// The longest name of a message that fits an event's circle.
 const NAME_MAX: usize = 4;
@@ -34,6 +34,7 @@ impl FromStr for Diagram {
 
     fn from_str(text: &str) -> Result<Diagram, String> {
         let (mut names, mut skews, mut events) = (Vec::new(), Vec::new(), Vec::new());
+        let is_timed = text.contains('@');
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {
                 return Err(format!("`{}` needs a process and a colon in front, as in `A: local@1`", quote(line)));
@@ -50,13 +51,49 @@ impl FromStr for Diagram {
                         quote(word)
                     )
                 })?);
+                if is_timed && !word.contains('@') {
+                    return Err(format!(
+                        "`{}` has no tick; give one such as `@2` to all events or to none",
+                        quote(word)
+                    ));
+                }
             }
             names.push(name);
             skews.push(skew_ms);
         }
+        if !is_timed {
+            schedule(&mut events)?;
+        }
         let processes = letters(&names).into_iter().zip(skews).map(|(name, skew_ms)| Process { name, skew_ms });
         Diagram::from_named(processes.collect(), names, events)
     }
+}
+
+/// Gives each event the first tick after its process's previous event and its message's sending, and then spreads the
+/// ticks over the diagram.
+fn schedule(events: &mut [Event]) -> Result<(), String> {
+    let cause = |(nth, event): (usize, &Event)| {
+        let previous = nth.checked_sub(1).filter(|previous| events[*previous].process == event.process);
+        let is_origin =
+            |it: &Event| it.kind != EventKind::Receive && it.message == event.message && it.process != event.process;
+        [previous, (event.kind == EventKind::Receive).then(|| events.iter().position(is_origin)).flatten()]
+    };
+    let causes: Vec<[Option<usize>; 2]> = events.iter().enumerate().map(cause).collect();
+    // Each pass settles one more tick.
+    for _ in 0..=LAST_TICK {
+        for (nth, causes) in causes.iter().enumerate() {
+            let latest = causes.iter().flatten().map(|cause| events[*cause].tick).max();
+            events[nth].tick = latest.unwrap_or_default().saturating_add(1);
+        }
+    }
+    let step = LAST_TICK / events.iter().map(|event| event.tick).max().unwrap_or(1);
+    if step == 0 {
+        return Err(format!(
+            "a chain of events is longer than {LAST_TICK}, or a message arrives before it is sent; remove or reorder some"
+        ));
+    }
+    events.iter_mut().for_each(|event| event.tick = event.tick * step - step / 2);
+    Ok(())
 }
 
 fn quote(text: &str) -> String {
@@ -106,7 +143,7 @@ fn letters(names: &[String]) -> Vec<char> {
 }
 
 fn event(text: &str, process: usize) -> Option<Event> {
-    let (head, tick) = text.split_once('@')?;
+    let (head, tick) = text.split_once('@').unwrap_or((text, "0"));
     let (name, message) = call(head)?;
     let (_, kind) = *KINDS.iter().find(|(known, _)| known.eq_ignore_ascii_case(name))?;
     let is_name =

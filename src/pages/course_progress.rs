@@ -18,7 +18,7 @@ pub fn course_totals(activity: &Activity) -> Html {
     let n_read = course_path::topics().filter(|topic| activity.has_read(topic)).count();
     let totals: [(usize, usize, &str); 3] = [
         (activity.n_labs_finished(), LABS.len(), "labs finished"),
-        (labs().map(|lab| lab.n_solved).sum(), labs().map(|lab| lab.n_challenges).sum(), "challenges solved"),
+        (labs().map(|lab| lab.n_solved).sum(), labs().map(|lab| lab.n_challenges).sum(), "lab challenges solved"),
         (n_read, course_path::topics().count(), "lessons read"),
     ];
     let total = |(n_done, n_all, name): (usize, usize, &str)| {

@@ -177,6 +177,7 @@ fn how_to() -> Html {
                 { " of a deck that is here, the page asks whether to replace it. Cards that keep their ids keep what you know of \
                    them. A card with a fault is left out and named, and the others are read." }
             </p>
+            <p>{ "An exam asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>
             <p>
                 { "In texts " }<code>{ "*emphasis*" }</code>{ ", " }<code>{ "**strong**" }</code>{ " and " }
                 <code>{ "`code`" }</code>{ " are understood; HTML is shown as it is written. Addresses stand as text." }

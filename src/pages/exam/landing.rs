@@ -32,7 +32,7 @@ pub fn landing_page(
             {
                 match n {
                     None => loading,
-                    Some(0) => html! { <p class="lead">{ "This link asks no questions that a page can mark." }</p> },
+                    Some(0) => html! { <p class="lead">{ "This link has no questions for this browser." }</p> },
                     Some(n) => html! {
                         <p class="lead">{ dynamic_text(format!("{}, {}", pluralise(n, "question"), pluralise(minutes.into(), "minute"))) }</p>
                     },

@@ -74,7 +74,7 @@ fn actions(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHa
                 <button type="button" onclick={on_print}>{ "Print" }</button>
                 <button type="button" onclick={on_leave}>{ "Close the report" }</button>
             </p>
-            { hint("The answers count as reviews now: what was not right comes again today.") }
+            { hint("Your answers now count as reviews: the questions that you answered wrongly come again today.") }
         </div>
     }
 }

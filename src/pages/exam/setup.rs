@@ -19,7 +19,7 @@ use crate::platform::route::Route;
 use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{client_only, placeholder, select, status};
+use crate::ui::widgets::{client_only, dynamic_text, placeholder, select, status};
 
 const N_QUESTIONS: [u8; 8] = [5, 10, 15, 20, 30, 40, 60, 100];
 const MINUTES: [u8; 9] = [5, 10, 15, 20, 30, 45, 60, 90, 120];
@@ -198,9 +198,13 @@ fn ExamForm(props: &ExamFormProps) -> Html {
 pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
     let query = config.to_query();
     let url = browser::absolute_url(&site.href(&Route::Exam, &query));
+    let intro = match config.has_own_deck() {
+        true => "In a browser that has your deck, this link asks the same questions: ",
+        false => "This link asks the same questions: ",
+    };
     html! {
         <p class="hint exam-link">
-            { "This link asks the same questions: " }<Link to={Route::Exam} {query}>{ url }</Link>
+            { dynamic_text(intro) }<Link to={Route::Exam} {query}>{ url }</Link>
         </p>
     }
 }
@@ -208,7 +212,11 @@ pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
 fn summary(n: usize, config: &ExamConfig) -> String {
     let n_eligible = QuestionSet::n_eligible(config);
     match n {
-        0 => "Choose a topic with cards that a page can mark.".to_owned(),
+        0 if config.topics.is_empty() => "Choose a topic.".to_owned(),
+        0 if config.has_own_deck() => "An exam needs cards with wrong choices, steps or a unit, and these have none. \
+                                       Save the deck as CSV, add columns such as “wrong 1” and “wrong 2”, and open it again."
+            .to_owned(),
+        0 => "These topics have no questions of this kind. Choose another topic.".to_owned(),
         n if n < config.n.into() => {
             format!("{n} questions in {} min: these topics have no more.", config.minutes)
         }
@@ -242,16 +250,21 @@ fn seed_field(setup: &ExamSetup) -> Html {
 }
 
 fn copy_link(setup: &ExamSetup, message: &UseStateSetter<String>) -> Html {
-    let (setup, message) = (setup.clone(), message.clone());
+    let (disabled, setup, message) = (setup.n_questions() == Some(0), setup.clone(), message.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let link = browser::absolute_url(&setup.site.href(&Route::Exam, &setup.config.to_query()));
-        let message = message.clone();
+        let (message, has_own_deck) = (message.clone(), setup.config.has_own_deck());
         spawn_local(async move {
             message.set(match browser::copy(&link).await {
+                Ok(()) if has_own_deck => {
+                    "The link is copied, but it does not hold your deck. Send the deck’s file too: \
+                                           students must open it under “Your own decks” first."
+                        .to_owned()
+                }
                 Ok(()) => "The link is copied: everybody who opens it has this exam.".to_owned(),
                 Err(()) => format!("The browser did not allow copying. The link: {link}"),
             });
         });
     });
-    html! { <button type="button" {onclick}>{ "Copy the link for a class" }</button> }
+    html! { <button type="button" {onclick} {disabled}>{ "Copy the link for a class" }</button> }
 }

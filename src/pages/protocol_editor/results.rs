@@ -44,6 +44,10 @@ impl Results<'_> {
         let Challenge { goal, availability, .. } = task.challenge;
         let check = |text: &'static str, failure: Option<&String>| {
             let is_checked = !is_outdated && !transcript.is_aborted;
+            // One run does not prove a property, so the tick names its scope until the search has passed.
+            if is_checked && failure.is_none() && text != strings::ANSWERS && self.search_passed() != Some(true) {
+                return check_item(text, Some(true), strings::IN_THIS_RUN.to_owned());
+            }
             let detail = failure.filter(|_| is_checked).map(|failure| strings::failure_message(0, failure));
             check_item(text, is_checked.then_some(failure.is_none()), detail.unwrap_or_default())
         };

@@ -47,8 +47,7 @@ pub const OTHER_TAB: &str = "This program was changed in another tab";
 pub const ADOPTED: &str = "The editor now shows the latest version.";
 pub const KEPT: &str = "Nothing is lost: that tab’s program is under “Other versions”, below the editor.";
 pub const VERSIONS: &str = "Other versions";
-pub const VERSIONS_HINT: &str =
-    "These came from another tab or from a backup. If you open one, your current program takes its place here.";
+pub const VERSIONS_HINT: &str = "These came from another tab or from a backup. If you open one, it swaps with your current program, so nothing is lost.";
 pub const OPEN_VERSION: &str = "Open this version";
 pub const DELETE_VERSION: &str = "Delete this version";
 pub const LEGACY: &str = "This program is in Faultline's older language, which only looks like JavaScript. For example, \
@@ -61,6 +60,7 @@ pub const LIKE: &str = "Like";
 
 /// The first and last checks. The challenge's own requirements come between them.
 pub const ANSWERS: &str = "Without faults, every request is answered correctly.";
+pub const IN_THIS_RUN: &str = "(In this run only.)";
 pub const SEARCHED: &str = "The search finds no run that breaks the program.";
 
 /// The homework form.

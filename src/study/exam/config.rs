@@ -8,6 +8,7 @@ use super::question::QuestionKind;
 use crate::content::{self, Card, CardKind, Topic};
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_count, parse_seed, take_choice};
+use crate::study::decks::PREFIX as OWN_PREFIX;
 
 /// Filter on the kind of card that an exam asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,6 +39,11 @@ pub struct ExamConfig {
 }
 
 impl ExamConfig {
+    /// Returns whether a topic is one of the user's own decks, which a link does not hold.
+    pub fn has_own_deck(&self) -> bool {
+        self.topics.iter().any(|topic| topic.id.starts_with(OWN_PREFIX))
+    }
+
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
     const KEYS: [&str; 5] = ["seed", "n", "minutes", "topics", "kinds"];
@@ -120,7 +126,14 @@ pub fn take_topics(
     let Some(text) = params.take_text("topics") else { return default.to_vec() };
     let ids: Vec<&str> = text.split(',').filter(|id| !id.is_empty()).collect();
     for id in ids.iter().filter(|id| !all_topics.iter().any(|topic| topic.id == **id)) {
-        params.warn("topics", format!("there is no topic `{}`; it was left out", truncate(id)));
+        let problem = match id.strip_prefix(OWN_PREFIX) {
+            Some(deck) => format!(
+                "the deck `{}` is not in this browser; ask for its file, and open it under “Your own decks”",
+                truncate(deck)
+            ),
+            None => format!("there is no topic `{}`; it was left out", truncate(id)),
+        };
+        params.warn("topics", problem);
     }
     all_topics.iter().copied().filter(|topic| ids.contains(&topic.id)).collect()
 }
@@ -177,7 +190,7 @@ mod tests {
         let warnings: Vec<String> = warnings.iter().map(QueryWarning::to_string).collect();
         assert_eq!(warnings.len(), 5, "{warnings:?}");
         assert!(warnings[1].contains("expected a number from 1 to 100, not `0`; used 20 instead"), "{warnings:?}");
-        assert!(warnings[3].contains("there is no topic `own-x`"), "{warnings:?}");
+        assert!(warnings[3].contains("the deck `x` is not in this browser"), "{warnings:?}");
     }
 
     proptest! {

@@ -63,10 +63,13 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
     let arrow = |(_, hop): (usize, &MessageHop)| {
         let (ends, start) = (hop.lost.unwrap_or(hop.due).min(view.at), y(hop.from)?);
         let progress = ends.0.checked_sub(hop.sent.0)? as f64 / (hop.due.0 - hop.sent.0).max(1) as f64;
-        let (end_x, end_y) = (coord(x(ends)), coord(start + (y(hop.to)? - start) * progress.min(1.0)));
+        let rise = y(hop.to)? - start;
+        // A loss is marked just before its receiver's lane, where it cannot seem to happen at a third participant.
+        let risen = if hop.lost == Some(ends) { rise - (LANE / 2.0).copysign(rise) } else { rise * progress.min(1.0) };
+        let (end_x, end_y) = (coord(x(ends)), coord(start + risen));
         let tip = match hop.lost == Some(ends) {
             true => "m-5-5l10 10m0-10-10 10".to_owned(),
-            false => arrowhead(x(hop.due.max(from)) - x(hop.sent), y(hop.to)? - start),
+            false => arrowhead(x(hop.due.max(from)) - x(hop.sent), rise),
         };
         let d = format!("M{} {}L{end_x} {end_y}{tip}", coord(x(hop.sent)), coord(start));
         Some(html! { <path class={if hop.is_write { "trail write" } else { "trail" }} {d} /> })

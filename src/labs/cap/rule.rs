@@ -38,6 +38,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (None, None, Network::Partitioned) => {
             ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")
         }
+        (None, None, Network::Healed) => ("No harm", "No request was harmed by this partition."),
         _ if verdicts.iter().all(keeps_both) => ("C and A", "Without a partition, a system can offer both."),
         (None, None, Network::Crashed(_)) => ("Not tested", "A crash is not a partition. Only running servers count."),
         _ => ("Not tested", "Further requests will show what holds."),
@@ -47,6 +48,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
 fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
     match (corner, network) {
         (Corner::Lost(_, Reply::LostWrite), _) => "An acknowledged write has been lost.",
+        (Corner::Lost(_, Reply::Conflicting), _) => "No single copy could have given all of these answers.",
         (_, Network::Partitioned | Network::Healed) => "A server answered without hearing from the other side.",
         _ => "No partition: a server answered before the write had reached it.",
     }

@@ -119,7 +119,7 @@ pub const SYNC: &str = "AP: anti-entropy interval";
 pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
 
 pub const GOAL_OPERATIONS: &str = "Requests";
-pub const GOAL_PARTITION: &str = "Length of the partition, in ms";
+pub const GOAL_PARTITION: &str = "Milliseconds of partition";
 pub const GOAL_IN_PARTITION: &str = "Requests during the partition";
 pub const GOAL_CP_REFUSED: &str = "Requests that fail in CP";
 pub const GOAL_AP_REFUSED: &str = "Requests that fail in AP";

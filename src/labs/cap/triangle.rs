@@ -120,7 +120,7 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
     let (a_state, a_lines) = corner_text(availability, ["every running", "server answers"]);
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
-        Network::Healed => ("off", "it has just healed"),
+        Network::Healed => ("off", "it has healed"),
         Network::Crashed(1) => ("off", "only a crash"),
         Network::Crashed(_) => ("off", "only crashes"),
         Network::CutLink => ("off", "only a cut link"),
@@ -169,6 +169,7 @@ fn corner_text(corner: Corner, kept: [&str; 2]) -> (&'static str, [String; 2]) {
     };
     let (ending, second) = match reply {
         Reply::LostWrite => ("’s", "write is gone"),
+        Reply::Conflicting => ("’s", "result conflicts"),
         Reply::Refused => ("", "was refused"),
         Reply::TimedOut => (" got", "no answer"),
         Reply::Stale | Reply::Correct => (" got", "a stale value"),

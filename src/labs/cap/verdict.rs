@@ -1,7 +1,8 @@
 //! Which of C, A and P a system shows at one instant. The triangle and the rule box both ask here.
 //!
-//! A failure counts if its request ended after the last fault or repair, and a success only if it also began after
-//! it. In a live run, each client's latest request is judged; in a finite one, all of them.
+//! A live run judges each client's latest request. A failure counts if it ended after the last fault or repair, and a
+//! success only if it also began after it. A finite run tells one story, so its failures count until its end, and its
+//! earlier successes are set aside only during a partition.
 
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
@@ -20,6 +21,8 @@ pub enum Reply {
     Stale,
     /// The write was acknowledged, and has now been lost.
     LostWrite,
+    /// No single copy could have given this answer together with the earlier ones.
+    Conflicting,
     Refused,
     TimedOut,
 }
@@ -54,9 +57,12 @@ impl Responses {
     /// Returns the responses that count at an instant, latest first.
     fn judged(&self, instant: &Instant) -> Vec<Response> {
         let so_far = &self.all[..self.all.partition_point(|response| response.returned <= instant.at)];
+        if self.homes.is_empty() {
+            return so_far.iter().rev().copied().collect();
+        }
         let mut judged: Vec<Response> = Vec::new();
         for response in so_far.iter().rev().take_while(|response| !instant.has_changed_since(response.returned)) {
-            if self.homes.is_empty() || judged.iter().all(|later| later.client != response.client) {
+            if judged.iter().all(|later| later.client != response.client) {
                 judged.push(*response);
             }
             if judged.len() == self.homes.len() {
@@ -86,7 +92,7 @@ pub enum Network {
     CutLink,
     /// So many servers are down, and the rest are connected.
     Crashed(u8),
-    /// A partition is over, but the harm on screen comes from it.
+    /// A partition is over, but the verdict includes requests that met it.
     Healed,
     Partitioned,
 }
@@ -104,20 +110,24 @@ impl Verdict {
     pub fn at(instant: &Instant, panel: &Panel, n_servers: u8) -> Option<Verdict> {
         let (responses, actions, at) = (panel.lab_data.get::<Responses>()?, &instant.run.actions[..], instant.at);
         let judged = responses.judged(instant);
-        let tested = || judged.iter().filter(|response| !instant.has_changed_since(response.invoked));
+        let is_split = is_partitioned(actions, at, n_servers);
+        let looks_back = responses.homes.is_empty() && !is_split;
+        let tested = || judged.iter().filter(|response| looks_back || !instant.has_changed_since(response.invoked));
         // The theorem sets no time limit, so it does not count a slow server.
         let should_answer = |it: &Response| {
-            is_up(actions, at, it.server)
-                && fault_labels(actions, at, it.server).is_empty()
-                && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
+            [it.invoked, it.returned].into_iter().all(|at| {
+                is_up(actions, at, it.server)
+                    && fault_labels(actions, at, it.server).is_empty()
+                    && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
+            })
         };
         let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
+        let inconsistent = inconsistent.or_else(|| judged.iter().find(|it| it.reply == Reply::Conflicting));
         let refused = judged.iter().find(|it| it.reply == Reply::Refused);
         let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
         let is_served = answered().count() > 0 && homes.all(|(client, _)| answered().any(|it| it.client == client));
-        let is_split = is_partitioned(actions, at, n_servers);
         let corner = |harmed: Option<&Response>, is_tested: bool, is_given_up: bool| match harmed {
             Some(response) => Corner::Lost(response.client, response.reply),
             None if !is_tested => Corner::Untested,
@@ -126,8 +136,12 @@ impl Verdict {
         };
         let answers_alone = matches!(responses.side, Side::Ap | Side::Weak | Side::Eventual);
         let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
+        let is_healed = match looks_back {
+            true => judged.iter().any(was_split),
+            false => inconsistent.into_iter().chain(unanswered).any(was_split) && !is_split,
+        };
         Some(Verdict {
-            network: match inconsistent.into_iter().chain(unanswered).any(was_split) && !is_split {
+            network: match is_healed {
                 true => Network::Healed,
                 false => network(actions, at, n_servers),
             },
@@ -210,6 +224,30 @@ mod tests {
         assert_eq!(corners(&run, 124), lost);
         assert_eq!(corners(&run, 145), [(Network::Connected, Untested, Untested); 2]);
         assert_eq!(corners(&run, 190), [(Network::Connected, Kept, Kept); 2]);
+    }
+
+    #[test]
+    fn a_finite_run_keeps_what_its_partition_cost() {
+        let steps = "0 write c0 r0 x=1;30 partition r0 c0 | r1 r2 c1;40 write c0 r0 x=2;41 write c1 r1 x=3;110 heal;220 read c0 r0 x";
+        let run = super::super::view::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
+        let cp = (Network::Healed, Kept, Lost(0, Reply::Refused));
+        let ap = (Network::Healed, Lost(0, Reply::LostWrite), Kept);
+        assert_eq!(corners(&run, 300), [cp, ap]);
+        assert_eq!(corners(&run, 100)[1], (Network::Partitioned, Untested, Kept));
+    }
+
+    #[test]
+    fn a_finite_run_that_is_not_linearizable_loses_c_even_without_a_stale_read() {
+        let cut = "30 partition r0 c0 | r1 r2 c1";
+        let bank =
+            format!("side=ap&story=bank&do=0 write c0 r0 b=100;{cut};40 withdraw c0 r0 b=80;50 withdraw c1 r1 b=80");
+        let reads = "150 read c0 r0 x;160 read c1 r1 x;170 read c0 r0 x";
+        for query in [bank, format!("side=ca&do={cut};60 write c0 r0 x=2;60 write c1 r1 x=3;{reads}")] {
+            let run = super::super::view::finite_run(&(scene::parse(&query), false)).run;
+            let at = |ms: u64| Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[0], 3);
+            assert!(matches!(at(172).unwrap().consistency, Lost(..)), "{query}");
+            assert!(!matches!(at(45).unwrap().consistency, Lost(..)), "{query}");
+        }
     }
 
     #[test]

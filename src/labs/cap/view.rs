@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::checks::Property;
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
@@ -53,6 +54,8 @@ pub fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
 /// Returns what each response of a finished run says about consistency and availability.
 fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
     let experiment = &system.stats.experiment;
+    let linearizability = experiment.verdicts().iter().find(|verdict| verdict.property == Property::Linearizable);
+    let unordered = linearizability.map_or(&[][..], |verdict| &verdict.violations);
     let (mut responses, violating, end) = (Vec::new(), experiment.violating_ops(), experiment.recording.end());
     for operation in experiment.recording.operations() {
         let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
@@ -64,6 +67,9 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         let is_read = matches!(operation.action, Command::Read | Command::Withdraw(_));
         let response = Response { client, server, is_read, invoked, returned, reply };
         responses.push(response);
+        if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id)) {
+            responses.push(Response { returned: returned.max(violation.at), reply: Reply::Conflicting, ..response });
+        }
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && reply == Reply::Correct) {
             let (reply, at) = match is_read {
                 true => (Reply::Stale, *at),
@@ -77,11 +83,16 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
     responses
 }
 
-/// Returns the moment, to a tenth of a millisecond, from which no server stores an acknowledged write.
+/// Returns the moment from which no server serves an acknowledged write.
 fn lost_at(config: &CapConfig, system: &SideRun, write: OpId, mut kept: Tick, mut lost: Tick) -> Tick {
-    while kept + Tick(100) < lost {
+    while kept + Tick(1) < lost {
         let middle = Tick(kept.0.midpoint(lost.0));
-        match system.stored_at(config, middle).iter().flat_map(|(values, _)| values).any(|it| it.write == write) {
+        match system
+            .stored_at(config, middle)
+            .iter()
+            .flat_map(|(values, _)| values)
+            .any(|it| it.write == write && !it.is_hint)
+        {
             true => kept = middle,
             false => lost = middle,
         }

@@ -289,7 +289,8 @@ fn mark(
     let x = if result.wait.is_some() {
         geometry.x(result.invoked) + width / 2.0
     } else {
-        geometry.x(result.returned) - width / 2.0 - 1.0
+        // An early mark would be cut off by the row's label.
+        (geometry.x(result.returned) - width / 2.0 - 1.0).max(geometry.left + width / 2.0 + 1.0)
     };
     let y = geometry.row_height * (f64::from(result.row) + 0.5) + 3.0;
     let is_lost = result.lost_at.is_some_and(|lost_at| lost_at <= now);

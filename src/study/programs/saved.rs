@@ -35,7 +35,7 @@ pub struct SavedProgram {
     pub program: Option<Program>,
     /// The user's program from before it was replaced, for example by the solution.
     pub previous: Option<Program>,
-    /// Programs from another tab or a backup that differed from the current one. Only the user deletes them.
+    /// Older programs, and those from another tab or a backup. Only the user deletes them.
     pub others: Vec<Program>,
     pub is_solved: bool,
 }

@@ -45,12 +45,15 @@ impl ProgramTab {
         self.set_program(storage, program, |_, _| {})
     }
 
-    /// Saves a different program. The current one becomes the previous one if it `is_own_work`. Returns the same as
-    /// [`edit`](Self::edit).
+    /// Saves a different program. If the current one `is_own_work`, it becomes the previous one, and the previous one
+    /// joins the other versions. Returns the same as [`edit`](Self::edit).
     pub fn replace(&mut self, storage: &dyn Storage, program: Program, is_own_work: &dyn Fn(&Program) -> bool) -> bool {
         self.set_program(storage, program, |saved, replaced| {
-            if is_own_work(&replaced) {
-                saved.previous = Some(replaced);
+            if is_own_work(&replaced)
+                && let Some(older) = saved.previous.replace(replaced)
+                && ![&saved.program, &saved.previous].into_iter().flatten().any(|kept| *kept == older)
+            {
+                saved.keep(older);
             }
         })
     }
@@ -164,6 +167,21 @@ mod tests {
         assert_eq!((stored(&disk).program, stored(&disk).is_solved), (Some(js("newer")), true));
         assert!(tab.replace(&disk.view(), js("starter"), &|_| true));
         assert_eq!((stored(&disk).others, stored(&disk).is_solved), (vec![js("newer")], true));
+    }
+
+    #[test]
+    fn replacing_twice_keeps_both_programs() {
+        let disk = FakeStorage::default();
+        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned());
+        let is_own = |program: &Program| program.source != "starter";
+        for (typed, replacement) in [("mine", "solution"), ("tweaked solution", "starter")] {
+            tab.edit(&disk.view(), js(typed));
+            tab.replace(&disk.view(), js(replacement), &is_own);
+        }
+        assert_eq!((stored(&disk).previous, stored(&disk).others), (Some(js("tweaked solution")), vec![js("mine")]));
+        tab.edit(&disk.view(), js("third"));
+        tab.replace(&disk.view(), js("tweaked solution"), &is_own);
+        assert_eq!((stored(&disk).previous, stored(&disk).others), (Some(js("third")), vec![js("mine")]));
     }
 
     #[test]

@@ -245,12 +245,12 @@ fn work_sentences(restored: &Restored) -> String {
     let added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
     let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
     let notes = [
-        (restored.n_decks + restored.n_programs > 0, " Where yours differ, both versions are kept."),
+        (restored.n_decks + restored.n_programs > 0, " Nothing that was here has been replaced."),
         (restored.is_exam_skipped, " The file’s exam was skipped, because this browser has another."),
         (
             restored.has_unreadable,
-            " Some decks, programs or exam answers could not be read. Reload the page to get the latest Faultline, \
-             and import the file as it was exported.",
+            " Some decks, programs or exam answers could not be read. If the file is complete and unchanged, it is \
+             from a newer Faultline: reload the page, and import it again.",
         ),
         (restored.has_unsaved, " Not everything could be saved, because storage is full or blocked. Keep the file."),
     ];

@@ -165,7 +165,7 @@ fn mistakes_in_a_diagram_are_named() {
         Alice has two events at time 1; move one of them
         A has two lines; join them
         A’s clock can be off by at most 50 ms
-        `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with names of up to 4 characters
+        `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to 4 characters for a message. Events are named automatically
         times run from 1 to 15
         A has two events at time 1; move one of them
         nobody sends m1; add `send(m1)` to another process
@@ -177,7 +177,7 @@ fn mistakes_in_a_diagram_are_named() {
         a diagram with `bcast` can have only `bcast` and `recv` events
         m arrives twice; send one message to each receiver, or use `bcast`
         `recv(m)` has no tick; give one such as `@2` to all events or to none
-        a chain of events is longer than 15, or a message arrives before it is sent; remove or reorder some"#]]
+        the messages form a cycle, so one would arrive before it is sent; move its `recv` later"#]]
     .assert_eq(&texts.map(|text| text.parse::<Diagram>().unwrap_err()).join("\n"));
 }
 
@@ -186,8 +186,9 @@ fn processes_keep_their_names_and_their_events_get_distinct_ones() {
     for (typed, printed, events) in [
         ("P1: send(m)@1; P2: receive(m)@2", "P1: send(m)@1; P2: recv(m)@2", ["a1", "b1"]),
         ("Alice: broadcast(m)@1; Carol(−5 ms): rcv(m)@2", "Alice: bcast(m)@1; Carol(-5): recv(m)@2", ["a1", "c1"]),
-        ("P1: recv(m) local; P2: local send(m)", "P1: recv(m)@8 local@11; P2: local@2 send(m)@5", ["a1", "a2"]),
+        ("P1: recv(m) local; P2: local send(m)", "P1: recv(m)@10 local@14; P2: local@2 send(m)@6", ["a1", "a2"]),
         ("A(40ms): local@1; q: local@1", "A(+40): local@1; q: local@1", ["a1", "q1"]),
+        ("Client:; Database: local; Cache: local", "Client:; Database: local@8; Cache: local@8", ["b1", "c1"]),
         ("Ana: local@1; A: local@1", "Ana: local@1; A: local@1", ["b1", "a1"]),
         ("Node 1: local@1; Éva: local@1", "Node 1: local@1; Éva: local@1", ["a1", "b1"]),
     ] {

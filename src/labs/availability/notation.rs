@@ -15,11 +15,12 @@ use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, panel};
 
 /// Examples of the notation, with what each shows.
-const EXAMPLES: [(&str, &str); 4] = [
+const EXAMPLES: [(&str, &str); 5] = [
     ("web 99% > db 99%", "in series"),
     ("web1 99% | web2 99%", "in parallel"),
     ("web 99% > (db1 99% | db2 99%)", "both, with brackets"),
     ("2 of 3 server 99%", "three replicas, of which two are needed"),
+    ("2 of (a 90% | b 95% | c 99%)", "three different parts, of which two are needed"),
 ];
 
 /// Rewrites the numbers in typed notation as the parser expects them: `web 99,9` becomes `web 99.9%`, and `mtbf 1,000,000
@@ -34,7 +35,7 @@ pub fn normalise(text: &str) -> Result<String, String> {
 /// Splits the text into words and single delimiters, and returns each as typed and as rewritten.
 fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
     let is_delimiter = |c: char| matches!(c, ' ' | '>' | '|' | '(' | ')' | '/');
-    let text: String = text.chars().map(number::to_ascii).collect();
+    let text = text.chars().map(number::to_ascii).collect::<String>().replace("->", " >").replace('→', ">");
     let (mut pieces, mut rest) = (Vec::new(), text.as_str());
     let (mut previous, mut follows_amount) = ("", false);
     while !rest.is_empty() {
@@ -51,6 +52,9 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
         let ends_value = next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr");
         let read = |quantity: Quantity, suffix: &str| number::normalise(word, quantity, "").map(|plain| plain + suffix);
         let plain = match word {
+            "1" | "1.0" if ends_value && !matches!(previous, "mtbf" | "mttr") => {
+                return Err(format!("`{word}` could mean 1 % or 100 %; write `1%` or `100%`"));
+            }
             _ if is_bare && ends_value && !matches!(previous, "mtbf" | "mttr") => read(Quantity::Availability, "%"),
             _ if is_number && word.ends_with('%') => read(Quantity::Percent, "%"),
             _ if is_bare && ["%", "percent", "nine"].iter().any(|unit| next.starts_with(unit)) => {
@@ -156,12 +160,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_bare_one_is_asked_about() {
+        assert!(normalise("a 1 > b 0.9").unwrap_err().contains("1 % or 100 %"));
+    }
+
+    #[test]
     fn numbers_may_be_written_as_people_write_them() {
         for (typed, expected) in [
             ("web 99,9% > db2 99,95", "web 99.9% > db2 99.95%"),
             ("(web 1 99.9|web2 99) > 2 of 3 db 3,5 nines", "(web 1 99.9%|web2 99%) > 2 of 3 db 3.5 nines"),
             ("a 99 mttr 1,5h > b mtbf 100h mttr 4h | db2", "a 99% mttr 1.5h > b mtbf 100h mttr 4h | db2"),
             ("a 0.9995 > b 99,95 % > c three nines > d ９９．９", "a 99.95% > b 99.95 % > c 3 nines > d 99.9%"),
+            ("lb 99.9% -> web 99 → db 0.9", "lb 99.9%  > web 99% > db 90%"),
             ("a mtbf 1200000 hours mttr 30 minutes", "a mtbf 1200000 h mttr 30 m"),
             ("a mtbf 1 000 000 h mttr 4 hours > b 1 100", "a mtbf 1000000 h mttr 4 h > b 1 100%"),
             ("a mtbf 1'000'000 hrs mttr 1h | b 99,5 percent", "a mtbf 1000000 h mttr 1h | b 99.5 %"),

@@ -15,6 +15,7 @@ use crate::ui::widgets::{dynamic_text, error_message, message};
 
 const TITLE: &str = "How the file was read";
 const INITIAL_LABEL: &str = "Initial value of every key";
+const LINK_CAVEAT: &str = "A link holds only the history as it was read. Send the file to share these notes.";
 /// The slices of a search between two chances to paint, and the steps in each. A slice also ends with its key.
 const SLICES: (usize, u32) = (100, 500);
 
@@ -86,6 +87,7 @@ fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
                 <div>{ for imported.dependencies.iter().map(|it| html! { <p class="decides">{ dynamic_text(it.sentence.clone()) }</p> }) }</div>
                 <div>{ for imported.summary.iter().map(|line| html! { <p class="hint">{ message(line) }</p> }) }</div>
             </div>
+            <p class="hint" hidden={imported.dependencies.is_empty()}>{ LINK_CAVEAT }</p>
             <TextField id="initial" label={INITIAL_LABEL} value={imported.assumptions.initial.clone()} {validate} {on_input} />
             <div>{ for imported.options.iter().filter_map(|change| checkbox(change, &on_change)) }</div>
             { error_message((*error).clone()) }

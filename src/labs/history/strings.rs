@@ -2,6 +2,8 @@
 
 use faultline_model::consistency::{Assessment, Completion, Evidence, History, Model, Obstacle, Op, Verdict};
 
+use super::edit::is_editable;
+
 pub const VISUALISATION: &str = "The history and its verdicts";
 pub const CONTROLS: &str = "Story and definitions";
 pub const WITNESS: &str = "Witness or conflict";
@@ -104,7 +106,7 @@ pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'s
         }
         (Verdict::Allowed, _) => (text.verdicts[0], text.witness),
         (Verdict::Forbidden, _) => (text.verdicts[1], assessment.conflict().map_or("", |it| &it.sentence)),
-        (Verdict::Undecided(Obstacle::NoTimes), _) if !history.is_long() => {
+        (Verdict::Undecided(Obstacle::NoTimes), _) if is_editable(history) => {
             ("Not decided.", "Linearizability needs real time. Move a bar to adopt the times as drawn.")
         }
         (Verdict::Undecided(obstacle), _) => ("Not decided.", obstacle.sentence()),

@@ -46,8 +46,8 @@ impl FromStr for Diagram {
             for word in rest.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()) {
                 events.push(event(word, names.len()).ok_or_else(|| {
                     format!(
-                        "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with names of up to \
-                         {NAME_MAX} characters",
+                        "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to \
+                         {NAME_MAX} characters for a message. Events are named automatically",
                         quote(word)
                     )
                 })?);
@@ -86,13 +86,17 @@ fn schedule(events: &mut [Event]) -> Result<(), String> {
             events[nth].tick = latest.unwrap_or_default().saturating_add(1);
         }
     }
-    let step = LAST_TICK / events.iter().map(|event| event.tick).max().unwrap_or(1);
-    if step == 0 {
-        return Err(format!(
-            "a chain of events is longer than {LAST_TICK}, or a message arrives before it is sent; remove or reorder some"
-        ));
+    let last = events.iter().map(|event| usize::from(event.tick)).max().unwrap_or(1);
+    if last > usize::from(LAST_TICK) {
+        return Err(match last > events.len() {
+            true => {
+                "the messages form a cycle, so one would arrive before it is sent; move its `recv` later".to_owned()
+            }
+            false => format!("more than {LAST_TICK} events must follow one another; remove some"),
+        });
     }
-    events.iter_mut().for_each(|event| event.tick = event.tick * step - step / 2);
+    let spread = |tick: u8| (usize::from(2 * tick - 1) * usize::from(LAST_TICK) / (2 * last) + 1) as u8;
+    events.iter_mut().for_each(|event| event.tick = spread(event.tick));
     Ok(())
 }
 
@@ -127,7 +131,7 @@ fn process(text: &str) -> Result<(String, i32), String> {
     Ok((name.to_owned(), skew_ms))
 }
 
-/// Chooses a different capital letter for each process: its initial if possible, or else the first free one.
+/// Chooses a different capital letter for each process: its initial if all have one, or else the first free one.
 fn letters(names: &[String]) -> Vec<char> {
     let initial = |name: &String| name.chars().next().map(|c| c.to_ascii_uppercase()).filter(char::is_ascii_uppercase);
     let own = |name: &String| {
@@ -136,7 +140,10 @@ fn letters(names: &[String]) -> Vec<char> {
         // The second event of P1 must not be called p2.
         initial(name).filter(|_| is_capital || is_unique && !name.contains(char::is_numeric))
     };
-    let taken: Vec<Option<char>> = names.iter().map(own).collect();
+    // A mix of initials and free letters would look arbitrary.
+    let has_initials = names.iter().all(|name| own(name).is_some());
+    let taken: Vec<Option<char>> =
+        names.iter().map(|name| own(name).filter(|_| has_initials || name.len() == 1)).collect();
     let mut free = ('A'..='Z').filter(|letter| !taken.contains(&Some(*letter)));
     // The letters run out only for far more processes than a diagram may have.
     taken.iter().map(|own| own.or_else(|| free.next()).unwrap_or('Z')).collect()

@@ -168,7 +168,9 @@ impl Interpretation {
         let zero = Change::Initial(ZERO.to_owned()).applied_to(&assumptions);
         if self.may_infer_initial && initials.contains(&ZERO) {
             let valid_until = finding(&assumptions)?.valid_until;
-            if valid_until < u32::MAX && valid_until < finding(&zero)?.valid_until {
+            // A 0 that nobody wrote is most likely the initial value, unless nil is read too.
+            let wins_ties = !initials.contains(&NIL) && !history.ops.iter().any(|op| op.writes() && op.value == ZERO);
+            if valid_until < u32::MAX && valid_until < finding(&zero)?.valid_until.saturating_add(wins_ties.into()) {
                 assumptions = zero;
             }
         }

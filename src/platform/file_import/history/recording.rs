@@ -115,7 +115,12 @@ impl Recording {
             None => record.clone(),
         };
         let records: Vec<Record> = self.entries.iter().filter(|entry| !is_ignored(entry)).map(record).collect();
-        History::from_records(&[], &records, &assumptions.initial)
+        let mut history = History::from_records(&[], &records, &assumptions.initial)?;
+        // Positions in a log are one tick apart, which leaves a bar no room for its label.
+        if !history.is_long() && history.ops.iter().any(|op| op.end == op.start + 1) {
+            history.compact();
+        }
+        Ok(history)
     }
 }
 

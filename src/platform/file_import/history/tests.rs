@@ -120,6 +120,14 @@ fn each_format_is_recognised_and_read() {
 }
 
 #[test]
+fn a_stale_zero_that_nobody_wrote_is_the_initial_value() {
+    assert_eq!(
+        describe("client,op,value,start,end\nA,write,1,0,10\nB,read,0,20,30\n"),
+        "A: W(x)1@0..2 ; B: R(x)0@3..5"
+    );
+}
+
+#[test]
 fn the_summary_says_what_a_separator_was_taken_to_mean() {
     for (times, meaning) in [("900,\"1,100\"", "thousands"), ("\"1,100\",900", "decimals")] {
         let file = format!("client,op,value,start,end\nA,write,1,{times}\nB,read,1,\"1,200\",\"1,300\"\n");

@@ -136,7 +136,7 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     let is_challenge = matches!(mode, Mode::Challenge { .. });
     // The list of challenges may be longer than the screen.
     use_effect_with(is_challenge, move |is_challenge| {
-        if *is_challenge && has_moved && !embed::is_embedded() {
+        if *is_challenge && has_moved {
             browser::scroll_up_to(".bench");
         }
     });

@@ -185,14 +185,17 @@ pub fn focus(selector: &str) {
 /// visible wherever the user has scrolled.
 pub fn focus_and_scroll_up(selector: &str) {
     focus(selector);
-    scroll_up_to(selector);
-}
-
-/// Scrolls up to the first matching element if its top is above the viewport.
-pub fn scroll_up_to(selector: &str) {
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
     if let Some(element) = element.filter(|element| element.get_bounding_client_rect().top() < 0.0) {
         element.scroll_into_view();
+    }
+}
+
+/// Scrolls up to the first matching element if its top is above the viewport. An embed's host page stays where it is.
+pub fn scroll_up_to(selector: &str) {
+    let element = document().and_then(|document| document.query_selector(selector).ok()?);
+    if let Some((window, element)) = window().zip(element) {
+        window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top().min(0.0));
     }
 }
 

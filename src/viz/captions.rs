@@ -120,6 +120,8 @@ pub fn action_caption(action: &Action, names: Names) -> String {
             let side = if *by < 0 { "behind" } else { "ahead" };
             format!("The clock of {} is {} ms {side}", server(*id), ms(Tick(by.unsigned_abs())))
         }
+        Action::Partition(links) if is_one_link(links) => format!("The link {} is cut", between(links, names)),
+        Action::Heal(Some(links)) if is_one_link(links) => format!("The link {} works again", between(links, names)),
         Action::Partition(links) => format!("The network is partitioned {}", between(links, names)),
         Action::Heal(None) => "The network heals".to_owned(),
         Action::Heal(Some(links)) => format!("The network heals {}", between(links, names)),
@@ -129,6 +131,13 @@ pub fn action_caption(action: &Action, names: Names) -> String {
         Action::Drop(_) => "A message is dropped".to_owned(),
         Action::Duplicate(_) => "A message is duplicated".to_owned(),
         Action::Ask(ask) => format!("{} sends a request", display_name(Endpoint::Client(ask.client))),
+    }
+}
+
+fn is_one_link(links: &Links) -> bool {
+    match links {
+        Links::Between(groups) => groups.iter().flatten().count() == 2,
+        Links::From(from, to) => from.len() + to.len() == 2,
     }
 }
 

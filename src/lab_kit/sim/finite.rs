@@ -172,8 +172,10 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.
 fn caption(clusters: &[RecordedCluster], titles: &[&str], instant: &Instant) -> String {
+    // A comparison is about the results, and has no room for each system's housekeeping.
+    let caption = if clusters.len() > 1 { RecordedCluster::brief_caption } else { RecordedCluster::caption };
     let captions: Vec<_> =
-        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, cluster.caption(instant)?))).collect();
+        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, caption(cluster, instant)?))).collect();
     match &captions[..] {
         [] => clusters.first().map_or("", |first| strings::before_first_event(&first.index, instant.at)).to_owned(),
         [(_, first), others @ ..] if others.iter().all(|(_, text)| text == first) => first.clone(),

@@ -424,8 +424,9 @@ pub fn year_summary(year: &Simulation) -> String {
         Tick::ZERO => "never down".to_owned(),
         downtime => format!("down for {}", in_one_unit(downtime)),
     };
-    let times = if n_failures == 1 { "once".to_owned() } else { format!("{n_failures} times") };
-    format!("In this year, a part failed {times}, and the shop was {outcome}.")
+    let failed =
+        if n_failures == 1 { "one part failed".to_owned() } else { format!("parts failed {n_failures} times") };
+    format!("In this year, {failed}, and the shop was {outcome}.")
 }
 
 /// Formats a duration in days, with one decimal place.

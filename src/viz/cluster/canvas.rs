@@ -230,7 +230,7 @@ impl Canvas {
         let (snapshot, staging) = (Rc::new(snapshot), &self.staging);
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
-        let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), &snapshot, &speeches);
+        let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
         let overlay =
             (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, staging, at });
         // Nothing can be pressed in a prerendered page.

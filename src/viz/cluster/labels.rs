@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::draw::coord;
 use super::layout::{ClusterLayout, Point, bezier_point};
 use super::snapshot::ClusterSnapshot;
-use super::view_model::Speech;
+use super::view_model::{Participant, Speech};
 
 pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
 pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };
@@ -52,12 +52,17 @@ pub struct Label {
 
 /// Returns the labels to show: the lab's own, the clients', and one each for a crash and a partition. Each part of the
 /// picture gets at most one.
-pub fn visible_labels(own: &[Label], snapshot: &ClusterSnapshot, speeches: &[Speech]) -> Vec<Label> {
+pub fn visible_labels(
+    own: &[Label],
+    layout: &ClusterLayout,
+    snapshot: &ClusterSnapshot,
+    speeches: &[Speech],
+) -> Vec<Label> {
     let of_clients = (0..).zip(speeches).filter_map(|(client, speech)| Some((speech.term?, Anchor::Client(client))));
     let crashed = (0..).zip(&snapshot.servers).find(|(_, server)| server.is_down);
     let crash = crashed.map(|(server, _)| (&CRASH, Anchor::Server(server)));
-    let partition =
-        snapshot.is_link_down.iter().rposition(|is_down| *is_down).map(|link| (&PARTITION, Anchor::Link(link)));
+    let is_severing = |link: &usize| snapshot.is_link_down[*link] && !has_detour(layout, snapshot, *link);
+    let partition = (0..snapshot.is_link_down.len()).rfind(is_severing).map(|link| (&PARTITION, Anchor::Link(link)));
     let mut all = own.to_vec();
     for (term, anchor) in of_clients.chain(crash).chain(partition) {
         if all.iter().all(|label| label.anchor != anchor) {
@@ -65,6 +70,21 @@ pub fn visible_labels(own: &[Label], snapshot: &ClusterSnapshot, speeches: &[Spe
         }
     }
     all
+}
+
+/// Returns whether a link joins two servers that can also reach each other through other running servers.
+fn has_detour(layout: &ClusterLayout, snapshot: &ClusterSnapshot, link: usize) -> bool {
+    let Some((from @ Participant::Server(_), to)) = layout.links.get(link).map(|link| link.ends) else { return false };
+    let is_running = |end| matches!(end, Participant::Server(nth) if snapshot.servers.get(usize::from(nth)).is_some_and(|it| !it.is_down));
+    let working = || layout.links.iter().zip(&snapshot.is_link_down).filter(|(_, is_down)| !**is_down);
+    let mut reached = vec![from];
+    while let Some(next) = working()
+        .flat_map(|(link, _)| [link.ends, (link.ends.1, link.ends.0)])
+        .find_map(|(near, far)| (reached.contains(&near) && is_running(far) && !reached.contains(&far)).then_some(far))
+    {
+        reached.push(next);
+    }
+    reached.contains(&to)
 }
 
 /// Renders labels at their anchors. Unless `is_interactive`, they are plain text.

@@ -10,7 +10,7 @@ use crate::viz::captions::{event_caption, result_sentence};
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::Term;
-use crate::viz::cluster::view_model::{ClientResult, OpStatus, THEN_LOST};
+use crate::viz::cluster::view_model::{ClientResult, NEVER, OpStatus, THEN_LOST};
 
 /// The width of the history chart's plot, wide and narrow, in SVG units.
 const PLOT_WIDTHS: [f64; 2] = [680.0, 300.0];
@@ -72,6 +72,18 @@ impl RecordedCluster {
             Some(operation) => self.account(operation),
             None => event_caption(recording, event) + ".",
         })
+    }
+
+    /// Like [`Self::caption`], but keeps to the last response while no request is open and nothing else has been done.
+    pub fn brief_caption(&self, instant: &Instant) -> Option<String> {
+        let operations = self.index.recording().operations();
+        let started = operations.iter().take_while(|operation| operation.invoked <= instant.at);
+        let last = started.map(|operation| operation.returned.unwrap_or(NEVER)).max().unwrap_or(NEVER);
+        let is_idle = last <= instant.at && self.index.steps_until(instant.at).all(|(at, _)| at <= last);
+        match operations.iter().rfind(|operation| is_idle && operation.returned == Some(last)) {
+            Some(operation) if self.current_problem(instant).is_none() => Some(self.account(operation)),
+            _ => self.caption(instant),
+        }
     }
 
     /// Returns an anomalous read, or else a failed request, that nothing has followed but the protocol's own messages.

@@ -88,8 +88,7 @@ pub const NOT_TESTED: &str = "not tested";
 pub const UNDECIDED: &str = "undecided, because too many operations overlap";
 
 pub const STEPS_TEXT: &str = "Steps as text, one per line";
-pub const STEPS_HINT: &str =
-    "Time in milliseconds, then what happens: 12.5 crash r2. The first server is r0, and Ana and Ben are c0 and c1";
+pub const STEPS_HINT: &str = "Time in milliseconds, then what happens: 12.5 crash r2. Servers count from r0, and Ana, Ben and Cleo are c0, c1 and c2";
 pub const NO_STEPS: &str = "No steps: nothing happens in this run.";
 pub const GO_THERE: &str = "Go there";
 pub const REMOVE: &str = "Remove";

@@ -10,7 +10,7 @@ use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Expression, MessageHop, OpStatus, Panel, Participant};
+use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Expression, MessageHop, Panel, Participant};
 use crate::viz::strings::format_time_rounded;
 
 /// The interval that the diagram shows, for a time scale of 1.
@@ -148,14 +148,14 @@ fn guarantees(view: &LiveRunView) -> Html {
 fn log(view: &LiveRunView) -> Html {
     let ClusterRun { model, actions, .. } = view.run;
     let n_results = model.n_results(view.at);
-    // Systems side by side share one row of writes, so it is the narration that says how each of them answered.
+    // Systems side by side share one row of writes, so the narration tells of the answer that has no mark.
     let narration = model.panels.first().map(|panel| &panel.narration);
     let narration = narration.filter(|it| !view.rows_of_systems.is_empty() && it.times().next().is_some());
     let results = (n_results.saturating_sub(N_ENTRIES)..n_results)
-        .filter(|nth| narration.is_none() || model.results[*nth].status != OpStatus::Ok)
         .map(|nth| (model.results[nth].returned, model.explain_at(nth, view.at)));
     let mut entries: Vec<(Tick, String)> = results.collect();
-    for at in narration.iter().flat_map(|narration| narration.times()).filter(|at| *at <= view.at) {
+    let is_unmarked = |at: &Tick| model.results.binary_search_by_key(at, |result| result.returned).is_err();
+    for at in narration.iter().flat_map(|narration| narration.times()).filter(|at| *at <= view.at && is_unmarked(at)) {
         let sentence = narration.and_then(|narration| narration.at(at)).cloned().unwrap_or_default();
         entries.insert(entries.partition_point(|(other, _)| *other <= at), (at, sentence));
     }

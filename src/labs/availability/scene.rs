@@ -108,7 +108,7 @@ impl Scene {
                         <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
                             { path("leader", leader.unwrap_or_default()) }
                             { wires(&self.vm, config) }
-                            { self.ana(survives(&config.diagram, &config.crashed)) }
+                            { self.ana(survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0)) }
                             { block_tree(&self.vm, context) }
                             <g>{ for beside }</g>
                             <g>{ for self.labels(&config.diagram, system.is_some()) }</g>

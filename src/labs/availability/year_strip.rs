@@ -30,10 +30,11 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
         Ok(year) => {
             let mut rows = rows(&session.config.diagram, year);
             let name = if mode.has_view(PLAYS_YEAR) { strings::THE_SHOP } else { strings::THE_SYSTEM };
-            rows.push((name.to_owned(), if hides_outcome { Vec::new() } else { vec![&year.system] }));
+            rows.push((name.to_owned(), vec![&year.system]));
             let is_known = !hides_outcome && playing_at.is_none();
             let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
-            (chart(&rows, label, playing_at, context.is_narrow), strings::year_tally(is_known.then_some(&year.system)))
+            let until = if hides_outcome { Some(Tick::ZERO) } else { playing_at };
+            (chart(&rows, label, until, context.is_narrow), strings::year_tally(is_known.then_some(&year.system)))
         }
         Err(error) => (placeholder(), strings::refusal(&error.to_string())),
     };
@@ -95,8 +96,9 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
             let bar = |from: i32, to: i32| format!("M{from} {y}H{}v{tall}H{from}z", to.max(from + 2));
             let so_far = timeline.down.iter().filter(|(from, _)| *from < until);
             data[layer].extend(so_far.map(|(from, to)| bar(x(*from), x(*to))));
-            if let Some((_, last)) = timeline.down.last().filter(|_| timeline.n_not_kept() > 0) {
-                data[3] += &bar(x(*last), x(Tick::YEAR));
+            if let Some((_, last)) = timeline.down.last().filter(|(_, last)| timeline.n_not_kept() > 0 && *last < until)
+            {
+                data[3] += &bar(x(*last), x(until));
             }
         }
     }

@@ -50,6 +50,6 @@ fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
         (Corner::Lost(_, Reply::LostWrite), _) => "An acknowledged write has been lost.",
         (Corner::Lost(_, Reply::Conflicting), _) => "No single copy could have given all of these answers.",
         (_, Network::Partitioned | Network::Healed) => "A server answered without hearing from the other side.",
-        _ => "No partition: a server answered before the write had reached it.",
+        _ => "A server answered before the write had reached it. That needs no partition.",
     }
 }

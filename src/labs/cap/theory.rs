@@ -92,10 +92,10 @@ fn meanings(is_ap: bool) -> Chapter {
             "It is not “pick any two”. You cannot stop a network from splitting, so you only choose what to give up \
              when it does."
                 .to_owned(),
-            format!(
-                "During a partition, your system gives up *{}*.",
-                if is_ap { "consistency" } else { "availability" }
-            ),
+            match is_ap {
+                true => "During a partition, an AP system gives up *consistency*.".to_owned(),
+                false => "During a partition, a CP system gives up *availability*.".to_owned(),
+            },
         ],
         figure: html! { <ul class="meanings">{ for all.map(meaning) }</ul> },
         note: Html::default(),
@@ -175,7 +175,7 @@ fn classes(is_ap: bool) -> Chapter {
     let class = |[name, behaviour, systems]: [&'static str; 3]| {
         html! {
             <li class={classes!((name == own).then_some("own"))}>
-                <h3>{ name }{ " " }<small hidden={name != own}>{ "your system" }</small></h3>
+                <h3>{ name }{ " " }<small hidden={name != own}>{ "selected" }</small></h3>
                 <p>{ behaviour }</p>
                 <b>{ systems }</b>
             </li>

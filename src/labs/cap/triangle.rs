@@ -116,8 +116,8 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
             </g>
         }
     };
-    let (c_state, c_lines) = corner_text(consistency, ["no read returns", "an old value"]);
-    let (a_state, a_lines) = corner_text(availability, ["every running", "server answers"]);
+    let (c_state, c_lines) = corner_text(consistency, network, ["no read returns", "an old value"]);
+    let (a_state, a_lines) = corner_text(availability, network, ["every running", "server answers"]);
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
         Network::Healed => ("off", "it has healed"),
@@ -159,7 +159,7 @@ pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
 }
 
 /// Returns the class of a corner, and the two lines beside it.
-fn corner_text(corner: Corner, kept: [&str; 2]) -> (&'static str, [String; 2]) {
+fn corner_text(corner: Corner, network: Network, kept: [&str; 2]) -> (&'static str, [String; 2]) {
     let owned = |lines: [&str; 2]| lines.map(str::to_owned);
     let (client, reply) = match corner {
         Corner::Untested => return ("open", owned(["not tested yet", ""])),
@@ -174,5 +174,6 @@ fn corner_text(corner: Corner, kept: [&str; 2]) -> (&'static str, [String; 2]) {
         Reply::TimedOut => (" got", "no answer"),
         Reply::Stale | Reply::Correct => (" got", "a stale value"),
     };
-    ("broken", [format!("lost: {client}{ending}"), second.to_owned()])
+    let when = if network == Network::Healed { "earlier" } else { "lost" };
+    ("broken", [format!("{when}: {client}{ending}"), second.to_owned()])
 }

@@ -59,7 +59,7 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
 
   await open(page, "topics/cap/");
   await page.getByRole("heading", { name: "Cards", exact: true }).scrollIntoViewIfNeeded();
-  await expect(totals(overview)).toHaveText([/^1 of \d+ labs/, /^1 of \d+ challenges/, /^1 of \d+ lessons/]);
+  await expect(totals(overview)).toHaveText([/^1 of \d+ labs/, /^1 of \d+ lab challenges/, /^1 of \d+ lessons/]);
   await open(page, "");
   await expect(continueBar(page)).toContainText("Next lab CAP theorem");
 });

@@ -41,5 +41,5 @@ test("an embed that locks the cut has no handles", async ({ page }) => {
 test("named processes are drawn with their names", async ({ page }) => {
   const lab = await openLab(page, "clocks", "d=P1: send(m)@1;Alice(40ms): receive(m)@3");
   await expect(page.locator(".clocks-picture [data-line] text")).toHaveText(["P1", "Alice"]);
-  await expect(lab.button(/^a1, receives m, at tick 3/)).toBeVisible();
+  await expect(lab.button(/^b1, receives m, at tick 3/)).toBeVisible();
 });

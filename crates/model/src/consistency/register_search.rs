@@ -165,11 +165,9 @@ impl RegisterSearch {
             let to = accesses[lane.first as usize].to;
             in_progress.insert(in_progress.partition_point(|other| accesses[other.first as usize].to <= to), lane);
         };
-        for index in sorted_by(accesses.len(), &|index| (0, accesses[index].to)) {
-            let at = accesses[index].to;
-            if at > until || at == u64::MAX {
-                return;
-            }
+        let ends: Vec<u64> =
+            accesses.iter().map(|access| access.to).filter(|to| *to <= until.min(u64::MAX - 1)).collect();
+        for at in sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]) {
             while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
                 if accesses[started].to == u64::MAX {

@@ -57,10 +57,22 @@ impl From<u32> for Time {
     }
 }
 
-/// Returns the indices below `n`, stably sorted by key. A heap is a fraction of the code of `sort_by_key`.
+/// Returns the indices below `n`, stably sorted by key. Insertion and a heap together are a fraction of the code of
+/// `sort_by_key`.
 pub(super) fn sorted_by(n: usize, key: &dyn Fn(usize) -> (i128, u64)) -> Vec<usize> {
-    let heap: BinaryHeap<_> = (0..n).map(|index| (key(index), index)).collect();
-    heap.into_sorted_vec().into_iter().map(|(_, index)| index).collect()
+    let mut keyed: Vec<_> = (0..n).map(|index| (key(index), index)).collect();
+    // Responses are nearly in the order of their requests, so a few swaps for each usually sort them.
+    let (mut next, mut swaps_left) = (1, 3 * n);
+    while next < n && swaps_left > 0 {
+        let mut at = next;
+        while at > 0 && keyed[at] < keyed[at - 1] {
+            keyed.swap(at - 1, at);
+            at -= 1;
+        }
+        (next, swaps_left) = (next + 1, swaps_left.saturating_sub(next - at));
+    }
+    let sorted = if next < n { BinaryHeap::from(keyed).into_sorted_vec() } else { keyed };
+    sorted.into_iter().map(|(_, index)| index).collect()
 }
 
 /// Numbers names in order of first appearance.

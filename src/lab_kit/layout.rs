@@ -215,7 +215,7 @@ impl LabLayout {
                     <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
                     <div class="under">{ page.under }</div>
                 </div>
-                <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing }}>
+                <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false }}>
                     { page.below }
                 </ContextProvider<RunStatus>>
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />

@@ -26,6 +26,8 @@ pub struct GoalView<'a> {
     pub help: Help,
     pub judgement: &'a Judgement,
     pub is_reached: bool,
+    /// Whether the judgement still lacks the results of the current settings.
+    pub is_pending: bool,
 }
 
 impl GoalView<'_> {
@@ -54,6 +56,7 @@ impl GoalView<'_> {
         let check = |(requirement, condition): &(Requirement, Condition)| {
             let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
                 (true, _) => ("met", "✓", "Done: "),
+                (false, true) if self.is_pending => ("open", "○", "Checking: "),
                 (false, true) => ("broken", "✗", "No longer true: "),
                 (false, false) => ("open", "○", "To do: "),
             };

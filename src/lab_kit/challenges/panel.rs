@@ -24,6 +24,8 @@ pub struct RunStatus {
     pub is_stale: bool,
     /// Whether a finished run is still being played.
     pub is_playing: bool,
+    /// Whether figures that a goal may need are still being estimated.
+    pub is_estimating: bool,
 }
 
 /// Renders the panel. `sections` are the lab's own additions to an open goal.
@@ -78,7 +80,8 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         Mode::ChallengeList => list.view(),
         Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } } => {
             let is_reached = is_reached || is_met;
-            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached }.view(sections.clone())
+            let is_pending = status.is_stale || status.is_estimating;
+            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(sections.clone())
         }
         _ => placeholder(),
     };

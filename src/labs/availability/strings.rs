@@ -444,6 +444,11 @@ pub fn in_one_unit(span: Tick) -> String {
     format!("{}\u{a0}{name}", fixed(number, decimals))
 }
 
+/// Labels a row whose outages are not drawn one by one.
+pub fn too_many_to_draw(timeline: &OutageTimeline) -> String {
+    format!("{} short outages", format::format_thousands(timeline.n_outages))
+}
+
 /// Counts the system's outages in the simulated year, unless they are hidden.
 pub fn year_tally(system: Option<&OutageTimeline>) -> String {
     let Some(system) = system else {

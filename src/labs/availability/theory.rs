@@ -127,7 +127,7 @@ fn nines(system: Probability, is_narrow: bool) -> Chapter {
     let count = match whole {
         _ if system.nines() - whole as f64 > 0.9 => format!("just short of {}", pluralise(whole + 1, "nine")),
         0 => "less than one nine".to_owned(),
-        _ => pluralise(whole, "nine"),
+        _ => pluralise(whole, "full nine"),
     };
     let first = match system.down > 0.0 {
         true => format!(

@@ -94,12 +94,19 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
         for (lane, timeline) in (0..).zip(lanes) {
             let (y, tall) = (top + 2 + (row_height - 4) * lane / n_lanes, ((row_height - 4) / n_lanes).max(1));
             let bar = |from: i32, to: i32| format!("M{from} {y}H{}v{tall}H{from}z", to.max(from + 2));
-            let so_far = timeline.down.iter().filter(|(from, _)| *from < until);
-            data[layer].extend(so_far.map(|(from, to)| bar(x(*from), x(*to))));
-            if let Some((_, last)) = timeline.down.last().filter(|(_, last)| timeline.n_not_kept() > 0 && *last < until)
-            {
-                data[3] += &bar(x(*last), x(until));
+            if timeline.n_not_kept() == 0 {
+                let so_far = timeline.down.iter().filter(|(from, _)| *from < until);
+                data[layer].extend(so_far.map(|(from, to)| bar(x(*from), x(*to))));
+            } else if until > Tick::ZERO {
+                // Thousands of short outages would merge into what looks like one long one.
+                data[3] += &bar(x(Tick::ZERO), x(until));
             }
+        }
+        if let ([only], true) = (&lanes[..], until == Tick::YEAR)
+            && only.n_not_kept() > 0
+        {
+            let baseline = top + (row_height + size - 5) / 2;
+            labels.push(text("count", (left + 12, baseline), 13, strings::too_many_to_draw(only)));
         }
     }
     for (nth, month) in (0..).zip(MONTHS) {

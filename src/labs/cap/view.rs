@@ -67,7 +67,9 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         let is_read = matches!(operation.action, Command::Read | Command::Withdraw(_));
         let response = Response { client, server, is_read, invoked, returned, reply };
         responses.push(response);
-        if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id)) {
+        // A client that adds to a value is not shown what it added to.
+        let is_blind = matches!(operation.action, Command::Add(_) | Command::Increment(_));
+        if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id) && !is_blind) {
             responses.push(Response { returned: returned.max(violation.at), reply: Reply::Conflicting, ..response });
         }
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && reply == Reply::Correct) {

@@ -15,7 +15,7 @@ use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
 use super::theory::theory;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::challenges::{Condition, RunStatus};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
@@ -85,14 +85,18 @@ struct QuorumTabProps {
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
     let sampled = use_samples(page.config(), page.layout.is_open(Tab::Theory) || page.layout.mode.goal().is_some());
     let memo_key = use_mut_ref(String::new);
+    let outer = use_context::<RunStatus>().unwrap_or_default();
     if sampled.is_current || memo_key.borrow().is_empty() {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
     }
     let memo_key = memo_key.borrow().clone();
     let exact = Rc::new(ClosedForm::new(page.config()));
+    let status = RunStatus { is_estimating: !sampled.is_current || sampled.evaluated.is_none(), ..outer };
     let props =
         QuorumTabProps { page: page.clone(), exact, is_current: sampled.is_current, sampled: sampled.evaluated };
-    page.tabs_with_key(props, &TABS, &memo_key)
+    html! {
+        <ContextProvider<RunStatus> context={status}>{ page.tabs_with_key(props, &TABS, &memo_key) }</ContextProvider<RunStatus>>
+    }
 }
 
 fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> Html {

@@ -174,7 +174,7 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
         ],
         false => [
             format!(
-                "With your N, W and R on real servers, *{}* of reads straight after a write are stale. After 10\u{a0}ms, *{}* are.",
+                "With your N, W and R on servers with hard disks, *{}* of reads straight after a write are stale. After 10\u{a0}ms, *{}* are.",
                 stale(own, 0.0),
                 stale(own, 10.0)
             ),

@@ -4,8 +4,8 @@
 //! bytes ──edn, log, json, csv──▶ Recording ──assumptions──▶ ImportedHistory
 //! ```
 //!
-//! A [`Recording`] has what the file says. What it leaves open, such as the initial value, is settled in
-//! [`assumptions`], in the same way for every format.
+//! A `Recording` has what the file says. What it leaves open, such as the initial value, is settled in
+//! `assumptions`, in the same way for every format.
 
 mod assumptions;
 mod columns;

@@ -200,9 +200,9 @@ pub fn thumbnail_file(lab: &str) -> String {
 /// # Errors
 /// Returns the reason as a clause to end an error message with.
 pub async fn fetch_thumbnail(lab: &str) -> Result<String, String> {
-    let stylesheet = load_stylesheet(lab);
     let markup = decode_utf8(read_body(request_file(&thumbnail_file(lab))?).await?)?;
-    if let Some(stylesheet) = stylesheet {
+    // Only now: a style sheet that fails offline would count as loaded when the lab is opened later.
+    if let Some(stylesheet) = load_stylesheet(lab) {
         let _ = stylesheet.await;
     }
     Ok(markup)

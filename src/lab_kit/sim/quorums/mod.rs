@@ -170,11 +170,11 @@ impl Round {
         servers
     }
 
-    /// Returns an outdated reply to a correct read, and a reply with the value that the read returned.
-    fn outvoted(&self) -> Option<(&Reply, &Reply)> {
+    /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.
+    fn outvoted(&self) -> Option<&Reply> {
         let with = |is_same: bool| self.replies.iter().find(|reply| (reply.value == self.value) == is_same);
-        with(false)
-            .zip(with(true))
+        with(true)
+            .and(with(false))
             .filter(|_| self.is_read() && self.operation.outcome.is_done() && self.missed.is_none())
     }
 

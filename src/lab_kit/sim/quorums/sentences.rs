@@ -65,7 +65,7 @@ impl Round {
         match (self.outvoted(), self.coordinator.map(|_| self.operation.outcome.seen().len())) {
             (_, Some(0)) => format!("{servers} {replied}, with no value."),
             (_, Some(2..)) => format!("{servers} {replied}, with the values of concurrent writes."),
-            (Some((older, _)), _) => {
+            (Some(older), _) => {
                 let (old, client) = (&older.value, self.client());
                 let [behind, current] = [old, value].map(|value| self.returners(value));
                 let and = if *n_needed > 2 { ";" } else { " and" };

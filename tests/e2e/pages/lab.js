@@ -283,7 +283,7 @@ function challenges(page) {
 /** Glossary terms, by id. */
 function terms(page) {
   return {
-    inText: (id) => page.locator(id ? `.term[data-term="${id}"]` : ".term[data-term]").first(),
+    inText: (id) => page.locator(id ? `.term[data-term="${id}"]` : ".term[data-term]").filter({ visible: true }).first(),
     inPicture: (id) => page.locator(id ? `.term-label[data-term="${id}"]` : ".term-label").first(),
     definition: page.getByRole("dialog", { name: "Definition" }),
   };

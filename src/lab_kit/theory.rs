@@ -19,22 +19,36 @@ pub struct Chapter {
     pub note: Html,
 }
 
-/// Renders the chapters below `controls`, which change the lab itself.
-pub fn chapters(controls: Html, all: [Chapter; 3]) -> Html {
-    let chapter = |(number, Chapter { part, title, paragraphs, figure, note }): (u8, Chapter)| {
+impl Chapter {
+    fn view(self, number: Option<u8>) -> Html {
+        let Chapter { part, title, paragraphs, figure, note } = self;
         let paragraphs = paragraphs.iter().filter(|text| !text.is_empty());
+        let number = number.map(|number| html! { <><i>{ number.to_string() }</i>{ " " }</> });
         html! {
             <section class={classes!("chapter", part)} aria-label={title}>
                 <div>
-                    <h2><i>{ number.to_string() }</i>{ " " }{ title }</h2>
+                    <h2>{ number.unwrap_or_default() }{ title }</h2>
                     { for paragraphs.map(|text| html! { <p>{ with_emphasis(text) }</p> }) }
                 </div>
                 <figure>{ figure }</figure>
                 <p class="source">{ note }</p>
             </section>
         }
-    };
-    html! { <div class="theory"><div class="tuners">{ controls }</div>{ for (1..).zip(all).map(chapter) }</div> }
+    }
+}
+
+/// Renders the chapters below `controls`, which change the lab itself.
+pub fn chapters(controls: Html, all: [Chapter; 3]) -> Html {
+    let chapters = (1..).zip(all).map(|(number, chapter)| chapter.view(Some(number)));
+    html! { <div class="theory"><div class="tuners">{ controls }</div>{ for chapters }</div> }
+}
+
+/// The summary of the section that [`main_idea`] renders.
+pub const MAIN_IDEA: &str = "The main idea";
+
+/// Renders the one chapter with which a Theory tab begins. The lab imports `static/css/theory.css`.
+pub fn main_idea(chapter: Chapter) -> Html {
+    html! { <div class="theory">{ chapter.view(None) }</div> }
 }
 
 /// Renders details that most readers do not need, folded under `summary`.

@@ -40,6 +40,7 @@ pub mod prometheus_rules;
 pub mod queue_page;
 pub mod queue_settings;
 pub mod real_system;
+pub mod sequence_figure;
 pub mod service_inputs;
 pub mod session;
 pub mod setting;

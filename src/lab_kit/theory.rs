@@ -83,3 +83,21 @@ pub fn bar(share: f64, value: String) -> Html {
         </span>
     }
 }
+
+/// A row of [`named_bars`].
+pub struct NamedBar {
+    pub name: String,
+    pub length: f64,
+    pub value: String,
+    /// `own` to highlight the row, `wrong` to mark it as a fault, or empty.
+    pub class: &'static str,
+}
+
+/// Renders bars on a common scale, below a title.
+pub fn named_bars(title: impl Into<String>, rows: Vec<NamedBar>) -> Html {
+    let longest = rows.iter().map(|row| row.length).fold(f64::MIN_POSITIVE, f64::max);
+    let row = |NamedBar { name, length, value, class }| {
+        html! { <li {class}>{ dynamic_text(name) }{ " " }{ bar(length / longest, value) }</li> }
+    };
+    html! { <><h3>{ dynamic_text(title.into()) }</h3><ul class="bar-rows named">{ for rows.into_iter().map(row) }</ul></> }
+}

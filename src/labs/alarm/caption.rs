@@ -1,14 +1,16 @@
 //! Caption of the alerting lab: whether the on-call engineer is paged, and why.
 
-use faultline_model::alerting::Settings;
+use faultline_model::alerting::{AlertOutcome, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
+use super::windows::{charted_rule, mean_ppm};
+use crate::lab_kit::prometheus_rules::long_window;
 use crate::ui::format::{exact_percent, short_duration};
-use crate::ui::format::{fixed_against, format_thousands, rounded};
+use crate::ui::format::{fixed_against, format_thousands, nonzero_percent, rounded};
 
 /// Explains the run at time `at`, without giving away later events. The text may link to the glossary.
-pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String {
+pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
     let Some([from, until]) = metrics.incident.filter(|[from, _]| *from <= at) else {
         let paged = match metrics.pages.iter().filter(|[start, _]| *start <= at).count() {
             0 => return "The error rate is within the [SLO](term:slo), so Ana is not paged.".to_owned(),
@@ -30,12 +32,7 @@ pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String 
             ),
         };
     }
-    let peak = peak_ppm(settings, at);
-    let burn = format!(
-        "An error rate of {} is a [burn rate](term:burn-rate) of {}",
-        exact_percent(peak),
-        burn_rate(settings, peak)
-    );
+    let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
     match detection {
         Some(after) => format!("{burn}, so Ana is paged after {}.", short_duration(after)),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
@@ -46,11 +43,31 @@ pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String 
     }
 }
 
+/// Returns whether the errors have one rate, from their start to their end.
+fn is_constant(settings: &Settings) -> bool {
+    settings.closed_form(&RULES[0]).is_some()
+}
+
+/// States the burn rate that the rules see at `at`. If the error rate varies, that is a window's mean.
+fn explain_burn(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
+    let is_paging = |nth: &usize| RULES[*nth].is_page && outcome.rings[*nth].iter().any(|[from, _]| *from == at);
+    let rule = (0..RULES.len()).find(is_paging).map(|nth| &RULES[nth]).or(charted_rule(settings, outcome));
+    let (subject, ppm) = match rule.filter(|_| !is_constant(settings)) {
+        Some(rule) => {
+            let mean = mean_ppm(outcome, at, rule.long);
+            (format!("A mean error rate of {} over {}", nonzero_percent(mean, 2), long_window(rule.long)), mean)
+        }
+        None => (format!("An error rate of {}", exact_percent(peak_ppm(settings, at))), peak_ppm(settings, at)),
+    };
+    format!("{subject} is a [burn rate](term:burn-rate) of {}", burn_rate(settings, ppm))
+}
+
 /// Works out the highest burn rate of the run. Returns `None` if no request fails.
 pub fn working(settings: &Settings) -> Option<String> {
     let peak = Some(peak_ppm(settings, settings.end)).filter(|ppm| *ppm > 0)?;
     Some(format!(
-        "Burn rate = {} ÷ {} = {}",
+        "{} = {} ÷ {} = {}",
+        if is_constant(settings) { "Burn rate" } else { "Peak burn rate" },
         exact_percent(peak),
         exact_percent(settings.allowed_ppm),
         burn_rate(settings, peak)
@@ -88,12 +105,17 @@ mod tests {
             ("at=620s", "has reached its threshold yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),
+            (
+                "errors=10m 0.2%25; 20m 0.5%25; 30m 1%25; 40m 2%25; 50m 5%25; 1h 10%25; 1h10m 20%25",
+                "error rate of 1.44 % over an hour is a [burn rate](term:burn-rate) of 14.4",
+            ),
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),
             ("errors=10m 100%25; 20m 0%25&six=off", "reset 4.9 min after the errors, once they had left its short"),
         ] {
             let config = AlarmConfig::from_query(query).0;
-            let metrics = metrics(&config.run, &outcome(&config.run));
-            let caption = caption(&config.run, &metrics, config.initial_time()).replace('\u{a0}', " ");
+            let outcome = outcome(&config.run);
+            let metrics = metrics(&config.run, &outcome);
+            let caption = caption(&config.run, &outcome, &metrics, config.initial_time()).replace('\u{a0}', " ");
             assert!(caption.contains(expected), "{query}: {caption}");
         }
     }

@@ -2,9 +2,9 @@
 //! engineer, how long it takes to reset, and how often it is a false positive.
 //!
 //! `settings` maps the configuration to the query string. `run` runs the model and extracts metrics, `view_model`
-//! computes what is drawn, `strings`, `caption` and `report` hold the text, and `challenge` checks goals. These
+//! and `windows` compute what is drawn, `strings`, `caption` and `report` hold the text, and `challenge` checks goals. These
 //! modules are pure. The rest is Yew: `view` (the page), `svg`, `curve_editor`, and
-//! the lazy-loaded `tabs` with `false_alerts`.
+//! the lazy-loaded `tabs` with `theory` and `false_alerts`.
 
 mod caption;
 mod challenge;
@@ -16,8 +16,10 @@ mod settings;
 mod strings;
 mod svg;
 mod tabs;
+mod theory;
 mod view;
 mod view_model;
+mod windows;
 
 use yew::{Html, html};
 

@@ -7,7 +7,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
-use super::view_model::RuleStatus;
+use super::windows::{HeldBack, RuleStatus};
 use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::service_inputs::DerivedMetrics;
 use crate::ui::format::{
@@ -54,11 +54,10 @@ pub const FAILING: &str = "Error rate (1 − SLI)";
 pub const MAY_FAIL: &str = "SLO limit";
 pub const BUDGET: &str = "Error budget";
 pub const LEFT: &str = "left";
-pub const BEN: &str = "Ben";
-pub const FAILS: &str = "It fails";
-pub const SOME_FAIL: &str = "Mostly fine";
+pub const ON_CALL: &str = "Ana, on call";
+pub const BEN: &str = "Ben, a user";
 pub const WORKS: &str = "It works";
-/// Rule actions. They also label the bars below the chart.
+/// The labels of the bars below the chart.
 pub const PAGE: &str = "page";
 pub const TICKET: &str = "ticket";
 
@@ -83,7 +82,8 @@ pub fn length(length: Tick) -> &'static str {
     }
 }
 
-fn window_name(window: Tick) -> &'static str {
+/// Names a window, to follow "the last".
+pub fn window_name(window: Tick) -> &'static str {
     match window.0 / Tick::MINUTE.0 {
         5 => "5 minutes",
         30 => "30 minutes",
@@ -105,17 +105,30 @@ pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
     DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
-/// Describes a rule's condition, in terms of budget spent, and its action.
-pub fn rule_status(rule: &AlertRule, has_short: bool, is_firing: bool) -> [String; 2] {
-    let condition = format!("{}\u{a0}% burnt in {}", budget_spent_percent(rule), long_window(rule.long));
-    let action = match (rule.is_page, is_firing) {
-        (true, true) => "paging Ana",
-        (true, false) => PAGE,
-        (false, _) => TICKET,
-    };
-    match has_short {
-        true => [format!("{condition}, and"), format!("errors in {}: {action}", window_name(rule.short))],
-        false => [format!("{condition}:"), action.to_owned()],
+/// States a rule in terms of the error budget.
+pub fn rule_condition(rule: &AlertRule) -> String {
+    let action = if rule.is_page { "Page" } else { "Ticket" };
+    format!("{action} if {}\u{a0}% is used in {}", budget_spent_percent(rule), long_window(rule.long))
+}
+
+/// Says how much of the error budget a rule's long window holds, and what the rule does about it.
+pub fn rule_state(rule: &AlertRule, used_permille: u64, is_firing: bool, held_back: Option<HeldBack>) -> String {
+    let used = percent_from_permille(used_permille, 1);
+    match held_back {
+        Some(HeldBack::ByShortWindow) => format!("{used} used; last {} are fine", window_name(rule.short)),
+        Some(HeldBack::ByFewFailures) => format!("{used} used; too few failures"),
+        None if !is_firing => format!("{used} used"),
+        None if rule.is_page => format!("{used} used: paging Ana"),
+        None => format!("{used} used: ticket opened"),
+    }
+}
+
+/// Returns what Ben says about an error rate above zero.
+pub fn share_failing(ppm: u32) -> String {
+    match ppm {
+        1_000_000.. => "It fails".to_owned(),
+        500_001.. => "Most fail".to_owned(),
+        _ => format!("1 in {} fails", format_thousands(((1_000_000 + ppm / 2) / ppm).into())),
     }
 }
 
@@ -129,7 +142,7 @@ pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, 
         exact_percent(failing_ppm)
     );
     for RuleStatus { label, .. } in rules.iter().filter(|rule| rule.is_firing) {
-        description += &format!(" {}.", label.join(" "));
+        description += &format!(" {}.", label.join(". "));
     }
     description
 }
@@ -232,7 +245,7 @@ fn reset_time(metrics: &AlertMetrics) -> String {
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> {
     let detection = match (metrics.incident, metrics.detection_time) {
-        (None, _) => "there is no trouble".to_owned(),
+        (None, _) => "no incident".to_owned(),
         (_, None) => "nobody".to_owned(),
         (_, Some(after)) => format!("after {}", short_duration(after)),
     };

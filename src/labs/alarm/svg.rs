@@ -1,23 +1,39 @@
-//! SVG rendering of an alerting run: the on-call engineer (Ana) and her phone, the error budget as a draining jar, and
-//! the error rate up to the playhead.
+//! SVG rendering of an alerting run: the on-call engineer (Ana) and her phone, the error budget as a draining jar, a
+//! gauge for each rule, and the error rate with the window that slides over it.
 
 use std::rc::Rc;
 
-use faultline_model::alerting::{AlertOutcome, Settings};
+use faultline_model::alerting::{AlertOutcome, AlertRule, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::run::AlertMetrics;
 use super::strings;
-use super::view_model::{BAR_OFFSETS, Curves, Layout, RuleStatus, Snapshot, TALL, WIDE, curves, snapshot};
+use super::view_model::{BAR_OFFSETS, Curves, Layout, Snapshot, TALL, WIDE, curves, snapshot};
+use super::windows::{RuleStatus, charted_rule};
 use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
-use crate::viz::playback::reveal::{MARGIN, reveal};
+use crate::viz::playback::reveal::{MARGIN, reveal, x_of};
 use crate::viz::primitives::text;
+use crate::viz::sketch::{SMALL, Tone, rect, stroke};
 
 /// SVG paths of the phone and of the sound waves shown while it rings.
 const PHONE: &str = "M-11-22H11V22H-11ZM-4 15H4";
 const WAVES: &str = "M-19-12Q-24 0-19 12M-27-17Q-34 0-27 17M19-12Q24 0 19 12M27-17Q34 0 27 17";
+
+/// Renders Ana's phone, with her name.
+fn phone(mood: Expression) -> Html {
+    let is_ringing = mood == Expression::Bad;
+    html! {
+        <>
+            <g class={if is_ringing { "phone rings" } else { "phone" }} transform="translate(96 78) scale(0.5)">
+                <path d={PHONE} />
+                <path class="waves" d={if is_ringing { WAVES } else { "" }} />
+            </g>
+            { text("start", [120, 82], SMALL, strings::ON_CALL) }
+        </>
+    }
+}
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct AlertRenderer {
@@ -25,6 +41,7 @@ pub struct AlertRenderer {
     outcome: Rc<AlertOutcome>,
     layout: &'static Layout,
     curves: Curves,
+    charted_rule: Option<&'static AlertRule>,
 }
 
 impl AlertRenderer {
@@ -36,18 +53,19 @@ impl AlertRenderer {
     ) -> AlertRenderer {
         let layout = if is_narrow { &TALL } else { &WIDE };
         let curves = curves(settings, outcome, metrics, layout);
-        AlertRenderer { settings: settings.clone(), outcome: outcome.clone(), layout, curves }
+        let charted_rule = charted_rule(settings, outcome);
+        AlertRenderer { settings: settings.clone(), outcome: outcome.clone(), layout, curves, charted_rule }
     }
 
     /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it.
     pub fn render(&self, at: Tick, playhead: Option<&Playhead>, overlay: impl FnOnce(&'static Layout) -> Html) -> Html {
-        let Layout { width, height, is_tall, .. } = *self.layout;
+        let Layout { width, height, .. } = *self.layout;
         let snapshot = snapshot(&self.settings, &self.outcome, at);
         html! {
-            <svg class="people-picture alarm-picture" role="img" aria-label={snapshot.description.clone()}
+            <svg class="people-picture sketch alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
-                { ana(is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
-                { self.phone(snapshot.mood) }
+                { ana(true, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+                { phone(snapshot.mood) }
                 { self.budget_jar(&snapshot) }
                 { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status)) }
                 { self.ben(&snapshot) }
@@ -57,93 +75,113 @@ impl AlertRenderer {
         }
     }
 
-    fn phone(&self, mood: Expression) -> Html {
-        let is_ringing = mood == Expression::Bad;
-        let at = if self.layout.is_tall { "translate(94 74) scale(0.55)" } else { "translate(184 196)" };
-        html! {
-            <g class={if is_ringing { "phone rings" } else { "phone" }} transform={at}>
-                <path d={PHONE} />
-                <path class="waves" d={if is_ringing { WAVES } else { "" }} />
-            </g>
-        }
-    }
-
     /// Renders the error budget as a jar.
     fn budget_jar(&self, snapshot: &Snapshot) -> Html {
-        let Layout { jar: [x, y, width, height], is_tall, .. } = *self.layout;
-        let size = if is_tall { 14 } else { 17 };
+        let [x, y, width, height] = self.layout.jar;
         let spent = height * (1_000 - snapshot.left_permille as i32) / 1_000;
         let (level, bottom, middle) = (y + spent, y + height, x + width / 2);
         let is_empty = snapshot.left_permille == 0;
-        let (large, left) = (if is_tall { 30 } else { 42 }, strings::budget_left(snapshot.left_permille));
         html! {
             <g class={if is_empty { "jar empty" } else { "jar" }}>
-                { text("start", [x, y - 30], size, strings::BUDGET) }
-                { text("start soft", [x, y - 12], if is_tall { size } else { size - 2 }, strings::budget(&self.settings)) }
+                { text("start", [x, y - 24], 14, strings::BUDGET) }
+                { text("start soft", [x, y - 8], SMALL, strings::budget(&self.settings)) }
                 <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
                 <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
-                { text("left", [middle, y + height * 11 / 20], large, left) }
-                { text("soft", [middle, y + height * 11 / 20 + size + 6], size, strings::LEFT) }
+                { text("left", [middle, y + height * 11 / 20], 26, strings::budget_left(snapshot.left_permille)) }
+                { text("soft", [middle, y + height * 11 / 20 + 18], 13, strings::LEFT) }
             </g>
         }
     }
 
-    /// Renders a rule's condition and whether it is firing.
-    fn rule_status(&self, nth: i32, rule_status: &RuleStatus) -> Html {
-        let Layout { rules: [x, y], pitch, is_tall, .. } = *self.layout;
-        let (size, y) = (if is_tall { 14 } else { 17 }, y + pitch * nth);
-        let [condition, action] = &rule_status.label;
+    /// Renders a rule's condition, and a gauge that is full when its long window reaches the threshold.
+    fn rule_status(&self, nth: i32, status: &RuleStatus) -> Html {
+        let Layout { rules: [x, y], pitch, width, is_tall, .. } = *self.layout;
+        let (gauge, y) = (if is_tall { 44 } else { 100 }, y + pitch * nth);
+        let [condition, state] = status.label.clone();
+        let filled = gauge * status.fill_permille.min(1_000) as i32 / 1_000;
+        let is_charted = self.charted_rule == Some(status.rule);
         html! {
-            <g key={nth} class={if rule_status.is_firing { "watch ringing" } else { "watch" }}>
-                { text("start", [x, y], size, condition.clone()) }
-                { text("start does", [x, y + size + 4], size - 1, action.clone()) }
+            <g key={nth} class={if status.is_firing { "watch ringing" } else { "watch" }}>
+                { rect([x - 6, y - 16], [width - x + 2, pitch - 3], if is_charted { Tone::Glow } else { Tone::Paper }) }
+                { text("start", [x, y], 14, condition) }
+                { rect([x, y + 8], [gauge, 11], Tone::Plain) }
+                { rect([x, y + 8], [filled, 11], if status.is_firing { Tone::Red } else { Tone::Pen }) }
+                { text("start does", [x + gauge + 6, y + 18], SMALL, state) }
             </g>
         }
     }
 
     fn ben(&self, snapshot: &Snapshot) -> Html {
         let Layout { ben: [x, y], answer_at, is_tall, .. } = *self.layout;
-        let ((mood, answer), lines_of) =
-            (snapshot.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
-        let (scale, size, speaker) = match is_tall {
-            true => ("0.8", [94, 32], SpeakerSide::Left),
-            false => ("1.12", [140, 46], SpeakerSide::Below),
+        let (mood, answer) = snapshot.answer.clone();
+        let (speaker, name) = match is_tall {
+            true => (SpeakerSide::Below, text("end", [x - 24, y + 22], SMALL, strings::BEN)),
+            false => (SpeakerSide::Left, text("start", [x + 48, y + 30], SMALL, strings::BEN)),
         };
         html! {
             <>
-                { avatar(1, [x, y], scale, mood) }
-                { speech_bubble(answer_at, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
-                { text("", [x, y + 74], 20, if is_tall { "" } else { strings::BEN }) }
+                { avatar(1, [x, y], if is_tall { "0.55" } else { "0.7" }, mood) }
+                { speech_bubble(answer_at, [112, 28], speaker, mood, 14, [answer.into(), AttrValue::default()]) }
+                { name }
+            </>
+        }
+    }
+
+    /// Renders the charted rule's windows, which end at `at`: a band for the long one, and a bracket for the short one.
+    /// A window that reaches back before the run has an open left end.
+    fn windows(&self, at: Tick) -> Html {
+        let (Some(rule), [left, right, top, bottom]) = (self.charted_rule, self.layout.chart) else {
+            return Html::default();
+        };
+        let x = |at| x_of(at, self.settings.end, [left, right]);
+        let bracket = |window: Tick, y: i32| {
+            let (from, to) = (x(at - window), x(at));
+            let start = if at < window {
+                format!("M{} {}l-5 4 5 4m-5-4", from + 1, y - 4)
+            } else {
+                format!("M{from} {}V{y}", y + 5)
+            };
+            let name = format!("last {}", strings::window_name(window));
+            let (class, name_x) = if to + 96 < right { ("start haloed", to + 6) } else { ("end haloed", to - 6) };
+            html! { <>{ stroke("", format!("{start}H{to}v5"), Tone::Glow) }{ text(class, [name_x, y + 4], SMALL, name) }</> }
+        };
+        let from = x(at - rule.long);
+        html! {
+            <>
+                <path class="window" d={format!("M{from} {}H{}V{bottom}H{from}z", top - 26, x(at))} />
+                { bracket(rule.long, top - 26) }
+                { for self.settings.has_short.then(|| bracket(rule.short, top - 12)) }
             </>
         }
     }
 
     fn chart(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
-        let Layout { chart: [left, right, top, bottom], is_tall, .. } = *self.layout;
+        let [left, right, top, bottom] = self.layout.chart;
         let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
-        let size = if is_tall { 13 } else { 16 };
+        let size = SMALL;
         let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
         // Extend the revealed area to include the bars below the chart.
         let bounds = [left, right, top, bottom + BAR_OFFSETS[1] - MARGIN];
         let [lines, now] = reveal(playhead, [at, self.settings.end], bounds, self.lines());
         let level = |(label, y): &(String, i32)| {
-            html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, label.clone()) }</> }
+            html! { <key={*y}>{ text("end soft", [left - 8, y + 4], size, label.clone()) }</> }
         };
         let time = |(label, x): &(String, i32)| {
             let class = if *x + 30 > right { "end soft" } else { "soft" };
-            html! { <key={*x}>{ text(class, [*x, bottom + 46], size, label.clone()) }</> }
+            html! { <key={*x}>{ text(class, [*x, bottom + 39], size, label.clone()) }</> }
         };
         html! {
             <g class="over-time">
-                { text("start soft", [left, top - 14], size, strings::FAILING) }
+                { text("end soft", [right, top - 36], size, strings::FAILING) }
+                <g>{ self.windows(at) }</g>
                 <path class="errors" d={errors.clone()} />
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }
-                { text("end soft halo", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
+                { text("end soft haloed", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
                 { for levels.iter().map(level) }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 5], 13, strings::PAGE) }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 5], 13, ticket) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], size, strings::PAGE) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], size, ticket) }
                 { for times.iter().map(time) }
                 { now }
                 { self.page_label(at, size) }
@@ -157,8 +195,8 @@ impl AlertRenderer {
         let Some((_, x, label)) = self.curves.first_page.as_ref().filter(|(from, ..)| *from <= at) else {
             return text("", [0, 0], size, "");
         };
-        let (class, label_x) = if x * 3 > right * 2 { ("end bad halo", x - 8) } else { ("start bad halo", x + 8) };
-        text(class, [label_x, (top + bottom) / 2 + 18], size, label.clone())
+        let (class, label_x) = if x * 3 > right * 2 { ("end red haloed", x - 8) } else { ("start red haloed", x + 8) };
+        text(class, [label_x, (top + bottom) / 2], size, label.clone())
     }
 
     /// Renders the paths that the playhead reveals.

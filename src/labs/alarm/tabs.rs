@@ -10,10 +10,12 @@ use super::challenge::condition;
 use super::false_alerts::FalseAlerts;
 use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
+use super::theory::theory;
 use super::{report, strings};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
@@ -34,6 +36,7 @@ pub type AlarmTabProps = TimelineTabProps<AlarmRun>;
 
 static TABS: TabSet<AlarmTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.session.config.run)),
         section(Tab::Theory, strings::FALSE_ALERTS, false_alerts_tab),
         section(Tab::Run, strings::GUARANTEES, |props| {
             let list = verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead);

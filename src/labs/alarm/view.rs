@@ -44,7 +44,7 @@ pub fn AlarmLab() -> Html {
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let visualisation = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
-    let caption = caption(&session.config.run, &prepared.metrics, playhead.at);
+    let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
     let working = working(&session.config.run);
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
     let props = AlarmTabProps { run, page: page.clone() };

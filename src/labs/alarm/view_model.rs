@@ -1,11 +1,12 @@
 //! Pure view model of the alerting lab: the error budget and alert states at an instant, and the error-rate chart.
 
-use faultline_model::alerting::{AlertOutcome, AlertRule, ErrorSegment, RULES, Settings};
+use faultline_model::alerting::{AlertOutcome, ErrorSegment, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::settings::dedup_segments;
 use super::strings;
+use super::windows::{RuleStatus, rule_statuses};
 use crate::ui::format::{exact_percent, short_duration};
 use crate::viz::avatar::Expression;
 use crate::viz::chart::axis::log2;
@@ -30,39 +31,31 @@ pub struct Layout {
 }
 
 pub const WIDE: Layout = Layout {
-    width: 900,
-    height: 510,
-    jar: [262, 58, 150, 182],
-    rules: [436, 92],
-    pitch: 58,
-    ben: [800, 182],
-    answer_at: [800, 78],
-    chart: [104, 868, 300, 456],
+    width: 688,
+    height: 320,
+    jar: [236, 46, 92, 92],
+    rules: [352, 26],
+    pitch: 44,
+    ben: [42, 124],
+    answer_at: [142, 122],
+    chart: [54, 674, 200, 276],
     is_tall: false,
 };
 
 pub const TALL: Layout = Layout {
-    width: 390,
+    width: 358,
     height: 400,
-    jar: [16, 130, 106, 92],
-    rules: [134, 126],
-    pitch: 40,
-    ben: [262, 50],
-    answer_at: [340, 37],
-    chart: [62, 374, 254, 342],
+    jar: [10, 140, 88, 88],
+    rules: [112, 120],
+    pitch: 44,
+    ben: [290, 72],
+    answer_at: [290, 20],
+    chart: [48, 348, 284, 356],
     is_tall: true,
 };
 
 /// Vertical offsets below the chart of the bars for pages and for tickets.
-pub const BAR_OFFSETS: [i32; 2] = [9, 25];
-
-/// State of one alert rule.
-#[derive(Debug, PartialEq, Eq)]
-pub struct RuleStatus {
-    pub is_firing: bool,
-    /// The rule's condition and its action.
-    pub label: [String; 2],
-}
+pub const BAR_OFFSETS: [i32; 2] = [9, 22];
 
 /// State of a run at one instant.
 #[derive(Debug, PartialEq, Eq)]
@@ -72,7 +65,7 @@ pub struct Snapshot {
     /// Status of each enabled rule.
     pub rules: Vec<RuleStatus>,
     /// Ben's expression and the result of his request. `mood` is Ana's expression.
-    pub answer: (Expression, &'static str),
+    pub answer: (Expression, String),
     pub mood: Expression,
     /// The two lines of Ana's speech bubble.
     pub speech: [&'static str; 2],
@@ -83,14 +76,9 @@ pub struct Snapshot {
 /// Computes the state of the run at time `at`.
 pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapshot {
     let is_on = |spans: &[[Tick; 2]]| spans.iter().any(|[from, until]| (*from..*until).contains(&at));
-    let rule_status = |(nth, rule): (usize, &AlertRule)| {
-        let is_firing = is_on(&outcome.rings[nth]);
-        RuleStatus { is_firing, label: strings::rule_status(rule, settings.has_short, is_firing) }
-    };
     let spent = outcome.counts.n_failed(at) * 1_000_000_000 / settings.budget_millionths().max(1);
     let left_permille = 1_000 - spent.min(1_000) as u32;
-    let rules: Vec<RuleStatus> =
-        RULES.iter().enumerate().filter(|(nth, _)| settings.has_rule[*nth]).map(rule_status).collect();
+    let rules = rule_statuses(settings, outcome, at);
     let paging_rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
     let is_paged = paging_rules.into_iter().any(|(_, firings)| is_on(firings));
     let failing_ppm = settings.failing_ppm(at);
@@ -98,20 +86,20 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
     let (mood, speech) = match (is_paged, is_bad) {
         (true, true) => (Expression::Bad, ["Paged!", ""]),
         (true, false) => (Expression::Bad, ["Paged!", "But it’s over"]),
-        (false, _) if is_on(&outcome.rings[2]) => (Expression::Calm, ["Zzz …", "a ticket waits"]),
+        (false, _) if is_on(&outcome.rings[2]) => (Expression::Calm, ["Zzz …", "Ticket opened"]),
         (false, _) => (Expression::Calm, ["Zzz …", ""]),
     };
     let answer = match failing_ppm {
-        MOSTLY_FAILING_PPM.. => (Expression::Bad, strings::FAILS),
-        _ if is_bad => (Expression::Calm, strings::SOME_FAIL),
-        _ => (Expression::Good, strings::WORKS),
+        _ if !is_bad => (Expression::Good, strings::WORKS.to_owned()),
+        NOTICED_PPM.. => (Expression::Bad, strings::share_failing(failing_ppm)),
+        _ => (Expression::Calm, strings::share_failing(failing_ppm)),
     };
     let description = strings::describe(at, failing_ppm, left_permille, is_paged, &rules);
     Snapshot { description, left_permille, rules, answer, mood, speech }
 }
 
-/// Error rate, in parts per million, from which Ben's request is shown as failing.
-const MOSTLY_FAILING_PPM: u32 = 500_000;
+/// Error rate, in parts per million, from which Ben is unhappy.
+const NOTICED_PPM: u32 = 100_000;
 
 /// Precomputed paths and labels of the error-rate chart.
 #[derive(Debug, PartialEq, Eq)]
@@ -227,7 +215,8 @@ mod tests {
         let late = at("", Tick(begin + 60 * Tick::SECOND.0));
         assert_eq!((late.mood, late.rules[0].is_firing), (Expression::Bad, true));
         assert!(late.left_permille <= 980, "{late:?}");
-        assert_eq!(late.answer, (Expression::Bad, strings::FAILS));
+        assert_eq!(late.answer, (Expression::Bad, "It fails".to_owned()));
+        assert_eq!(at("errors=10m 20%25", Tick(begin + 1)).answer, (Expression::Bad, "1 in 5 fails".to_owned()));
         let end = at("", Tick(begin + 20 * Tick::MINUTE.0));
         assert_eq!(end.left_permille, 538, "a full outage spends the monthly budget in 43 minutes");
     }

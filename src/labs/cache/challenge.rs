@@ -23,6 +23,10 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
             let ppm = cold_start.map_or(0, |run| run.warm_ppm);
             (strings::goal_hits(number?, ppm), ppm >= number? * 10_000)
         }
+        "traffic_min" => {
+            let rate = cold_start.map_or(0, |run| run.rate);
+            (strings::goal_traffic(number?, rate), rate >= number?)
+        }
         "recovers_max" => {
             let latest = EMPTIED_S + number?;
             let has_recovered = |run| outage(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));

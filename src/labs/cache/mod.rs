@@ -17,6 +17,7 @@ mod settings;
 mod steps;
 mod strings;
 mod tabs;
+mod theory;
 mod timeline;
 mod view;
 

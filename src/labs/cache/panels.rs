@@ -142,6 +142,7 @@ pub fn more(session: &Session<CacheConfig>) -> Html {
     use super::settings::View;
     let keys: &[&str] = match session.config.view {
         View::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys", "seed"],
+        View::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys", "seed"],
         View::ColdStart => &["rule", "asks", "db", "busy", "keys", "seed"],
         View::Policies => &["keys", "seed"],
         View::Steps => &[],

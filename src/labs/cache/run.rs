@@ -55,6 +55,11 @@ impl CacheRun {
     }
 }
 
+/// Returns the requests per second that miss the warm cache.
+pub fn warm_misses(run: &ColdStartOutcome) -> u32 {
+    (u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000) as u32
+}
+
 /// A run together with the configuration that produced it.
 pub struct FinishedRun {
     pub config: CacheConfig,
@@ -64,7 +69,7 @@ pub struct FinishedRun {
 /// Creates the job for a configuration. `n_requests` is the number of requests in the policy comparison.
 pub fn run_job(config: &CacheConfig, n_requests: u32) -> CacheJob {
     let job = match config.view {
-        View::ColdStart => JobKind::ColdStart(Box::new(cold_start::run_at(config.site(), config.per_s))),
+        View::ColdStart => JobKind::ColdStart(Box::new(cold_start::run_at(config.site(), config.rate()))),
         View::Policies => {
             let caches = EvictionPolicy::ALL.map(|rule| (rule, config.cache_size)).to_vec();
             JobKind::Policies(Box::new(count(config.workload(), n_requests, caches)))

@@ -1,7 +1,7 @@
 //! Settings of the caching lab and their query-string encoding.
 
 use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartConfig, END_S, Mitigations};
+use faultline_model::caching::cold_start::{ColdStartConfig, END_S, Mitigations, RATE_MAX};
 use faultline_model::caching::workload::{AccessPattern, Workload};
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::caching::{capacity_for, hit_ratio};
@@ -14,7 +14,7 @@ use crate::lab_kit::setting::{
     SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
-use crate::platform::query_values::{Choices, parse_count};
+use crate::platform::query_values::{Choices, parse_count, parse_integer};
 
 const N_KEYS_MAX: u32 = 100_000;
 /// Maximum Zipf exponent, in hundredths.
@@ -42,6 +42,7 @@ const CACHE_SIZES: &[u32] = &[
     1, 10, 20, 50, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000, 4_000, 5_000, 6_000, 7_000, 8_000, 9_000,
     10_000, 20_000, 50_000, 100_000,
 ];
+const TRAFFIC: &[u32] = &[100, 200, 300, 400, 500, 600, 800, 1_040, 1_200, 1_500, 2_000, 3_000, 5_000];
 const CAPACITIES: &[u32] = &[10, 20, 50, 100, 200, 300, 500, 1_000, 2_000, 5_000, 10_000];
 const CAPACITY_RANGE: [u32; 2] = [10, 10_000];
 const HITS_MAX: u8 = 99;
@@ -73,10 +74,12 @@ pub struct CacheConfig {
     pub hits: Option<u8>,
     /// Database capacity in requests per second.
     pub capacity: u32,
-    /// Database utilisation with a warm cache, in per cent. Ignored if `per_s` is set.
+    /// Database utilisation with a warm cache, in per cent. Ignored if there is a [`rate`](Self::rate).
     pub busy: u8,
     /// Arrival rate in requests per second, if the user entered one.
     pub per_s: Option<u32>,
+    /// The arrival rate on the traffic slider.
+    pub traffic: Option<u32>,
     pub mitigations: Mitigations,
     /// Requests for the step-through view: short key names separated by spaces.
     pub typed: String,
@@ -105,6 +108,7 @@ impl Default for CacheConfig {
             capacity: 300,
             busy: BUSY_DEFAULT,
             per_s: None,
+            traffic: None,
             mitigations: Mitigations::default(),
             typed: "1 2 3 4 5 1 2 3 4 5".to_owned(),
             n_slots: 4,
@@ -121,6 +125,11 @@ impl CacheConfig {
     /// Returns the request workload.
     pub fn workload(&self) -> Workload {
         Workload { n_keys: self.n_keys, zipf: self.zipf, habit: self.access_pattern, seed: self.seed }
+    }
+
+    /// Returns the arrival rate in requests per second, or `None` if it follows from `busy` and the hit ratio.
+    pub fn rate(&self) -> Option<u32> {
+        self.per_s.or(self.traffic)
     }
 
     /// Returns the model of the cache and its backing database.
@@ -204,10 +213,14 @@ const CACHE_SIZE: Lens<CacheConfig, u32> = Lens {
     get: |config| config.cache_size,
     set: |config, cache_size| (config.cache_size, config.hits) = (cache_size, None),
 };
-const BUSY: Lens<CacheConfig, u8> =
-    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
-const PER_S: Lens<CacheConfig, Option<u32>> =
-    Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+const BUSY: Lens<CacheConfig, u8> = Lens {
+    get: |config| config.busy,
+    set: |config, busy| (config.busy, config.per_s, config.traffic) = (busy, None, None),
+};
+const PER_S: Lens<CacheConfig, Option<u32>> = Lens {
+    get: |config| config.per_s,
+    set: |config, per_s| (config.busy, config.per_s, config.traffic) = (BUSY_DEFAULT, per_s, None),
+};
 const HITS: Lens<CacheConfig, Option<u8>> = Lens { get: |config| config.hits, set: CacheConfig::set_hits };
 
 const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
@@ -237,12 +250,12 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
     is_active: |config| config.view == View::ColdStart && config.per_s.is_some(),
     activate: |config| {
         let hits = config.hits_percent();
-        let load = u32::from(config.busy) * config.capacity / u32::from(100 - hits);
+        let load = config.traffic.unwrap_or(u32::from(config.busy) * config.capacity / u32::from(100 - hits));
         config.set_hits(Some(hits));
         (PER_S.set)(config, Some(load.clamp(LOAD_RANGE[0], LOAD_RANGE[1])));
     },
     result: strings::derived_metrics,
-    replaces: &["room"],
+    replaces: &["room", "traffic"],
     extra_keys: &[],
 };
 
@@ -278,6 +291,16 @@ impl Config for CacheConfig {
             },
         ),
         row("busy", strings::BUSY, &SliderSetting { lens: BUSY, min: 5, max: |_| 95 }),
+        row(
+            "traffic",
+            strings::TRAFFIC,
+            &TextSetting {
+                lens: lens!(traffic),
+                parse: |text| parse_integer(text, 1, RATE_MAX).map(Some),
+                format: |traffic| traffic.map(|rate| rate.to_string()).unwrap_or_default(),
+                control: Control::Stops(TRAFFIC),
+            },
+        ),
         row("load", strings::LOAD, &PerSecond { lens: PER_S }),
         row(
             "hits",

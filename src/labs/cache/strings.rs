@@ -8,7 +8,7 @@ use faultline_model::caching::workload::{AccessPattern, FAVOURITES, PERIOD, SCAN
 use faultline_model::maths::caching::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
 use faultline_model::tick::Tick;
 
-use super::run::{CacheRun, N_REQUESTS, outage, second_at};
+use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
 use crate::ui::format::{self, fixed_against, format_thousands, percent_number, percent_rounded_down};
@@ -24,6 +24,8 @@ pub const ACCESS_PATTERN: &str = "Access pattern";
 pub const CACHE_SIZE: &str = "Cache size, in photos";
 pub const CAPACITY: &str = "Database capacity, queries per second";
 pub const BUSY: &str = "Database utilisation with a warm cache, %";
+pub const TRAFFIC: &str = "Traffic: requests per second";
+pub const HOLD_TRAFFIC: &str = "Hold the traffic fixed";
 pub const LOAD: &str = "Requests per second";
 pub const HIT_RATIO: &str = "Hit ratio, %";
 pub const SHORT_QUEUE: &str = "Load shedding: reject excess queries";
@@ -174,9 +176,14 @@ pub fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     format!(
         "Of {} requests a second, {} miss and go to the database, which can handle {}.",
         format_thousands(run.rate.into()),
-        format_thousands(u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000),
+        format_thousands(warm_misses(run).into()),
         format_thousands(config.capacity.into())
     )
+}
+
+/// Says that the traffic is derived from the hit ratio.
+pub fn traffic_follows(config: &CacheConfig) -> String {
+    format!("Here the traffic changes with the cache size, to keep the database {}\u{a0}% busy.", config.busy)
 }
 
 /// Says how many requests failed.
@@ -486,6 +493,14 @@ pub const GOAL_NO_REFUSAL: &str = "Load shedding is off";
 pub fn goal_hits(min: u32, now_ppm: u32) -> String {
     let now = fixed_against(f64::from(now_ppm) / 10_000.0, min.into(), 1);
     format!("The warm hit ratio is at least {min}\u{a0}% (now {now}\u{a0}%)")
+}
+
+pub fn goal_traffic(min: u32, now: u32) -> String {
+    format!(
+        "At least {} requests arrive each second (now {})",
+        format_thousands(min.into()),
+        format_thousands(now.into())
+    )
 }
 
 pub fn goal_recovers(max: &str) -> String {

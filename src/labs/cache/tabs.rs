@@ -9,11 +9,13 @@ use super::panels::{by_size, expiry, guarantees, metrics, more};
 use super::run::{CacheRun, FinishedRun};
 use super::settings::{CacheConfig, View};
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Progress;
 use crate::ui::widgets::{client_only, placeholder};
 use crate::viz::playback::Playhead;
@@ -36,6 +38,7 @@ pub struct CacheTabProps {
 
 static TABS: TabSet<CacheTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run_config, &props.finished.run)),
         dynamic_section(Tab::Theory, "Cache size", |props| client_only(|| by_size(props))),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, strings::METRICS, metrics),

@@ -1,6 +1,7 @@
 //! Page component of the caching lab: the visualisation and its timeline, with the story and main controls beside it
 //! and the tabs below.
 
+use faultline_model::caching::cold_start::ColdStartOutcome;
 use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -104,7 +105,7 @@ pub fn CacheLab() -> Html {
             { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
         </>
     };
-    let controls = client_only(|| main_controls(&session));
+    let controls = client_only(|| main_controls(&session, &finished.run));
     let page = PageSlots {
         fingerprint: Some(&|| finished.run.fingerprint()),
         is_stale: !job.is_settled,
@@ -163,16 +164,29 @@ fn timeline(playhead: &Playhead) -> Html {
 }
 
 /// Renders the main controls of the current view.
-fn main_controls(session: &CacheSession) -> Html {
+fn main_controls(session: &CacheSession, run: &CacheRun) -> Html {
     let keys: &[&str] = match session.config.view {
+        View::ColdStart if session.config.traffic.is_some() => &["show", "room", "traffic", "queue", "each", "late"],
         View::ColdStart => &["show", "room", "queue", "each", "late"],
         View::Policies => &["show", "room", "asks", "rule"],
         View::Steps => &["show", "rule", "places", "typed"],
     };
     match session.config.view {
-        View::ColdStart => service_inputs::sidebar_controls(session, keys),
+        View::ColdStart => {
+            html! { <>{ service_inputs::sidebar_controls(session, keys) }{ derived_traffic(session, run) }</> }
+        }
         _ => html! { <div class="fields">{ for keys.iter().map(|key| field(session, key)) }</div> },
     }
+}
+
+/// Points out a traffic that depends on the cache size, and offers to hold it at that of `run`.
+fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Html {
+    let (None, &CacheRun::ColdStart(ColdStartOutcome { rate, .. })) = (session.config.rate(), run) else {
+        return placeholder();
+    };
+    let (note, session) = (strings::traffic_follows(&session.config), session.clone());
+    let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
+    html! { <div><p class="hint">{ note }</p>{ button(strings::HOLD_TRAFFIC, on_hold) }</div> }
 }
 
 /// Renders the Zipf slider, which needs its own control because it counts steps while the URL holds a decimal.

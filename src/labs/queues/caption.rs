@@ -78,6 +78,16 @@ mod tests {
     }
 
     #[test]
+    fn the_storys_still_frames_hold_the_mean_number_of_requests() {
+        use crate::viz::queue::layout::{QueueGeometry, queue_view_model};
+        for (query, mean) in [("busy=50&at=1s", 1), ("busy=75&at=2s", 3)] {
+            let (config, run) = (QueuesConfig::from_query(query).0, run(query));
+            let frame = queue_view_model(&run.setup, &run.outcome, config.at, config.slo, QueueGeometry::new(false));
+            assert_eq!(frame.n_waiting + frame.n_served, mean, "{query}");
+        }
+    }
+
+    #[test]
     fn working_fills_in_the_formulae() {
         let lines = |query| working(&run(query)).join("; ").replace('\u{a0}', " ");
         assert_eq!(

@@ -12,6 +12,7 @@ mod run;
 mod settings;
 mod strings;
 mod tabs;
+mod theory;
 mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};

@@ -16,7 +16,7 @@ use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
-pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
+pub const BUSY: &str = "Utilisation: offered load, in % of capacity";
 pub const SERVERS: &str = "Servers";
 pub const QUEUEING: &str = "Queues";
 pub const SLOWNESS: &str = "Slowdown of one server (×)";

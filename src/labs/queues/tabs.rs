@@ -7,16 +7,19 @@ use super::panels::{arrangements, latency_distribution, queue_length, scalabilit
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 
 /// Props of the lazy-loaded views.
 pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run)),
         section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
         section(Tab::Run, "Percentiles", latency_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),

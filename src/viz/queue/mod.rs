@@ -111,7 +111,7 @@ fn servers(setup: &Setup, vm: &QueueViewModel) -> Html {
         html! { <rect key={at} class="fill" {x} {y} {width} {height} /> }
     };
     html! {
-        <g class={if vm.servers.len() > 20 { "server many" } else { "server" }}>
+        <g class={if vm.servers.iter().any(|server| server.height < 30.0) { "server many" } else { "server" }}>
             { for vm.servers.iter().enumerate().map(fill) }
             <path class="thin" d={thin} />
             <path class="thick" d={thick} />

@@ -1,0 +1,40 @@
+//! The main idea of the queueing lab: waiting time grows without bound as the utilisation nears 100 %.
+
+use faultline_model::maths::queueing::closed_form;
+use faultline_model::queueing::Setup;
+use yew::prelude::*;
+
+use super::run::QueuesRun;
+use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::ui::format::{response_time, with_percent_sign};
+
+/// The utilisations of the figure, in per cent. Each halves the idle time of the one before.
+const UTILISATIONS: [u16; 4] = [60, 80, 90, 95];
+
+pub fn theory(run: &QueuesRun) -> Html {
+    let service = run.setup.service;
+    let row = |busy_percent: u16| {
+        let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
+        let mean = closed_form(&setup).ok()?.mean_us();
+        let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
+        let class = if busy_percent == run.setup.busy_percent { "own" } else { "" };
+        Some(NamedBar { name, length: mean, value: response_time(mean), class })
+    };
+    main_idea(Chapter {
+        part: "",
+        title: "Half the idle time, twice the response time",
+        paragraphs: vec![
+            "Requests arrive at random, so they sometimes come in bursts. A burst leaves a queue, and the server can work \
+             it off only in the time that it would otherwise be idle."
+                .to_owned(),
+            "With one server and a mean service time S, the mean [response time](term:response-time) is *S / (1 − ρ)*, \
+             where ρ is the [utilisation](term:utilisation). More servers on one queue absorb bursts better."
+                .to_owned(),
+        ],
+        figure: named_bars(
+            format!("Mean response time of one server, S = {}", response_time(service.0 as f64)),
+            UTILISATIONS.into_iter().filter_map(row).collect(),
+        ),
+        note: "The M/M/1 queue: random arrivals and random service times. Kleinrock, Queueing Systems, 1975.".into(),
+    })
+}

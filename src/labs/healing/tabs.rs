@@ -7,10 +7,12 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::HealingConfig;
+use super::theory::theory;
 use super::{report, strings};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::ui::format;
 use crate::ui::table::{head, row, table};
@@ -29,6 +31,7 @@ pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
 static TABS: TabSet<HealingTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.session.config.run)),
         section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(format::whole_seconds)),

@@ -14,6 +14,7 @@ mod settings;
 mod strings;
 mod svg;
 mod tabs;
+mod theory;
 mod view;
 mod view_model;
 

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{Curves, Layout, ServerState, Snapshot, TALL, WIDE, curves, snapshot};
+use crate::ui::format::format_thousands;
 use crate::viz::avatar::ana;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{reveal, set_attribute, translate};
@@ -151,11 +152,21 @@ impl StormRenderer {
                 <path class="asked" d={format!("M{left} {demand_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }
+                { self.capacity(size) }
                 { for levels.iter().map(level) }
                 { for times.iter().map(time) }
                 { now }
             </g>
         }
+    }
+
+    /// Renders the line of the server's capacity.
+    fn capacity(&self, size: i32) -> Html {
+        let ([left, right, ..], Some(y)) = (self.layout.chart, self.curves.capacity_y) else {
+            return html! { <g></g> };
+        };
+        let label = format!("capacity {}", format_thousands(self.settings.capacity_per_s.into()));
+        html! { <g><path class="capacity" d={format!("M{left} {y}H{right}")} />{ text("end halo", [right - 4, y - 6], size, label) }</g> }
     }
 
     fn lines(&self, size: i32) -> Html {

@@ -9,10 +9,12 @@ use super::challenge::condition;
 use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
 use super::settings::StormConfig;
 use super::strings;
+use super::theory::theory;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::format::short_seconds;
@@ -46,6 +48,7 @@ fn guarantees(StormTabProps { run, page }: &StormTabProps) -> Html {
 
 static TABS: TabSet<StormTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.settings)),
         section(Tab::Theory, strings::MITIGATIONS, mitigations_tab),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, RESULTS, results_tab),

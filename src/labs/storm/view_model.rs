@@ -199,6 +199,8 @@ pub struct Curves {
     pub notes: Vec<(&'static str, i32, i32, bool)>,
     /// Y coordinate of the request rate without retries.
     pub demand_y: i32,
+    /// Y coordinate of the server's capacity, unless it is far above every line.
+    pub capacity_y: Option<i32>,
 }
 
 /// Horizontal distance between the points of a line.
@@ -219,7 +221,9 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     };
     let points = |count: fn(&Slot) -> u32| (0..=n_points).map(|nth| mean(nth, count)).collect::<Vec<u32>>();
     let (sent, answered) = (points(|slot| slot.n_sent), points(|slot| slot.n_answered));
-    let y_max = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
+    let peak = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
+    let capacity = Some(settings.capacity_per_s).filter(|capacity| *capacity <= 3 * peak);
+    let y_max = peak.max(capacity.unwrap_or_default());
     let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(y_max)) as i32;
     let line = |values: &[u32]| {
         let points = values.iter().zip(0..).map(|(value, nth)| format!("{} {}", left + nth * STEP, y(*value)));
@@ -229,11 +233,11 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let missing = answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > demand_y + 6);
     let missing = missing.map(|(value, nth)| format!("M{} {demand_y}V{}", left + nth * STEP, y(*value)));
     let end_x = left + n_points * STEP;
-    let has_storm = y(y_max) < demand_y - 14;
+    let has_storm = y(peak) < demand_y - 14;
     let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), demand_y)];
     // Add a tick at the fully amplified load, if the run reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
-    levels.extend((has_storm && storm <= y_max).then(|| (storm.to_string(), y(storm))));
+    levels.extend((has_storm && storm <= peak).then(|| (storm.to_string(), y(storm))));
     Curves {
         answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
         missing: missing.collect(),
@@ -247,6 +251,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
         breaker_open: breaker_open_intervals(settings, outcome).into_iter().map(|span| span.map(x)).collect(),
         notes: notes(settings, outcome, layout, (demand_y, has_storm)),
         demand_y,
+        capacity_y: capacity.map(y),
     }
 }
 
@@ -280,6 +285,19 @@ fn breaker_open_intervals(settings: &Settings, outcome: &ServiceOutcome) -> Vec<
     spans
 }
 
+/// Names what the service achieves from the end of the incident until `until`, while many requests fail.
+fn shortfall(settings: &Settings, outcome: &ServiceOutcome, until: Tick) -> &'static str {
+    let [from, to] = [settings.incident_end(), until].map(|at| ((at.0 / SLOT.0) as usize).min(outcome.slots.len()));
+    let slots = outcome.slots.get(from..to).unwrap_or_default();
+    let goodput =
+        slots.iter().map(|slot| slot.n_answered as usize).sum::<usize>() * SLOTS_IN_SECOND / slots.len().max(1);
+    match goodput * 100 / settings.capacity_per_s as usize {
+        90.. => strings::AT_CAPACITY,
+        _ if goodput * 100 <= settings.asked_per_s as usize * 2 => strings::NO_ANSWERS,
+        _ => strings::FEWER_ANSWERS,
+    }
+}
+
 /// Returns the labels inside the chart, omitting those that do not fit.
 fn notes(
     settings: &Settings,
@@ -310,11 +328,11 @@ fn notes(
         put(strings::OPEN, x(from), x(to), bottom - 9, false);
     }
     match outcome.recovery {
-        Recovery::StillDown => put(strings::NO_ANSWERS, end, right, middle, true),
+        Recovery::StillDown => put(shortfall(settings, outcome, settings.end), end, right, middle, true),
         Recovery::After(after) => {
             let recovery_x = x((settings.incident_end() + after).min(settings.end));
             put(strings::RECOVERED, recovery_x, right, middle, false);
-            put(strings::NO_ANSWERS, end, recovery_x, middle, true);
+            put(shortfall(settings, outcome, settings.incident_end() + after), end, recovery_x, middle, true);
         }
         Recovery::NeverDown => put(strings::IN_TIME, end, right, middle, false),
     }
@@ -341,6 +359,15 @@ mod tests {
         let short = at(&Settings { queue_max: Some(100), ..Settings::DEFAULT }, AFTER);
         assert_eq!((short.server, short.mood, short.speech[0]), (ServerState::Healthy, Expression::Good, "Answered"));
         assert!(short.cards.len() <= 1);
+    }
+
+    #[test]
+    fn the_chart_says_no_goodput_only_if_there_is_none() {
+        let last_note =
+            |settings: Settings| curves(&settings, &run::outcome(&settings), &WIDE).notes.pop().map(|note| note.0);
+        assert_eq!(last_note(Settings::DEFAULT), Some(strings::NO_ANSWERS));
+        let overloaded = Settings { asked_per_s: 400, queue_max: Some(10), ..Settings::DEFAULT };
+        assert_eq!(last_note(overloaded), Some(strings::AT_CAPACITY));
     }
 
     #[test]

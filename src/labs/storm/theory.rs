@@ -1,0 +1,46 @@
+//! The main idea of the retry storm lab: retries can keep a service overloaded after the cause has gone.
+
+use faultline_model::maths::storm::load_in_storm;
+use faultline_model::retry_storm::Settings;
+use yew::prelude::*;
+
+use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::ui::format::format_thousands;
+
+pub fn theory(settings: &Settings) -> Html {
+    let (load, capacity) = (f64::from(settings.asked_per_s), f64::from(settings.capacity_per_s));
+    let in_storm = load_in_storm(settings);
+    let row = |name: &str, length: f64, class| NamedBar {
+        name: name.to_owned(),
+        length,
+        value: format_thousands(length.round() as u64),
+        class: if length > capacity { "wrong" } else { class },
+    };
+    let conclusion = match () {
+        () if load >= capacity => "Here the load reaches the capacity *even without retries*, so no backlog can drain.",
+        () if in_storm >= capacity => {
+            "Here the load fits the capacity, but *the load with retries does not*. A backlog can therefore last for \
+             ever, unless the server sheds or skips old requests: a [metastable failure](term:metastable-failure)."
+        }
+        () => "Here *even the load with retries fits* the capacity, so every backlog drains in the end.",
+    };
+    main_idea(Chapter {
+        part: "",
+        title: "Retries multiply the load when it is least welcome",
+        paragraphs: vec![
+            "An outage leaves a queue. If requests wait there for longer than the [timeout](term:time-out), the server \
+             works on replies that nobody wants, and every client sends a [retry](term:retry)."
+                .to_owned(),
+            conclusion.to_owned(),
+        ],
+        figure: named_bars(
+            "Requests per second",
+            vec![
+                row("Capacity of the server", capacity, "own"),
+                row("Load while requests succeed", load, ""),
+                row("Load while every attempt fails", in_storm, ""),
+            ],
+        ),
+        note: "Load × attempts per request, limited by the retry budget. Bronson and others, 2021.".into(),
+    })
+}

@@ -5,6 +5,7 @@ use faultline_script::challenges::{CHALLENGES, Challenge};
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
+use super::history_table::history_sentences;
 use super::params::{EditorParams, Task};
 use super::{SearchState, strings};
 use crate::platform::embed;
@@ -12,6 +13,9 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::programs::SavedProgram;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
+
+/// How many requests and faults of a failing run the panel lists.
+const N_SENTENCES: usize = 4;
 
 /// The inputs of the results panel.
 pub struct Results<'a> {
@@ -112,14 +116,18 @@ impl Results<'_> {
         }
     }
 
-    /// Renders the hint and the replay button after a violation.
+    /// Renders how the failing run begins, and the replay button.
     fn fix_prompt(&self) -> Html {
-        let hint = if self.task.is_custom() { "" } else { self.task.challenge.hint };
+        let mut sentences = history_sentences(self.transcript);
+        let first: Vec<String> = sentences.by_ref().take(N_SENTENCES).collect();
+        let rest = sentences.next().map(|_| strings::RUN_GOES_ON.to_owned());
         html! {
-            <p class="mend">
-                { button(strings::WATCH, self.on_watch.clone()) }{ " " }
-                <span class="hint-of-task">{ dynamic_text(hint) }{ " " }</span>{ dynamic_text(strings::FIX) }
-            </p>
+            <>
+                <ol class="failing-run" aria-label={strings::FAILING_RUN}>
+                    { for first.into_iter().chain(rest).map(|sentence| html! { <li>{ dynamic_text(sentence) }</li> }) }
+                </ol>
+                <p class="mend">{ button(strings::WATCH, self.on_watch.clone()) }{ " " }{ dynamic_text(strings::FIX) }</p>
+            </>
         }
     }
 }

@@ -59,7 +59,7 @@ pub const READ: &str = "Read";
 pub const LIKE: &str = "Like";
 
 /// The first and last checks. The challenge's own requirements come between them.
-pub const ANSWERS: &str = "Without faults, every request is answered correctly.";
+pub const ANSWERS: &str = "The example run, which has no faults, passes.";
 pub const IN_THIS_RUN: &str = "(In this run only.)";
 pub const SEARCHED: &str = "The search finds no run that breaks the program.";
 
@@ -75,6 +75,8 @@ pub const WITH_RUN: &str = "Their program must also pass the run on display";
 pub const BEGIN: &str = "Every server runs this program. Press the button to search for faults that break it.";
 pub const FIX: &str = "Change the program so that this cannot happen. It runs again as you type.";
 pub const FIX_ERROR: &str = "Fix the error. The program runs again as you type.";
+pub const FAILING_RUN: &str = "The failing run";
+pub const RUN_GOES_ON: &str = "The history table shows the rest.";
 pub const WATCH: &str = "Watch it happen";
 pub const FIXED: &str = "The program passes this run. Press the button to search for another.";
 pub const HAND_IN: &str = "To hand in your program, copy the link.";
@@ -105,7 +107,7 @@ pub fn search_result(SearchResult { found, n_runs, .. }: &SearchResult) -> Strin
         Some(SearchMethod::Prepared) => "The search found a counterexample.".to_owned(),
         None => {
             let runs = format_thousands((*n_runs).into());
-            format!("Your program passed {runs} runs. This is no proof: another run may still break it.")
+            format!("Your program passed {runs} runs. This is not a proof: another run may still break it.")
         }
     }
 }

@@ -33,6 +33,8 @@ test("the search breaks the starter, and the solution passes", async ({ page }) 
   await editor.search.click();
   await expect(editor.results).toContainText("The search found a counterexample. x is 1 at A, and nothing at B.");
   await expect(editor.checks.nth(1)).toContainText("✗");
+  await expect(editor.results.getByRole("list", { name: "The failing run" })).toContainText("partition");
+  await expect(editor.results).not.toContainText("Which server would notice?");
   await expect.poll(() => parameter(page, "do")).toBeTruthy();
   await page.getByText("Show a solution").click();
   await editor.button("Run it").click();
@@ -41,7 +43,7 @@ test("the search breaks the starter, and the solution passes", async ({ page }) 
   expect(parameter(page, "language")).toBe("js");
   await editor.search.click();
   await expect(editor.results.getByRole("progressbar")).toBeVisible();
-  await expect(editor.results).toContainText("This is no proof", { timeout: 60_000 });
+  await expect(editor.results).toContainText("This is not a proof", { timeout: 60_000 });
   await expect(editor.results.getByRole("link", { name: /^Next/ })).toBeVisible();
 });
 

@@ -128,10 +128,10 @@ pub static CHALLENGES: [Challenge; 10] = [
     Challenge {
         name: "the-newest-wins",
         title: "Last write wins",
-        question: "Ana writes 1 to server A. Ben writes 2 to server B. Which value remains?",
-        goal: "Convergence: in the end, every server returns the same value, and a write replaces its server's old one.",
+        question: "Ana writes 1 to server A. If Ben also writes 2 to server B, which value remains?",
+        goal: "Convergence: in the end, every server returns the same value, and a new write replaces the value on its server.",
         words: &["me"],
-        hint: "The servers swap their values for ever. How could B tell that its own value is the newer one?",
+        hint: "How could a server tell which of two values is newer? And what if they are equally new?",
         lesson: "With a version number and a tie-break, all servers choose the same value. This is last write wins: \
                  the other write is lost, although it was acknowledged.",
         js_starter: javascript!("2", "starter"),

@@ -88,7 +88,7 @@ pub struct Challenge {
     /// The parts of the server API that the solution needs and the starter lacks.
     #[doc(alias = "features")]
     pub words: &'static [&'static str],
-    /// A hint, shown once the student has seen a counterexample.
+    /// A hint, shown when the student asks for it.
     pub hint: &'static str,
     /// The takeaway, shown once the challenge is solved.
     pub lesson: &'static str,

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::checks::Property;
 use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
 use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::protocol::StoredValue;
@@ -81,13 +82,37 @@ impl Replay {
         let experiment = Experiment::from_recording(trace.clone(), trace.stored_at(trace.end));
         let system = System::new(real.system, experiment, &[], Rc::new(move |at| trace.stored_at(at)));
         let run = FiniteRun::new(vec![system], is_narrow);
+        let operations = run.systems[0].experiment.recording.operations();
         // The checkers have now judged the operations, so their captions can name any anomaly.
         for (index, result) in run.run.model.results.iter().enumerate() {
             if let Some(step) = steps.iter_mut().find(|it| it.settled == result.returned && it.caption.is_empty()) {
-                step.caption = run.run.model.explain_at(index, Tick::ZERO);
+                let caption = run.run.model.explain_at(index, Tick::ZERO);
+                let operation = operations.iter().find(|operation| operation.returned == Some(result.returned));
+                let server = operation.map(|operation| display_name(Endpoint::Replica(operation.replica)));
+                step.caption =
+                    caption.replacen(" returned", &format!(" from {} returned", server.unwrap_or_default()), 1);
             }
         }
-        Replay { run, steps }
+        let mut replay = Replay { run, steps };
+        replay.name_lost_writes();
+        replay
+    }
+
+    /// Names the lost writes, if any, at the last change of a server's role, which is what discards them.
+    fn name_lost_writes(&mut self) {
+        let experiment = &self.run.systems[0].experiment;
+        let verdicts = experiment.verdicts().iter().filter(|verdict| verdict.property == Property::NoAckedWriteLost);
+        let lost = verdicts.flat_map(|verdict| &verdict.violations).filter_map(|violation| {
+            let operation = &experiment.recording.operations()[violation.operations.first()?.0 as usize];
+            let Command::Write(value) = &operation.action else { return None };
+            let client = display_name(Endpoint::Client(operation.client));
+            Some(format!(" {client}’s {value} was acknowledged, but is gone: a [lost write](term:lost-write)."))
+        });
+        let sentences: String = lost.collect();
+        let is_role_change = |event: &&Event| matches!(event.what, EventKind::Leads { .. } | EventKind::Follows { .. });
+        let Some(at) = experiment.recording.events().iter().rfind(is_role_change).map(|event| event.at) else { return };
+        let step = self.step_at(at);
+        self.steps[step].caption += &sentences;
     }
 
     /// Returns the index of the step that plays at `at`.
@@ -341,8 +366,6 @@ impl Recording for RealTrace {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::checks::Property;
-
     use super::super::catalogue::EXHIBITS;
     use super::*;
     use crate::content::strip_terms;
@@ -371,19 +394,25 @@ mod tests {
     fn the_postgres_recordings_show_what_their_summaries_say() {
         assert_says(
             "postgres-lost-write",
-            ["x=2 was acknowledged", "A crashes", "B is promoted", "returned 1", "pg_rewind"],
+            [
+                "x=2 was acknowledged",
+                "A crashes",
+                "B is promoted",
+                "from B returned 1",
+                "undone its extra write. Ana’s 2 was acknowledged, but is gone",
+            ],
         );
         let warning = "x=2 was acknowledged. WARNING: canceling wait for synchronous replication";
         assert_says(
             "postgres-cancelled-commit",
             ["Ana stops waiting", warning, "returned 2", "A crashes", "returned 1"],
         );
-        assert_says("postgres-standby-ahead", ["C crashes", "x=2 timed out", "returned 2", "returned 1"]);
+        assert_says("postgres-standby-ahead", ["C crashes", "x=2 timed out", "from B returned 2", "from A returned 1"]);
     }
 
     #[test]
     fn the_etcd_recordings_show_what_their_summaries_say() {
-        let stale = "Cleo’s read of x returned 1. That is a stale read";
+        let stale = "Cleo’s read of x from A returned 1. That is a stale read";
         assert_says("etcd-serializable-read", ["partitioned", "is elected", "x=3 was acknowledged", stale]);
         let write = "x=2 timed out. etcdserver: request timed out";
         let refusal = "(leader required). A refuses. etcdserver: no leader";
@@ -395,8 +424,14 @@ mod tests {
 
     #[test]
     fn the_valkey_recording_shows_what_its_summary_says() {
-        let claims =
-            ["promote B", "x=3 was acknowledged", "x=4 was acknowledged", "heals", "into a replica", "returned 3"];
+        let claims = [
+            "promote B",
+            "x=3 was acknowledged",
+            "x=4 was acknowledged",
+            "heals",
+            "replica of B. Ana’s 4 was acknowledged, but is gone",
+            "returned 3",
+        ];
         let [.., healed, demoted, _] = assert_says("valkey-split-brain", claims);
         assert!(demoted - healed > 3_000);
     }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::{ClocksConfig, Stamp, View};
+use super::theory::theory;
 use super::view_model::Scene;
 use super::{fingerprint, report, strings};
 use crate::lab_kit::controls::{fields, session_tools};
@@ -15,6 +16,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::{browser, embed};
 use crate::ui::table::{head, row, table};
 use crate::ui::text_field::InputValue;
@@ -32,6 +34,7 @@ pub struct ClocksTabProps {
 
 static TABS: TabSet<ClocksTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.session.config)),
         section(Tab::Theory, strings::DEFINITIONS, |_| {
             let rows = strings::ALL_DEFINITIONS
                 .map(|[term, meaning, source]| row(term, vec![meaning.to_owned(), source.to_owned()]));

@@ -20,6 +20,7 @@ mod sheet;
 mod strings;
 mod svg;
 mod tabs;
+mod theory;
 mod view;
 mod view_model;
 

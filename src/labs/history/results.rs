@@ -4,7 +4,7 @@ use faultline_model::consistency::{Assessment, Completion, Evidence, History, Mo
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::strings::{self, model_text};
+use super::strings;
 use super::view_model::{SPAN_RANGE, Window, last_tick};
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
 use crate::ui::format::{format_thousands, join_words, pluralise};
@@ -30,15 +30,13 @@ pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Op
                 aria-pressed={(model == selected && onclick.is_some()).to_string()} {onclick}>
                 { sign(verdict) }
                 <b>{ model.name() }<span class="hidden-name">{ dynamic_text(words) }</span></b>
-                <small><span class="wide-words">{ "In a partition: " }</span>{ model_text(model).in_partition }</small>
             </button>
         }
     };
     html! {
         <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
-            <p class="wide-words">{ "Which models allow this history? An arrow means “implies”." }</p>
+            <p>{ "Which models allow this history? An arrow means “implies”." }</p>
             { for Model::ALL.map(button) }
-            <p><span class="narrow-words">{ "Below each name: what it does in a partition. " }</span>{ "Sticky: if each client stays with one replica." }</p>
         </div>
     }
 }
@@ -82,7 +80,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
         Some(Evidence::Conflict(conflict)) => {
             parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
                 (true, 1) => "The conflict is a single operation.",
-                (true, _) => "A minimal conflict: take any one of these away, and the others can be explained.",
+                (true, _) => "These operations cannot all be right. Without any one of them, the rest could be.",
                 (false, _) => "A conflict. There may be a smaller one.",
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));

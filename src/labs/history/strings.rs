@@ -34,8 +34,6 @@ pub struct ModelText {
     pub verdicts: [&'static str; 2],
     pub definition: &'static str,
     pub source: &'static str,
-    /// Whether a system with this model can keep answering in a partition.
-    pub in_partition: &'static str,
     /// How to read the witness.
     witness: &'static str,
 }
@@ -50,7 +48,6 @@ static MODEL_TEXTS: [ModelText; 6] = [
         definition: "There is one order of all operations in which every read returns the latest write, and which \
                      respects real time: what finished before another operation started comes first.",
         source: "Herlihy and Wing 1990",
-        in_partition: "unavailable",
         witness: "Each operation can take effect at its point, and then every read returns the latest write.",
     },
     ModelText {
@@ -58,7 +55,6 @@ static MODEL_TEXTS: [ModelText; 6] = [
         definition: "There is one order of all operations in which every read returns the latest write, and which \
                      respects each client’s program order. Real time does not matter.",
         source: "Lamport 1979",
-        in_partition: "unavailable",
         witness: "In the numbered order, every read returns the latest write, and each client keeps its own order.",
     },
     ModelText {
@@ -66,7 +62,6 @@ static MODEL_TEXTS: [ModelText; 6] = [
         definition: "Each client has its own order of all writes and its own reads. Every such order puts causes \
                      first: a write follows everything that its client had written or read before.",
         source: "Ahamad, Neiger, Burns, Kohli and Hutto 1995",
-        in_partition: "sticky available",
         witness: "Each client has an order that explains its reads and puts causes before effects.",
     },
     ModelText {
@@ -74,24 +69,34 @@ static MODEL_TEXTS: [ModelText; 6] = [
         definition: "Each client has its own order of all writes and its own reads. One client’s writes appear \
                      everywhere in the order in which it issued them. It is also called FIFO consistency.",
         source: "Lipton and Sandberg 1988",
-        in_partition: "sticky available",
         witness: "Each client has an order that explains its reads and keeps every writer’s writes in sequence.",
     },
     ModelText {
         verdicts: ["Read-your-writes holds.", "Read-your-writes is violated."],
         definition: "After a client has written a key, its reads of that key return that write or a newer one.",
         source: "After Terry et al. 1994",
-        in_partition: "sticky available",
-        witness: "No client reads a value older than its own last write to that key.",
+        witness: "No client reads a value that must be older than its own write. This model lets a client put different \
+                  writers’ values in either order, whatever the real time.",
     },
     ModelText {
         verdicts: ["Reads are monotonic.", "Reads are not monotonic."],
         definition: "After a client has read a key, its later reads of that key return the same write or a newer one.",
         source: "After Terry et al. 1994",
-        in_partition: "available",
-        witness: "No client’s reads of a key go back to an older value.",
+        witness: "Each client’s reads fit one order of versions. This model lets a client put different writers’ values \
+                  in either order, even against real time or causality.",
     },
 ];
+
+/// Says what a system with this model does in a partition.
+pub fn in_partition(model: Model) -> &'static str {
+    match model {
+        Model::Linearizable | Model::Sequential => "In a partition, some requests must fail or wait.",
+        Model::Causal | Model::Pram | Model::ReadYourWrites => {
+            "In a partition, a client gets answers as long as it stays with one replica (sticky available)."
+        }
+        Model::MonotonicReads => "In a partition, every replica can keep answering.",
+    }
+}
 
 /// Returns the verdict of `model` in a few words, and its explanation.
 pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'static str, String) {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::{HistoryConfig, notation, parse_history};
+use super::theory::theory;
 use super::{edit, fingerprint, report, strings, view_model};
 use crate::content;
 use crate::lab_kit::controls::{fields, session_tools};
@@ -19,6 +20,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
@@ -41,6 +43,7 @@ pub struct HistoryTabProps {
 
 static TABS: TabSet<HistoryTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |_| theory()),
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
         section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
@@ -67,9 +70,9 @@ pub fn render_tabs(props: &HistoryTabProps) -> Html {
 fn definitions() -> Html {
     let model_row = |model: Model| {
         let text = strings::model_text(model);
-        row(model.name(), [text.definition, text.in_partition, text.source].map(str::to_owned).to_vec())
+        row(model.name(), [text.definition, strings::in_partition(model), text.source].map(str::to_owned).to_vec())
     };
-    let columns = head(&["Model", "Definition", "In a partition", "Source"]);
+    let columns = head(&["Model", "Definition", "Availability", "Source"]);
     let models = table(strings::DEFINITIONS, &columns, Model::ALL.map(model_row).to_vec());
     panel("definitions", strings::DEFINITIONS, vec![models, hint(RULES)])
 }

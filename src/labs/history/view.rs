@@ -17,7 +17,7 @@ use crate::lab_kit::session::use_session;
 use crate::platform::navigation::{NavigationKind, use_site};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 lazy_view! { static LAZY_TABS: HistoryTabProps = history_tabs::history_tabs(tabs::render_tabs); }
 lazy_view! { static LAZY_PLAY: HistoryTabProps = history_tabs::history_play(tabs::render_play); }
@@ -99,6 +99,7 @@ pub fn HistoryLab() -> Html {
         <>
             <div hidden={is_asking}>{ notation.render(&props) }</div>
             <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source) }</div>
+            <p class="hint" hidden={is_asking}>{ dynamic_text(strings::in_partition(config.model)) }</p>
         </>
     };
     let file = config.file.clone().filter(|_| !is_asking);

@@ -1,0 +1,71 @@
+//! The main idea of the logical clocks lab: only vector timestamps tell ordered events from concurrent ones.
+
+use faultline_model::logical_time::{Diagram, Relation};
+use yew::prelude::*;
+
+use super::settings::{ClocksConfig, Stamp, View};
+use super::strings::timestamp;
+use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::ui::table::{head, row, table};
+
+pub fn theory(config: &ClocksConfig) -> Html {
+    let is_open = config.shows_results && config.exam == 0 && config.view != View::Broadcast;
+    let (pairs, note) = match example_pairs(config.diagram()).filter(|_| is_open) {
+        Some(pairs) => (pairs, "Two pairs of events in your diagram."),
+        None => (
+            example_pairs(ClocksConfig::default().diagram()).unwrap_or_default(),
+            "Two pairs of events in the story’s diagram.",
+        ),
+    };
+    let rows = pairs.into_iter().map(|[name, lamport, vector]| row(name, vec![lamport, vector])).collect();
+    main_idea(Chapter {
+        part: "",
+        title: "A smaller Lamport time does not prove a cause",
+        paragraphs: vec![
+            "One event happens before another if a chain of local steps and messages leads from it to the other. \
+             Without such a chain in either direction, the two are *concurrent*."
+                .to_owned(),
+            "Lamport times grow along every chain, but they order concurrent events too. Vector times tell the cases \
+             apart: an event happens before another *exactly if* its vector differs and is nowhere larger."
+                .to_owned(),
+        ],
+        figure: table("Ordered and concurrent events", &head(&["Events", "Lamport", "Vector"]), rows),
+        note: note.into(),
+    })
+}
+
+/// Returns a row for an ordered and for a concurrent pair of events on different processes, whose Lamport times look
+/// alike. Returns `None` if the diagram lacks either.
+fn example_pairs(diagram: &Diagram) -> Option<[[String; 3]; 2]> {
+    let (stamps, events) = (diagram.timestamps(), diagram.events());
+    let pair = |relation: Relation, words: &str, sign: &str| {
+        let mut pairs = (0..stamps.len()).flat_map(|a| (0..stamps.len()).map(move |b| (a, b)));
+        let (a, b) = pairs.find(|&(a, b)| {
+            events[a].process != events[b].process
+                && stamps[a].lamport < stamps[b].lamport
+                && stamps[a].relation_to(&stamps[b]) == relation
+        })?;
+        let both = |kind, sign: &str| format!("{} {sign} {}", timestamp(&stamps[a], kind), timestamp(&stamps[b], kind));
+        Some([
+            format!("{} {words} {}", diagram.name(a), diagram.name(b)),
+            both(Stamp::Lamport, "<"),
+            both(Stamp::Vector, sign),
+        ])
+    };
+    Some([
+        pair(Relation::Before, "happens before", "<")?,
+        pair(Relation::Concurrent, "is concurrent with", "is incomparable with")?,
+    ])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_storys_diagram_has_both_kinds_of_pair() {
+        let [ordered, concurrent] = example_pairs(ClocksConfig::default().diagram()).expect("both pairs");
+        assert_eq!(ordered, ["a1 happens before b2", "1 < 3", "[1,0,0] < [2,2,0]"]);
+        assert!(concurrent[1].contains('<') && concurrent[2].contains("incomparable"), "{concurrent:?}");
+    }
+}

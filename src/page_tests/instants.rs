@@ -21,7 +21,7 @@ use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::caption::{CaptionOptions, caption};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::instant::{Instant, RunKind, UNKNOWN};
-use crate::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, SecondLine, Speech};
+use crate::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, Speech};
 
 const N_SEEDS: u64 = 5;
 const N_PRESSES: usize = 6;
@@ -132,7 +132,7 @@ impl Bubble<'_> {
         }
         let Some(latest) = latest else { return (!speech.text.is_empty()).then_some("speaks before any request") };
         let has_card = |value| speech.cards.iter().flatten().any(|card| card.value == value);
-        let is_loss = speech.second_line == SecondLine::Lost;
+        let is_loss = speech.is_loss();
         let Some(returned) = end(latest) else {
             let is_right = match written(latest) {
                 Some(value) => speech.text == "Write" && has_card(value),
@@ -204,7 +204,7 @@ fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, con
         let shows = |speech: Speech| match result.status {
             OpStatus::Failed => ["Timed out", "Refused"].contains(&speech.text),
             _ => {
-                ["Saved", "Got", "My"].contains(&speech.text)
+                ["Saved", "Got", "Lost"].contains(&speech.text)
                     && speech.cards[0].map(|card| card.value) == result.values[0]
             }
         };
@@ -212,7 +212,7 @@ fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, con
     };
     assert!(subjects.is_empty() || subjects.iter().any(is_shown), "“{text}” beside {bubbles:?}; {context}");
     for (verb, request) in [(" is reading", "Read"), (" is writing", "Write")] {
-        let is_waiting = bubbles.iter().any(|bubble| [request, "My", ""].contains(&bubble.speech.text));
+        let is_waiting = bubbles.iter().any(|bubble| [request, "Lost", ""].contains(&bubble.speech.text));
         assert!(!text.contains(verb) || is_waiting, "“{text}” beside {bubbles:?}; {context}");
     }
 }

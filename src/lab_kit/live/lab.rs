@@ -50,6 +50,9 @@ pub trait LiveLab: SimConfig {
     /// What the lab's goals can count.
     const COUNTERS: &'static [Counter];
 
+    /// The rows that reports call by an older name, as pairs of the name on the page and the released one.
+    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[];
+
     /// Returns the strings for this configuration, for a lab with several kinds of live run.
     fn strings(&self) -> &'static LiveStrings {
         Self::STRINGS

@@ -99,6 +99,11 @@ impl LogRecorder {
         self.leaders.iter().rev().find(|leadership| leadership.from <= at).map_or(0, |leadership| leadership.leader)
     }
 
+    /// Returns a server's status and log at `at`.
+    pub fn state(&self, server: u8, at: Tick) -> Option<&LogState> {
+        self.logs.get(usize::from(server))?.at(at)
+    }
+
     /// Returns when an acknowledged write was lost: the start of the next term, if its leader lacks the write.
     fn write_lost_at(&self, operation: &Operation) -> Option<Tick> {
         let confirmed = operation.returned.filter(|_| operation.action.is_write() && operation.outcome.is_done())?;
@@ -123,7 +128,7 @@ impl LogRecorder {
             client_history(&trace.operations, 2, |client| client, &lost_at);
         let mut leader = TimeSeries::default();
         self.leaders.iter().for_each(|leadership| leader.push(leadership.from, leadership.leader));
-        let servers = aligned_logs(&self.logs, n_cards, &committed_at(&results));
+        let servers = aligned_logs(&self.logs, &leader, n_cards, &committed_at(&results));
         let panel =
             Panel { hops: message_hops(&trace, glyph_of), servers, leader, requests, speech, ..Panel::default() };
         let times: Vec<(Tick, Option<Tick>)> = results.iter().map(|result| (result.returned, result.lost_at)).collect();
@@ -160,9 +165,11 @@ pub fn leader_workload(period: Tick) -> Round {
     }
 }
 
-/// Aligns the logs into rows of `n_cards` cards. An entry is drawn as an outline until its time in `committed_at`.
+/// Aligns the logs into rows of `n_cards` cards. An entry is drawn as an outline until its time in `committed_at`. A
+/// server that has none of the newest entries shows its last one, and a leader that has been replaced is called stale.
 fn aligned_logs(
     logs: &[TimeSeries<LogState>],
+    leader: &TimeSeries<u8>,
     n_cards: usize,
     committed_at: &BTreeMap<i64, Tick>,
 ) -> Vec<TimeSeries<ServerView>> {
@@ -180,15 +187,21 @@ fn aligned_logs(
                 visible.truncate(n_cards);
             }
         }
-        for (log, server) in now.into_iter().zip(&mut servers) {
+        for (index, (log, server)) in (0..).zip(now.into_iter().zip(&mut servers)) {
             let Some(log) = log else { continue };
             let card = |value: &i64| {
                 let is_committed = committed_at.get(value).is_some_and(|from| *from <= at);
                 let style = if is_committed { ValueStyle::Committed } else { ValueStyle::Uncommitted };
                 log.entries.contains(value).then_some(ValueCard { value: *value, style })
             };
-            let cards = visible.iter().rev().map(card).collect();
+            let mut cards: Vec<_> = visible.iter().rev().map(card).collect();
+            if let Some(last) = log.entries.last().filter(|_| cards.iter().all(Option::is_none)) {
+                cards[0] = card(last);
+            }
             let LogState { is_down, is_leader, notes, .. } = log.clone();
+            let is_stale = is_leader && leader.at(at) != Some(&index);
+            let (is_leader, notes) =
+                if is_stale { (false, vec!["stale leader".to_owned()]) } else { (is_leader, notes) };
             server.push(at, ServerView { is_down, is_leader, notes, cards });
         }
     }

@@ -49,6 +49,7 @@ pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C
 fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
     let mut text = format!("Live run, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(config.strings().rows) {
+        let name = C::RELEASED_ROW_NAMES.iter().find(|(shown, _)| shown == name).map_or(name, |(_, released)| released);
         let results = model.results[..model.n_results(now)].iter().enumerate().filter(|(_, result)| result.row == row);
         let sentence = |(nth, result): (usize, &ClientResult)| match strip_terms(&model.explain_at(nth, now))
             .replace('\u{a0}', " ")

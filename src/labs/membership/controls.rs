@@ -12,6 +12,7 @@ use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;
+use crate::ui::widgets::dynamic_text;
 
 /// The slider's longest timeout tolerates one lost heartbeat fewer than this.
 const N_STOPS: u32 = 5;
@@ -72,17 +73,20 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         1 => "of gaps exceed the timeout. It takes just one loss.".to_owned(),
         n => format!("of gaps exceed the timeout. It takes {n} losses in a row."),
     };
+    let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
+    let power =
+        html! { <span hidden={n_losses < 2}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };
     html! {
         <>
             <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider(field, &session.drag, on_slide) }</div>
             <table class="trade-off" aria-label="The trade-off for each timeout">
                 <tbody>
                     { row("Detection time, about (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
-                    { row("False positives per hour", &rate) }
+                    { row("False positives per server and hour", &rate) }
                 </tbody>
             </table>
             <p class="working">
-                <b>{ compact_percent(loss) }<sup>{ n_losses }</sup>{ format!(" = {}", compact_percent(loss.powi(n_losses as i32))) }</b>
+                <b>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</b>
                 <span>{ reason }</span>
             </p>
         </>

@@ -42,6 +42,7 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
 
 impl LiveLab for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
+    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[(ROWS[1], "Found (ms)")];
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const COUNTERS: &'static [Counter] = &[
         ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),

@@ -18,6 +18,7 @@ mod run;
 mod settings;
 mod strings;
 mod tabs;
+mod theory;
 mod view;
 mod view_matrix;
 

@@ -9,7 +9,7 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord};
 use crate::lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
 
 /// The rows of the history chart.
-pub const ROWS: &[&str] = &["Down", "Found (ms)", "False positive", "You"];
+pub const ROWS: &[&str] = &["Down", "Detected (ms)", "False positive", "You"];
 
 /// A mark of the history chart with its explanation.
 pub type Mark = (ClientResult, String);

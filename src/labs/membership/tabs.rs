@@ -11,6 +11,7 @@ use super::large_cluster::LargeCluster;
 use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
+use super::theory::theory;
 use super::view_matrix::{Snapshot, render_matrix};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::last_result::LastResult;
@@ -21,6 +22,7 @@ use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::format::seconds;
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
@@ -46,6 +48,7 @@ thread_local! {
 
 static TABS: TabSet<MembershipTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory(props.page.layout.viewport.is_narrow)),
         section(Tab::Run, "Guarantees", guarantees),
         dynamic_section(Tab::Run, "Who believes what", views_tab),
         section(Tab::Theory, "Gossip in larger clusters", |props| {

@@ -14,15 +14,18 @@ use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
+use yew::Html;
 
 use super::settings::MultiConfig;
+use super::timestamps::{self, Timestamps};
 use crate::lab_kit::live::{
     Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel,
     MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind,
     ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
-use crate::viz::cluster::view_model::AnyTrace;
+use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
 /// One-way latency between a client and a replica.
 const CLIENT_LATENCY: Tick = Tick(5_000);
@@ -68,7 +71,13 @@ impl LiveLab for MultiConfig {
         let key = parse_builtin("x");
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); 2];
         servers.iter_mut().for_each(|server| server.push(Tick::ZERO, replica_view(&[], true)));
+        let mut stamps = Timestamps::default();
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {
+            let phase = phases.iter().rfind(|phase| phase.from <= moment.at);
+            let is_used =
+                phase.is_some_and(|phase| phase.protocol.conflicts == Conflicts::LastWriteWins) && moment.is_up;
+            let stamp = moment.state.stored_versions(key).iter().map(|version| version.stamp.clock).max();
+            stamps.record(moment.replica, moment.at, stamp.filter(|_| is_used));
             if let Some(server) = servers.get_mut(usize::from(moment.replica)) {
                 let mut values: Vec<i64> = moment
                     .state
@@ -80,7 +89,7 @@ impl LiveLab for MultiConfig {
                 server.push(moment.at, replica_view(&values, moment.is_up));
             }
         });
-        view_model(run.trace, servers)
+        view_model(run.trace, servers, stamps)
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -91,14 +100,18 @@ impl LiveLab for MultiConfig {
         cluster_layout(is_tall)
     }
 
+    fn overlay(context: &OverlayContext) -> Html {
+        timestamps::overlay(context)
+    }
+
     fn explain_settings(&self) -> String {
         let knows = match self.gap < Tick(10_000) {
             true => "Replication takes 10 ms, so the writes are concurrent.",
-            false => "Ana’s write reaches B before Cleo writes.",
+            false => "While the link works, Ana’s write reaches B before Cleo writes.",
         };
         let then = match self.conflicts {
             Conflicts::LastWriteWins => "In a conflict, the later timestamp wins.",
-            Conflicts::Siblings => "A conflict leaves two siblings.",
+            Conflicts::Siblings => "A conflict leaves siblings until a writer has read both.",
             Conflicts::Merge => "Two overwrites cannot be merged, so both are kept.",
         };
         format!("{knows} {then}")
@@ -167,7 +180,7 @@ struct LostWrite {
 }
 
 /// Builds the view model of a live run.
-fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -> LiveViewModel {
+fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, stamps: Timestamps) -> LiveViewModel {
     let hops = message_hops(&trace, |message| match message {
         Message::Update { entry, .. } => {
             let value = Value::number(Some(&entry.version.value));
@@ -193,7 +206,7 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
         ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
     LiveViewModel {
-        panels: vec![Panel { hops, servers, requests, speech, ..Panel::default() }],
+        panels: vec![Panel { hops, servers, requests, speech, lab_data: LabData::new(stamps), ..Panel::default() }],
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explain(&answers[index])),
@@ -229,7 +242,9 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
         }
         (true, OpStatus::Ok) => match response.values {
             [Some(one), Some(other)] => {
-                format!("{here} kept {one} and {other} as siblings, and Ben sees both. The next write replaces them.")
+                format!(
+                    "Ben gets {one} and {other} as siblings. Ana and Cleo never read both, so each replaces only her own value."
+                )
             }
             _ => format!("{here} gave Ben the latest value: {value}."),
         },

@@ -14,6 +14,8 @@ mod run;
 mod settings;
 mod strings;
 mod tabs;
+mod theory;
+mod timestamps;
 mod version_vectors;
 mod view;
 

@@ -13,12 +13,14 @@ use super::run::{MultiLeaderRun, search_spec};
 use super::settings::MultiConfig;
 use super::settings::Workload;
 use super::strings;
+use super::theory::theory;
 use super::version_vectors::comparison_panel;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
@@ -47,6 +49,7 @@ fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
 
 static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |page| theory(page.config().conflicts, page.layout.viewport.is_narrow)),
         section(Tab::Run, "Guarantees", guarantees),
         goal_section(|page| shorter_run(page, &SEARCH)),
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),

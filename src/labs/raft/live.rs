@@ -41,7 +41,7 @@ impl LiveLab for RaftConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana", "Ben", "Leader", "You"],
         label: "The servers and their logs",
-        hint: "The outline around each follower is its election timer. A heartbeat resets it.",
+        hint: "The ring on each follower is its election timer. A heartbeat resets it.",
         guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,

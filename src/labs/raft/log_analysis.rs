@@ -5,7 +5,9 @@ use std::cmp::Ordering;
 use faultline_model::protocols::raft::{EntryOutlook, ImpossibleLogs, InitialLogs};
 
 use super::narration::name;
+use super::settings::EXAMPLES;
 use crate::lab_kit::live::server_list;
+use crate::ui::format::join_words;
 
 pub const OUTLOOKS: [EntryOutlook; 3] = [EntryOutlook::MayBeCommitted, EntryOutlook::MaySurvive, EntryOutlook::Doomed];
 
@@ -27,6 +29,28 @@ pub fn summary(logs: &InitialLogs) -> String {
         n => format!("Entries up to index {n} may be committed, but no others."),
     };
     format!("{} can become leader. {committed}", server_list(&winners))
+}
+
+/// Returns the name that the Raft paper gives a server, if the logs are one of its figures.
+pub fn paper_name(logs: &InitialLogs, server: u8) -> Option<String> {
+    let text = logs.to_string();
+    let (_, title) = EXAMPLES.iter().find(|(example, title)| *example == text && title.starts_with("Raft paper"))?;
+    Some(match server {
+        _ if !title.ends_with('7') => format!("S{}", server + 1),
+        0 => "the leader".to_owned(),
+        _ => format!("({})", char::from(b'a' + server - 1)),
+    })
+}
+
+/// Gives the paper's names for one of its figures, and otherwise says which checks the logs get.
+pub fn scope(logs: &InitialLogs) -> String {
+    let renamed = |server| Some(format!("{} is {}", name(server), paper_name(logs, server)?));
+    match (0..logs.n_servers()).map(renamed).collect::<Option<Vec<_>>>() {
+        Some(names) => format!("In the paper, {}.", join_words(&names, "and")),
+        None => "Checked: terms never decrease, logs match, and each term starts at one index. Not checked: whether \
+                 elections could have chosen these terms’ leaders."
+            .to_owned(),
+    }
 }
 
 /// Compares a voter's log with the candidate's: last terms first, then lengths.
@@ -84,9 +108,16 @@ pub fn blamed_entries(problem: ImpossibleLogs) -> Vec<(u8, u32)> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::settings::EXAMPLES;
     use super::*;
     use expect_test::expect;
+
+    #[test]
+    fn the_papers_figures_get_its_names_and_other_logs_the_limits_of_the_check() {
+        let scope_of = |text: &str| scope(&text.parse().expect(text));
+        assert!(scope_of(EXAMPLES[1].0).starts_with("In the paper, A is the leader, B is (a), C is (b)"));
+        assert!(scope_of(EXAMPLES[2].0).ends_with("and E is S5."));
+        assert!(scope_of("1 2;1 3;1 4").contains("Not checked: whether elections"));
+    }
 
     #[test]
     fn the_examples_get_the_answers_of_the_paper() {

@@ -7,7 +7,9 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::log_analysis::{OUTLOOKS, blamed_entries, comparison, impossibility, outlook_strings, summary};
+use super::log_analysis::{
+    OUTLOOKS, blamed_entries, comparison, impossibility, outlook_strings, paper_name, scope, summary,
+};
 use super::narration::name;
 use super::settings::{EXAMPLES, RaftConfig};
 use crate::lab_kit::controls::field;
@@ -120,6 +122,7 @@ impl Editor {
                 { for (0..self.logs.n_servers()).map(|server| self.row(server)) }
                 <ul class="outlooks">{ for OUTLOOKS.map(key) }</ul>
                 <p class="summary" role="status">{ caption }</p>
+                <p class="hint scope">{ dynamic_text(scope(&self.logs)) }</p>
             </div>
         }
     }
@@ -206,8 +209,9 @@ impl Editor {
         let sentence = self.problem.map_or_else(
             || {
                 format!(
-                    "{} {} win. It needs {} votes, and a server refuses if its own log is more up to date.",
+                    "{}{} {} win. It needs {} votes, and a server refuses if its own log is more up to date.",
                     name(candidate),
+                    paper_name(logs, candidate).map(|name| format!(", {name} in the paper,")).unwrap_or_default(),
                     if logs.can_win(candidate) { "can" } else { "cannot" },
                     logs.majority()
                 )
@@ -228,7 +232,7 @@ impl Editor {
                 <p class="say" aria-live="polite">{ with_terms(&sentence) }</p>
                 <ul class="votes" hidden={self.problem.is_some()}>{ for (0..logs.n_servers()).map(vote) }</ul>
                 <button type="button" class="primary" aria-disabled={(!is_ready).to_string()} onclick={play_on}>
-                    { dynamic_text(format!("Play on: {} times out first", name(candidate))) }
+                    { dynamic_text(format!("Start an election at {}", name(candidate))) }
                 </button>
                 <div class="fields">{ self.examples() }{ field(&self.session, "servers") }</div>
                 <button type="button" class="leave" onclick={leave}>{ "Start a running cluster" }</button>

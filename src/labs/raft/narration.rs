@@ -200,7 +200,10 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
             format!("{client} got {value} from {leader}. The read is entry {index} of the log.")
         }
         (OpStatus::Ok, Some(commit)) => {
-            format!("{leader} committed {request} as entry {index} once {} of {n} servers held it.", commit.n_holders)
+            format!(
+                "{} of {n} servers have {request} as entry {index}, so leader {leader} commits it.",
+                commit.n_holders
+            )
         }
         (OpStatus::Ok, None) => format!("{leader} acknowledged {request} before it was committed."),
     }

@@ -50,12 +50,13 @@ pub fn overlay(&OverlayContext { run, layout, snapshot, at, .. }: &OverlayContex
     let (area, boxes, texts) = (TableArea::of(layout), layout.servers.clone(), servers.iter().map(texts).collect());
     let faults = snapshot.servers.iter().map(|server| server.notes.join(", ")).collect();
     let timer = |(server, rect): (u8, &Rect)| {
-        let left = history.timer_left(server, at).unwrap_or_default();
-        let (x, y, gap) = (coord(rect.centre.0), coord(rect.top() - 5.0), 5.0);
-        let (right, bottom, start) = (coord(rect.right() + gap), coord(rect.bottom() + gap), coord(rect.left() - gap));
+        let Some(left) = history.timer_left(server, at) else { return html! { <g></g> } };
+        let radius = if layout.is_narrow { 6.0 } else { 8.0 };
         html! {
-            <path class="election-timer" d={format!("M{x} {y}H{right}V{bottom}H{start}V{y}Z")} pathLength="100"
-                stroke-dasharray={format!("{} 101", coord(left * 100.0))} />
+            <g class="election-timer" transform={format!("translate({} {}) rotate(-90)", coord(rect.left()), coord(rect.top()))}>
+                <circle r={coord(radius + 3.0)} />
+                <circle class="left" r={coord(radius)} pathLength="100" stroke-dasharray={format!("{} 101", coord(left * 100.0))} />
+            </g>
         }
     };
     html! {

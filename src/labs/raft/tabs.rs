@@ -17,6 +17,7 @@ use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording}
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{button, client_only, hint, panel, placeholder};
@@ -44,6 +45,9 @@ fn trials(page: &RaftPage) -> Html {
 
 static TABS: TabSet<RaftPage> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |page| {
+            theory::overlapping_majorities(page.config().servers, page.layout.viewport.is_narrow)
+        }),
         section(Tab::Theory, "Voting · Committing · Cluster size", |_| theory::view()),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Run, "1,000 runs", trials).also_live(),

@@ -114,9 +114,9 @@ impl LiveLab for LeaderConfig {
             0 if self.followers == 1 => "Asynchronous, and no failover: one follower is no majority of two.".to_owned(),
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
             acks if acks < self.followers => {
-                "Semi-synchronous: new writes take longer, but survive the leader.".to_owned()
+                "Semi-synchronous: new writes take longer, but survive a leader crash.".to_owned()
             }
-            _ => "Synchronous: every follower must confirm, so one crash blocks all writes.".to_owned(),
+            _ => "Synchronous: every follower must confirm, so after one crash every write times out.".to_owned(),
         }
     }
 
@@ -181,16 +181,31 @@ fn explain((response, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
         return format!("{old} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
     }
     match (response.is_read, response.status) {
+        (true, OpStatus::Ok) if value > response.newest => {
+            format!("Ben got {value}: that write timed out, but the leader, {}, had stored it.", leader(at))
+        }
         (true, OpStatus::Ok) => format!("The leader, {}, gave Ben the latest value: {value}.", leader(at)),
         (true, OpStatus::Anomaly) => format!(
             "The server that answered Ben did not have the {}, so he got {value}: a stale read.",
             response.newest
         ),
         (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
-        (false, OpStatus::Failed) => {
-            format!("Ana’s write of {value} timed out: the leader was down, or too few followers confirmed it in time.")
-        }
+        (false, OpStatus::Failed) => format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs)),
         (false, _) => format!("The leader, {}, acknowledged Ana’s write of {value}.", leader(at)),
+    }
+}
+
+/// Says why the write of `value` got no answer by `at`.
+fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
+    let asked = logs.leader_at(at - CLIENT_TIMEOUT);
+    let name = participant_name(Participant::Server(asked));
+    let was_down = |at| logs.state(asked, at).is_some_and(|state| state.is_down);
+    let is_stored = logs.state(asked, at).is_some_and(|state| state.entries.contains(&value));
+    match (is_stored, was_down(at) || was_down(at - CLIENT_TIMEOUT)) {
+        (true, false) => format!("{name} stored it, but too few followers confirmed it. It may still take effect."),
+        (true, true) => format!("{name} stored it, but crashed before it answered. It may still take effect."),
+        (false, true) => format!("the leader, {name}, was down."),
+        (false, false) => format!("{name} could not accept it as leader in time."),
     }
 }
 
@@ -300,9 +315,38 @@ fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::live_params::phases;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<LeaderConfig>();
+    }
+
+    fn simulate(more: &str, until: Tick) -> LiveViewModel {
+        let query = format!("live=10ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&{more}");
+        LeaderConfig::simulate(&phases(&LeaderConfig::from_query(&query).0), until)
+    }
+
+    #[test]
+    fn a_timeout_is_explained_by_its_cause() {
+        for (more, expected) in [
+            ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. It may still take effect."),
+            ("acks=2&do=20 crash r2", "that write timed out, but the leader, A, had stored it."),
+            ("do=25 crash r0", "timed out: the leader, A, was down."),
+        ] {
+            let model = simulate(more, Tick(150_000));
+            let sentences: Vec<String> = (0..model.results.len()).map(|index| (model.explain)(index)).collect();
+            assert!(sentences.iter().any(|sentence| sentence.ends_with(expected)), "{more}: {sentences:#?}");
+        }
+    }
+
+    #[test]
+    fn a_partitioned_leader_is_called_stale_and_keeps_its_last_value_in_view() {
+        let until = Tick(400_000);
+        let model = simulate("do=45 partition r0 | r1 r2", until);
+        let old = model.panels[0].servers[0].at(until).expect("a state");
+        assert_eq!(old.notes, ["stale leader"]);
+        assert!(old.cards[0].is_some(), "{old:?}");
     }
 }

@@ -15,6 +15,7 @@ mod run;
 mod settings;
 mod strings;
 mod tabs;
+mod theory;
 mod view;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};

@@ -9,6 +9,7 @@ use super::controls::{failover_settings, network, read_settings};
 use super::failover::failover_panel;
 use super::logs::log_panel;
 use super::settings::LeaderConfig;
+use super::theory::theory;
 use super::{run, strings};
 use crate::lab_kit::real_system::named_configs::{POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel};
 use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section, simulated_recording};
@@ -16,6 +17,7 @@ use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, goal_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
@@ -38,6 +40,7 @@ fn find_counterexample(request: &SearchRequest<LeaderConfig>) -> Html {
 
 static TABS: TabSet<LeaderPage> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |page| theory(page.config(), page.layout.viewport.is_narrow)),
         section(Tab::Run, "Guarantees", guarantees),
         goal_section(|page| shorter_run(page, &SEARCH)),
         dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),

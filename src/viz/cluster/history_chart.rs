@@ -141,13 +141,13 @@ impl HistoryChart<'_> {
                     </pattern>
                 </defs>
                 <rect class="chart" x={coord(geometry.left)} width={coord(geometry.width)} height={coord(height)} fill="url(#chart)" />
+                <path class={if self.is_past { "pen past" } else { "pen" }} d={format!("M{} 0V{}", coord(playhead_x), coord(height))} />
                 <g transform={format!("translate({} 0)", coord(-scroll))}>
                     <g class="bands">{ for self.model.bands.iter().enumerate().filter_map(|(key, band)| {
                         render_band(key, band, self.now, &geometry, scroll)
                     }) }</g>
                     <Memo {memo_key} view={marks} deferred={DEFERRED} />
                 </g>
-                <path class={if self.is_past { "pen past" } else { "pen" }} d={format!("M{} 0V{}", coord(playhead_x), coord(height))} />
                 <rect class="label-back" width={coord(geometry.left)} height={coord(height)} />
                 <path class="edge" d={format!("M{} 0V{}", coord(geometry.left), coord(height))} />
                 { for self.rows.iter().enumerate().map(row) }

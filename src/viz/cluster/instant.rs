@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use super::actions::{UserAction, UserActionKind, is_fault};
 use super::draw::Utterance;
 use super::requests::RequestSpan;
-use super::view_model::{ClientResult, ClusterRun, Expression, Panel, SecondLine, Speech};
+use super::view_model::{ClientResult, ClusterRun, Expression, Panel, Speech};
 
 /// The bubble of a client whose result a question may be about.
 pub const UNKNOWN: &str = "?";
@@ -50,10 +50,10 @@ impl<'a> Instant<'a> {
         let spoken = panel.speech.iter().map(|series| series.at(self.at).copied().unwrap_or_default().into());
         let latest = if panel.speech.is_empty() { replayed } else { spoken.collect() };
         let shown = |(client, utterance): (u8, Utterance)| {
-            let is_current = match utterance.speech.second_line {
+            let is_current = match utterance.speech.is_loss() {
                 // A finished run's verdict on a write stands for as long as no running server has it.
-                SecondLine::Lost => panel.speech.is_empty() || self.shown_loss(panel, client).is_some(),
-                _ => self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some(),
+                true => panel.speech.is_empty() || self.shown_loss(panel, client).is_some(),
+                false => self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some(),
             };
             match () {
                 () if self.is_asked_about(panel, client) => Speech::from_text(UNKNOWN, Expression::Calm).into(),
@@ -133,7 +133,7 @@ impl<'a> Instant<'a> {
     /// Returns when the client of a live run lost a write, if its bubble still says so.
     fn shown_loss(&self, panel: &Panel, client: u8) -> Option<Tick> {
         let (since, speech) = panel.speech.get(usize::from(client))?.entry_at(self.at)?;
-        (speech.second_line == SecondLine::Lost && !self.is_retired_by_change(*since)).then_some(*since)
+        (speech.is_loss() && !self.is_retired_by_change(*since)).then_some(*since)
     }
 
     /// The results before a question are its premise, so the fault that it asks about leaves them.

@@ -112,7 +112,6 @@ pub enum SecondLine {
     #[default]
     None,
     ShouldBe(i64),
-    Lost,
 }
 
 /// The outcome of an operation from the client's point of view.
@@ -371,6 +370,16 @@ impl Speech {
         Speech { text, expression, ..Speech::default() }
     }
 
+    /// Creates a bubble that reports a lost write, without the value.
+    pub fn loss() -> Speech {
+        Speech { term: Some(&labels::LOST_WRITE), ..Speech::from_text("Lost", Expression::Bad) }
+    }
+
+    /// Returns whether the bubble reports a lost write.
+    pub fn is_loss(&self) -> bool {
+        self.term == Some(&labels::LOST_WRITE)
+    }
+
     /// Creates a bubble with text and a value card.
     pub fn with_value(text: &'static str, value: i64, style: ValueStyle, expression: Expression) -> Speech {
         Speech { text, cards: [Some(ValueCard { value, style }), None], expression, ..Speech::default() }
@@ -396,14 +405,8 @@ impl SpeechBuilder {
 
     /// Records that the client's acknowledged write of `value` was found to be lost at `at`.
     pub fn report_loss(&mut self, client: u8, at: Tick, value: i64) {
-        let card = ValueCard { value, style: ValueStyle::Anomalous };
-        let speech = Speech {
-            text: "My",
-            cards: [Some(card), None],
-            second_line: SecondLine::Lost,
-            expression: Expression::Bad,
-            term: Some(&labels::LOST_WRITE),
-        };
+        let speech =
+            Speech { cards: [Some(ValueCard { value, style: ValueStyle::Anomalous }), None], ..Speech::loss() };
         self.losses.push((client, at, speech));
     }
 
@@ -466,6 +469,6 @@ mod tests {
         builder.say(0, Tick(80_000), Speech::from_text("Write", Expression::Calm));
         let spoken = &builder.build(1)[0];
         let text = |ms: u64| spoken.at(Tick(ms * 1_000)).map(|speech| speech.text);
-        assert_eq!([5, 15, 25, 40, 70, 90].map(text), ["", "Write", "My", "My", "Saved", "Write"].map(Some));
+        assert_eq!([5, 15, 25, 40, 70, 90].map(text), ["", "Write", "Lost", "Lost", "Saved", "Write"].map(Some));
     }
 }

@@ -30,7 +30,7 @@ test("logs can be typed, are part of the link, and can be played on", async ({ p
 
   await lab.setting("B’s log").fill("1 2 1");
   await expect(lab.controls).toContainText("In B’s log, term 1 comes after term 2");
-  await expect(lab.button(/^Play on/)).toBeDisabled();
+  await expect(lab.button(/^Start an election/)).toBeDisabled();
   await lab.setting("B’s log").fill("1 x");
   await expect(editor).toContainText("expected a term from 1 to 99");
 
@@ -39,7 +39,7 @@ test("logs can be typed, are part of the link, and can be played on", async ({ p
   await lab.button(/^C gets 1 of 3: cannot win/).click();
   await expect(lab.controls).toContainText("last term 2 > 1");
   await lab.button(/^B gets 3 of 3/).click();
-  await lab.button("Play on: B times out first").click();
+  await lab.button("Start an election at B").click();
   await lab.expectParameter("do", "2 stand r1");
   await expect(logOf(lab, "A")).toHaveAccessibleName(/: 1 1$/);
   await lab.playback.stepForward.click();

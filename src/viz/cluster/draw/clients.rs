@@ -90,7 +90,6 @@ fn bubble(bubble: Bubble, Utterance { speech, value }: &Utterance, expression_cl
     let second = match speech.second_line {
         SecondLine::None => String::new(),
         SecondLine::ShouldBe(value) => format!("should be {value}"),
-        SecondLine::Lost => "was lost".to_owned(),
     };
     let middle = if second.is_empty() { y + height / 2.0 } else { y + height * 0.36 };
     let render_card = |(nth, value): (usize, &ValueCard)| {

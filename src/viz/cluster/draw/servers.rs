@@ -40,9 +40,14 @@ pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout:
     html! { <g>{ for write }{ for read }</g> }
 }
 
+/// Returns whether a log needs the whole width of its box, so that the name goes above it.
+fn is_crowded(rect: Rect, layout: &ClusterLayout) -> bool {
+    layout.n_cards > 1 && rect.size.0 < if layout.is_narrow { 120.0 } else { 240.0 }
+}
+
 /// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one, and a flat box none.
 fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String> {
-    if rect.is_flat() && !server.cards.is_empty() {
+    if rect.is_flat() && !server.cards.is_empty() || is_crowded(rect, layout) && rect.size.0 < 110.0 {
         return Vec::new();
     }
     if layout.is_narrow && rect.size.0 > 200.0 && server.notes.len() > 1 {
@@ -60,12 +65,17 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
     // A long log leaves no space next to the name.
     let is_above = !is_log || width < 300.0;
     let is_small = width < 100.0;
-    let font_size = if is_small {
+    let is_crowded = is_crowded(rect, layout);
+    let font_size = if is_crowded {
+        18.0
+    } else if is_small {
         (height * 0.48).min(20.0)
     } else {
         (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 })
     };
-    let name_x = if rect.is_flat() && !is_log {
+    let name_x = if is_crowded {
+        left + 15.0
+    } else if rect.is_flat() && !is_log {
         left + width * 0.22
     } else if is_small && !is_log {
         left + 17.0
@@ -74,14 +84,15 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
     };
     let name_y = match (is_small, notes.is_empty() || !is_above) {
         (true, _) if rect.is_flat() && !is_log => y + font_size * 0.35,
-        (true, _) => top + 22.0,
+        _ if is_small || is_crowded => top + 22.0,
         (_, true) => y + font_size * 0.35,
         (_, false) => y + font_size * 0.55,
     };
     let note = |(nth, text): (usize, &String)| {
-        let is_tight = layout.is_narrow || width < 130.0;
+        let is_tight = layout.is_narrow || width < 130.0 || is_crowded;
         let size = if is_tight { 14.0 } else { 17.0 };
         let (note_x, note_y) = match is_above {
+            _ if is_crowded => (left + 27.0, name_y),
             false => {
                 (name_x + font_size * 0.7, y + 6.0 + (nth as f64 - (notes.len() as f64 - 1.0) / 2.0) * (size + 3.0))
             }
@@ -162,22 +173,39 @@ fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Htm
             },
         };
     }
-    let n_cards = layout.n_cards as f64;
-    let (gap, edge) = if layout.is_narrow { (4.0, 8.0) } else { (6.0, 12.0) };
-    let space = width
-        * if width < 150.0 {
-            0.7
-        } else if width < 300.0 {
-            0.76
-        } else {
-            0.66
-        };
-    // The server's name keeps its room.
-    let space = if layout.is_narrow { space } else { space.min(width - edge - 36.0) };
+    log_entries(&server.cards, rect, layout)
+}
+
+/// Returns the last `n` slots of a log. If they are all gaps, the first shows the server's newest entry.
+fn last_slots(slots: &[Option<ValueCard>], n: usize) -> Vec<Option<ValueCard>> {
+    let mut last = slots[slots.len().saturating_sub(n)..].to_vec();
+    if last.iter().all(Option::is_none)
+        && let Some(first) = last.first_mut()
+    {
+        *first = slots.iter().copied().flatten().last();
+    }
+    last
+}
+
+fn log_entries(slots: &[Option<ValueCard>], rect: Rect, layout: &ClusterLayout) -> Html {
+    let Rect { centre: (_, y), size: (width, height) } = rect;
+    let is_crowded = is_crowded(rect, layout);
+    let slots = last_slots(slots, if width < 100.0 { 2 } else { layout.n_cards });
+    let n_cards = if width < 100.0 { 2.0 } else { layout.n_cards as f64 };
+    let (gap, edge) = if layout.is_narrow { (4.0, if is_crowded { 5.0 } else { 8.0 }) } else { (6.0, 12.0) };
+    let space = match () {
+        () if is_crowded => width - 2.0 * edge + gap,
+        () if width < 150.0 => width * 0.7,
+        () if width < 300.0 => width * 0.76,
+        () => width * 0.66,
+    };
     let size = ((space - gap * n_cards) / n_cards).min(height * if layout.is_narrow { 0.5 } else { 0.48 });
     let step = size + gap;
     let render_slot = |(nth, entry): (usize, &Option<ValueCard>)| {
-        let at = (rect.right() - edge - size / 2.0 - (n_cards - 1.0 - nth as f64) * step, y + height * 0.1);
+        let at = (
+            rect.right() - edge - size / 2.0 - (n_cards - 1.0 - nth as f64) * step,
+            y + height * if is_crowded { 0.17 } else { 0.1 },
+        );
         match entry {
             Some(entry) => html! { <g key={nth}>{ card(at, *entry, size) }</g> },
             None => html! {
@@ -186,5 +214,21 @@ fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Htm
             },
         }
     };
-    html! { <>{ for server.cards.iter().take(layout.n_cards).enumerate().map(render_slot) }</> }
+    html! { <>{ for slots.iter().enumerate().map(render_slot) }</> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::cluster::view_model::ValueStyle;
+
+    #[test]
+    fn a_shortened_log_keeps_its_newest_entry() {
+        let shown = |values: [Option<i64>; 4]| {
+            let slots = values.map(|value| Some(ValueCard { value: value?, style: ValueStyle::Committed }));
+            last_slots(&slots, 2).into_iter().map(|slot| slot.map(|card| card.value)).collect::<Vec<_>>()
+        };
+        assert_eq!(shown([Some(1), Some(2), Some(3), Some(4)]), [Some(3), Some(4)]);
+        assert_eq!(shown([Some(1), Some(2), None, None]), [Some(2), None]);
+    }
 }

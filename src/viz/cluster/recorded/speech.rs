@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::{Holdings, RecordedCluster};
 use crate::viz::cluster::draw::Utterance;
 use crate::viz::cluster::labels;
-use crate::viz::cluster::view_model::{Expression, SecondLine, Speech, ValueStyle};
+use crate::viz::cluster::view_model::{Expression, Speech, ValueStyle};
 use crate::viz::fault_state::ClusterState;
 
 /// Returns a client's speech bubble at `at`.
@@ -18,11 +18,7 @@ pub fn utterance(
     at: Tick,
 ) -> Utterance {
     if let Some(lost) = lost_write(cluster, client, holdings, state, at) {
-        let speech = Speech {
-            second_line: SecondLine::Lost,
-            term: Some(&labels::LOST_WRITE),
-            ..Speech::from_text("My", Expression::Bad)
-        };
+        let speech = Speech::loss();
         return Utterance { speech, value: Some((cluster.without_only_key(&lost).to_owned(), ValueStyle::Anomalous)) };
     }
     let latest = state.clients.get(usize::from(client)).copied().flatten();

@@ -1,0 +1,43 @@
+//! The main idea of the failure-detector lab: silence does not tell a crash from a lost or slow message.
+
+use yew::prelude::*;
+
+use crate::lab_kit::sequence_figure::{Sent, Sequence};
+use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::viz::sketch::Tone;
+
+/// The time between two heartbeats in the figure, and the time that one travels.
+const INTERVAL: i32 = 27;
+const DELAY: i32 = 12;
+
+pub fn theory(is_narrow: bool) -> Html {
+    let heartbeat = |nth: i32| {
+        let (sent, is_lost) = (2 + nth * INTERVAL, matches!(nth, 1 | 2));
+        Sent { from: (0, sent), to: (1, sent + DELAY), label: if is_lost { "lost" } else { "alive" }, is_lost }
+    };
+    let figure = Sequence {
+        description: "Two heartbeats in a row are lost, so the timeout runs out just before the next one arrives."
+            .to_owned(),
+        lanes: vec!["Healthy\nserver".to_owned(), "Monitor".to_owned()],
+        messages: (0..4).map(heartbeat).collect(),
+        interval: [2 + DELAY, 2 + DELAY + INTERVAL * 5 / 2],
+        interval_label: "Timeout: declared dead at its end",
+        interval_tone: Tone::Glow,
+    };
+    main_idea(Chapter {
+        part: "",
+        title: "Silence does not prove a crash",
+        paragraphs: vec![
+            "A monitor sees only that [heartbeats](term:heartbeat) stay away. The server may have crashed, or its \
+             messages may be slow or lost. After a [timeout](term:time-out), the monitor has to guess."
+                .to_owned(),
+            "A short timeout detects a crash sooner, but declares more healthy servers dead. Every detector trades \
+             *detection time* against these *false positives*."
+                .to_owned(),
+        ],
+        figure: figure.view(is_narrow),
+        note: "A false positive, with a timeout of 2½ intervals. Chandra and Toueg, 1996, name the two goals completeness and \
+               accuracy."
+            .into(),
+    })
+}

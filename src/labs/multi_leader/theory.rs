@@ -1,0 +1,51 @@
+//! The main idea of the multi-leader lab: two writes conflict if neither has reached the other's leader.
+
+use faultline_model::protocols::multi_leader::Conflicts;
+use yew::prelude::*;
+
+use crate::lab_kit::sequence_figure::{Sent, Sequence};
+use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::viz::sketch::Tone;
+
+pub fn theory(conflicts: Conflicts, is_narrow: bool) -> Html {
+    let resolution = match conflicts {
+        Conflicts::LastWriteWins => {
+            "With [last write wins](term:last-write-wins), both leaders keep the value with the later timestamp. They \
+             agree, but *an acknowledged write is lost*."
+        }
+        Conflicts::Siblings => {
+            "With [siblings](term:sibling), both leaders keep both values. Nothing is lost, but *the application must \
+             merge them*."
+        }
+        Conflicts::Merge => {
+            "A merge combines both writes, as a union does for a cart. That works only for *data whose updates commute*, \
+             so not for two overwrites of a number."
+        }
+    };
+    let figure = Sequence {
+        description: "Ana writes to A. Before that write reaches B, Cleo writes to B, and the two copies cross."
+            .to_owned(),
+        lanes: ["Ana", "Leader A", "Leader B", "Cleo"].map(str::to_owned).into(),
+        messages: vec![
+            Sent::new((0, 2), (1, 14), "write"),
+            Sent::new((1, 14), (2, 70), ""),
+            Sent::new((3, 26), (2, 38), "write"),
+            Sent::new((2, 38), (1, 94), "copies cross"),
+        ],
+        interval: [14, 70],
+        interval_label: "A write to B is concurrent",
+        interval_tone: Tone::Glow,
+    };
+    main_idea(Chapter {
+        part: "",
+        title: "Concurrent means that neither knew of the other",
+        paragraphs: vec![
+            "Each leader acknowledges a write at once, and replicates it later. Until the copy arrives, the other leader \
+             can accept a write to the same key: a [write conflict](term:write-conflict). A partition stretches that time."
+                .to_owned(),
+            resolution.to_owned(),
+        ],
+        figure: figure.view(is_narrow),
+        note: "Time runs to the right, and is not to scale.".into(),
+    })
+}

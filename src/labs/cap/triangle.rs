@@ -169,7 +169,6 @@ fn corner_text(corner: Corner, network: Network, kept: [&str; 2]) -> (&'static s
     };
     let (ending, second) = match reply {
         Reply::LostWrite => ("’s", "write is gone"),
-        Reply::MissingItem => ("", "missed an item"),
         Reply::Conflicting => ("’s", "result conflicts"),
         Reply::Refused => ("", "was refused"),
         Reply::TimedOut => (" got", "no answer"),

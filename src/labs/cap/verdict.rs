@@ -21,8 +21,6 @@ pub enum Reply {
     Stale,
     /// The write was acknowledged, and has now been lost.
     LostWrite,
-    /// A cart lacked an item that had been added.
-    MissingItem,
     /// No single copy could have given this answer together with the earlier ones.
     Conflicting,
     Refused,
@@ -123,8 +121,7 @@ impl Verdict {
                     && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
             })
         };
-        let inconsistent =
-            judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite | Reply::MissingItem));
+        let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
         let inconsistent = inconsistent.or_else(|| judged.iter().find(|it| it.reply == Reply::Conflicting));
         let refused = judged.iter().find(|it| it.reply == Reply::Refused);
         let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
@@ -258,7 +255,7 @@ mod tests {
         let steps = "30 partition r0 c0 | r1 r2 c1;40 add c0 r0 cart=bread;41 add c1 r1 cart=eggs;70 read c1 r1 cart";
         let config = scene::parse(&format!("story=cart&merge=merge&do={steps}"));
         let run = super::super::view::finite_run(&(config, false)).run;
-        assert_eq!([60, 72].map(|ms| corners(&run, ms)[1].1), [Untested, Lost(1, Reply::MissingItem)]);
+        assert_eq!([60, 72].map(|ms| corners(&run, ms)[1].1), [Untested, Lost(1, Reply::Stale)]);
     }
 
     #[test]

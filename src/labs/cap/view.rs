@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
-use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -69,9 +69,6 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         responses.push(response);
         // A client that adds to a cart is not shown the cart, so the harm appears only in a later read.
         let is_blind = matches!(operation.action, Command::Add(_));
-        if reply == Reply::Correct && misses_an_item(operation, experiment.recording.operations()) {
-            responses.push(Response { reply: Reply::MissingItem, ..response });
-        }
         if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id) && !is_blind) {
             responses.push(Response { returned: returned.max(violation.at), reply: Reply::Conflicting, ..response });
         }
@@ -86,15 +83,6 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         }
     }
     responses
-}
-
-/// Returns whether a read lacks an item whose addition was confirmed before the read began.
-fn misses_an_item(read: &Operation, operations: &[Operation]) -> bool {
-    let has =
-        |item| read.outcome.seen().iter().any(|seen| matches!(&seen.value, Value::Set(set) if set.contains(item)));
-    let is_earlier = |it: &&Operation| it.key == read.key && it.outcome.is_done() && it.returned <= Some(read.invoked);
-    read.action == Command::Read
-        && operations.iter().filter(is_earlier).any(|it| matches!(&it.action, Command::Add(item) if !has(item)))
 }
 
 /// Returns the moment from which no server serves an acknowledged write.

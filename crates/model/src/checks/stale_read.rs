@@ -7,18 +7,19 @@
 //!
 //! A read that returns siblings is stale only if all of them are out of date. A missing sibling does not make it stale,
 //! because a register may return either of two concurrent writes. Adds and withdrawals read first, and are checked by
-//! the value they read. An empty result is older than any value.
+//! the value they read. An empty result is older than any value. A read of a set that only grows is also stale if it
+//! lacks an element whose addition had completed, even if the set it returns is from a concurrent add.
 
-use super::write_order::{has_read, is_before};
+use super::write_order::{has_effect_of, has_read, is_before};
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
 pub use crate::deprecated::in_checks_stale_read::*;
-use crate::history::Operation;
+use crate::history::{Command, Operation};
 
 /// Checks every read that was served. The witness is the newest write that it missed.
 pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
     let reads = write_order.operations.iter().filter(|operation| has_read(operation));
     let found = reads.clone().filter_map(|read| {
-        let missed = missed_write(write_order, read)?;
+        let missed = missed_write(write_order, read).or_else(|| missed_add(write_order, read))?;
         let operations = vec![read.id, missed.id];
         Some(Violation { at: read.returned.unwrap_or(read.invoked), operations, kind: ViolationKind::StaleRead })
     });
@@ -30,6 +31,17 @@ pub(super) fn missed_write<'a>(write_order: &WriteOrder<'a>, read: &Operation) -
     let precedes_read = |write: &&Operation| write.outcome.is_done() && is_before(write, read);
     let done: Vec<&Operation> = write_order.writes_to(read).filter(precedes_read).collect();
     write_order.missed(read.outcome.seen(), &done)
+}
+
+/// Returns the last add that completed before the read began and whose element the read lacks, if the key has no other
+/// kind of write.
+fn missed_add<'a>(write_order: &WriteOrder<'a>, read: &Operation) -> Option<&'a Operation> {
+    let only_grows = || write_order.writes_to(read).all(|write| matches!(write.action, Command::Add(_)));
+    if read.action != Command::Read || !only_grows() {
+        return None;
+    }
+    let is_absent = |add: &Operation| !read.outcome.seen().iter().any(|seen| has_effect_of(&seen.value, add));
+    write_order.writes_to(read).filter(|add| add.outcome.is_done() && is_before(add, read) && is_absent(add)).last()
 }
 
 #[cfg(test)]
@@ -101,6 +113,18 @@ mod tests {
             &format!("{adds}; c2 read x @5..6 {{a}}:o0"),
             expect![[r#"
                 6 [o2 o1] c2 read x at 5 saw {a}, though c1 add x=b was done at 4
+                3 judged"#]],
+        );
+    }
+
+    #[test]
+    fn a_set_that_lacks_the_element_of_a_concurrent_add_is_stale() {
+        let adds = "c0 add x=a @1..3 nothing; c1 add x=b @2..4 nothing";
+        assert_verdict(&format!("{adds}; c2 read x @3..6 {{b}}:o1"), expect!["3 judged"]);
+        assert_verdict(
+            &format!("{adds}; c2 read x @5..6 {{b}}:o1"),
+            expect![[r#"
+                6 [o2 o0] c2 read x at 5 saw {b}, though c0 add x=a was done at 3
                 3 judged"#]],
         );
     }

@@ -812,9 +812,10 @@ mod reign {
 
 mod replication_log {
     use faultline_model::replication_log::{
-        BadLine, Cause, Cell, Column, Condition, Difference, FOLLOWERS_MAX, LINES_MAX, Line, LogKind, LogLine,
-        NUMBER_MAX, Operator, Outcome, Remark, ReplayOutcome, Row, STORAGE_VERSION, Script, Set, Setting, Statement,
-        StatementError, Substitutes, Table, Term, parse_script, run,
+        Applied, BadLine, Cause, Cell, Change, Column, Condition, Difference, Entry, FOLLOWERS_MAX, LINES_MAX, Line,
+        LogKind, LogLine, NUMBER_MAX, OLDER_ID, Operator, Options, Outcome, Remark, ReplayOutcome, Replication, Row,
+        STORAGE_VERSION, Script, Set, Setting, Statement, StatementError, Substitutes, Table, Term, parse_script,
+        replicate, run, time_of_day,
     };
 }
 

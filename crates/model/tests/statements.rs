@@ -5,7 +5,8 @@ use std::fmt::Write;
 
 use expect_test::{Expect, expect};
 use faultline_model::replication_log::{
-    LINES_MAX, LogKind, ReplayOutcome, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table, parse_script, run,
+    Applied, LINES_MAX, LogKind, Options, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting,
+    Substitutes, Table, parse_script, replicate, run, time_of_day,
 };
 use proptest::prelude::*;
 
@@ -323,6 +324,71 @@ fn the_seed_determines_the_result() {
     assert_ne!(at(7).followers[0], at(7).followers[1], "followers also differ from each other");
 }
 
+fn replicate_script(script: &str, kind: LogKind, lag_ms: Option<u16>, n_older_rows: u32) -> Replication {
+    let mut options = Options::default();
+    (options.lag_ms, options.n_older_rows) = (lag_ms, n_older_rows);
+    replicate(&script.parse().expect("a script"), &Setting::new(kind, 1), options)
+}
+
+#[test]
+fn a_chosen_lag_is_the_difference_between_the_stored_times() {
+    let outcome = replicate_script("insert author=ana at=NOW()", STATEMENT, Some(3_000), 0).outcome;
+    let times = [&outcome.leader, &outcome.followers[0], &outcome.followers[1]].map(|table| table.rows()[0].at);
+    assert_eq!(times.map(time_of_day), ["12:00:01", "12:00:04", "12:00:05"]);
+    assert_eq!([664, -1, -600_000].map(time_of_day), ["12:00:00.664", "11:59:59.999", "11:50:00"]);
+}
+
+#[test]
+fn statements_are_logged_as_sql() {
+    let script = "insert author=ana likes=RANDOM() at=NOW();update likes=likes-2 at=at+500 author=ben where at<2000;\
+                  update likes=COUNT() at=at*2;delete where author!=ana";
+    let entries = replicate_script(script, CALLS_AND_IDS, None, 0).entries;
+    let logged: Vec<&str> = entries.iter().filter_map(|entry| entry.logged_sql.as_deref()).collect();
+    assert_eq!(entries[0].sql, "INSERT INTO posts VALUES ('Ana', RANDOM(), NOW())");
+    expect![[r#"
+        INSERT INTO posts VALUES (1, 'Ana', 58, '12:00:01')
+        UPDATE posts SET likes = likes - 2, at = at + 500, author = 'Ben' WHERE at < '12:00:02'
+        UPDATE posts SET likes = COUNT(), at = at * 2
+        DELETE FROM posts WHERE author != 'Ana'"#]]
+    .assert_eq(&logged.join("\n"));
+}
+
+#[test]
+fn a_bulk_update_costs_one_statement_or_one_record_for_each_row() {
+    let size = |kind| replicate_script("update likes=0", kind, None, 10_000).n_bytes();
+    assert_eq!(size(STATEMENT), "UPDATE posts SET likes = 0".len() as u64);
+    // A marker, the id, two numbers and "ben". A WAL record adds the address.
+    assert_eq!([size(LogKind::Row), size(LogKind::WriteAhead)], [10_000 * (2 + 8 + 3), 10_000 * (2 + 8 + 3 + 4)]);
+}
+
+#[test]
+fn older_rows_behave_like_rows_that_were_inserted_one_by_one() {
+    let script = "insert author=ana likes=COUNT();update likes=likes*2 where at<0;delete where likes=10";
+    let inserts = "insert author=ben likes=5 at=-600000;".repeat(9);
+    for kind in [STATEMENT, LogKind::Row, LogKind::WriteAhead] {
+        let [counted, inserted] = [(script, 9), (&format!("{inserts}{script}"), 0)]
+            .map(|(script, n)| replicate_script(script, kind, None, n));
+        let summary = |run: &Replication| {
+            let sizes: Vec<u64> = run.entries.iter().rev().take(3).map(|entry| entry.n_bytes).collect();
+            (sizes, run.outcome.followers[0].rows().iter().map(Row::to_string).collect::<Vec<_>>())
+        };
+        assert_eq!(summary(&counted), summary(&inserted));
+        if kind == LogKind::WriteAhead {
+            assert!(
+                [&counted.entries[0], &inserted.entries[9]]
+                    .iter()
+                    .all(|it| it.records[0].starts_with("page 2 slot 1:"))
+            );
+        }
+    }
+}
+
+#[test]
+fn older_rows_can_diverge() {
+    let outcome = replicate_script("update at=NOW()", STATEMENT, Some(1_000), 500).outcome;
+    assert_eq!(outcome.leader.weight(outcome.differences[0].row), 500);
+}
+
 #[test]
 fn the_follower_count_is_clamped_to_one_to_five() {
     let n = |n_followers| {
@@ -462,6 +528,20 @@ proptest! {
             let outcome = run(&script, &Setting { n_followers: 1, ..Setting::new(kind, seed) });
             prop_assert_eq!(outcome.differences.is_empty(), outcome.followers[0] == outcome.leader);
             prop_assert!(outcome.differences.iter().all(|d| d.leader != d.follower && !d.causes.is_empty()));
+        }
+    }
+
+    #[test]
+    fn the_entries_add_up_to_the_final_tables(script in script(), seed: u64) {
+        let rebuild = |all: Vec<&Applied>| {
+            let changes = all.into_iter().flat_map(|applied| &applied.changes);
+            let latest: std::collections::BTreeMap<_, _> = changes.map(|change| (change.id, change.after)).collect();
+            latest.into_values().flatten().collect::<Vec<Row>>()
+        };
+        for kind in [STATEMENT, CALLS, CALLS_AND_IDS, LogKind::Row, LogKind::WriteAhead] {
+            let Replication { outcome, entries, .. } = replicate(&script, &Setting::new(kind, seed), Options::default());
+            prop_assert_eq!(rebuild(entries.iter().map(|entry| &entry.leader).collect()), outcome.leader.rows());
+            prop_assert_eq!(rebuild(entries.iter().flat_map(|entry| &entry.follower).collect()), outcome.followers[0].rows());
         }
     }
 

@@ -7,7 +7,7 @@
 use super::execute::PinnedValues;
 use super::leader::Execution;
 use super::log::replay;
-use super::table::{Cell, Column, Table};
+use super::table::{Cell, Column, OLDER_ID, Table};
 use super::{LogKind, STORAGE_VERSION, Setting};
 
 /// A cell that differs between a follower and the leader. A row that only one of them has is reported by its id cell
@@ -106,14 +106,14 @@ fn replay_pinned(execution: &Execution, setting: &Setting, replica: u8, causes: 
             id: logged.id.or(used.id.filter(|_| causes.contains(&Cause::Counter))),
         }
     };
-    find_mismatches(&execution.table, &replay(&execution.committed, setting.seed, replica, pinned))
+    find_mismatches(&execution.table, &replay(execution, setting.seed, replica, pinned).table)
 }
 
 fn find_mismatches(leader: &Table, follower: &Table) -> Vec<Mismatch> {
     let mut mismatches = Vec::new();
     let last = |table: &Table| table.rows().last().map_or(0, |row| row.id);
     let id_max = last(leader).max(last(follower));
-    for row in 1..=id_max {
+    for row in OLDER_ID..=id_max {
         let (left, right) = (leader.row(row), follower.row(row));
         let is_on_both = left.is_some() && right.is_some();
         for column in Column::ALL {

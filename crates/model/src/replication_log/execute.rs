@@ -88,7 +88,7 @@ fn evaluate(term: Term, before: Cell, table: &Table, used: &PinnedValues) -> Cel
         (Term::Times(by), Cell::Number(number)) => number.saturating_mul(by),
         (Term::Now, _) => used.now.unwrap_or_default(),
         (Term::Random, _) => used.random.unwrap_or_default(),
-        (Term::Count, _) => i32::try_from(table.rows().len()).unwrap_or(NUMBER_MAX),
+        (Term::Count, _) => i32::try_from(table.count()).unwrap_or(NUMBER_MAX),
         (Term::Plus(_) | Term::Times(_), Cell::Word(_)) => return before,
     };
     Cell::Number(number.clamp(-NUMBER_MAX, NUMBER_MAX))

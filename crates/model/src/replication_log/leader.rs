@@ -7,6 +7,7 @@
 
 use std::fmt;
 
+use super::Options;
 use super::execute::{Executor, PinnedValues};
 use super::script::{Line, Script};
 use super::statement::Statement;
@@ -19,6 +20,7 @@ const LINE_MS: i32 = 1_000;
 /// Result of executing a script on the leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Execution {
+    pub options: Options,
     pub table: Table,
     /// Transactions in commit order.
     pub committed: Vec<Transaction>,
@@ -65,9 +67,9 @@ struct OpenTransaction {
 }
 
 /// Runs the script.
-pub(super) fn execute(script: &Script, seed: u64) -> Execution {
+pub(super) fn execute(script: &Script, seed: u64, options: Options) -> Execution {
     let mut leader = Leader {
-        execution: Execution::default(),
+        execution: Execution { options, table: options.initial_table(), ..Execution::default() },
         executor: Executor::new(stream(seed, "statements", "r0")),
         open: Vec::new(),
     };
@@ -160,7 +162,7 @@ impl Leader {
 }
 
 /// Returns the leader's clock at a line.
-fn clock(line: usize) -> i32 {
+pub(super) fn clock(line: usize) -> i32 {
     i32::try_from(line + 1).unwrap_or(i32::MAX).saturating_mul(LINE_MS)
 }
 

@@ -6,9 +6,9 @@
 use rand_xoshiro::rand_core::Rng;
 
 use super::execute::{Executor, PinnedValues};
-use super::leader::Transaction;
-use super::table::{Change, Row, Table};
-use super::{LogKind, STORAGE_VERSION, Setting, Substitutes};
+use super::leader::{ExecutedStatement, Execution, Transaction};
+use super::table::{Change, OLDER_ID, Row, Table};
+use super::{Applied, LogKind, STORAGE_VERSION, Setting, Substitutes};
 use crate::prng::{SimRng, stream};
 
 /// Rows per page.
@@ -16,6 +16,13 @@ const SLOTS: usize = 4;
 /// Range of a follower's clock skew. It exceeds the replication lag of up to 40 ms, so that the clocks always differ
 /// visibly.
 const SKEW_MS: (i32, i32) = (50, 400);
+
+/// Size of the page and slot numbers in a WAL record.
+const ADDRESS_BYTES: usize = 4;
+/// Size of a row record without its values: the kind of change and the id.
+const ROW_HEADER_BYTES: usize = 2;
+/// Time by which each further follower lags behind the one before it, if the lag is chosen.
+const FURTHER_LAG_MS: i32 = 1_000;
 
 /// A record of the replication log.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,74 +35,100 @@ pub struct LogLine {
     pub text: String,
 }
 
-/// Formats the log of the committed transactions, in commit order.
-pub(super) fn write(committed: &[Transaction], kind: LogKind) -> Vec<LogLine> {
-    let mut pages = Pages::default();
-    let mut lines = Vec::new();
-    for transaction in committed {
-        for executed in &transaction.statements {
-            let mut add = |text| lines.push(LogLine { line: executed.line, transaction: transaction.number, text });
-            match kind {
-                LogKind::Statement(substitutes) => {
-                    add(executed.statement.format_with(&substitutes.logged_values(&executed.used)))
-                }
-                LogKind::Row => executed.changes.iter().for_each(|change| add(row_line(change))),
-                LogKind::WriteAhead => {
-                    for change in &executed.changes {
-                        let record = pages.write(change);
-                        add(record.text());
-                    }
-                }
-            }
-        }
-    }
-    lines
+/// What the leader has logged for one statement.
+pub(super) struct Logged {
+    pub lines: Vec<LogLine>,
+    pub n_bytes: u64,
 }
 
-/// Returns a follower's table after it has applied the log.
-pub(super) fn apply(committed: &[Transaction], setting: &Setting, replica: u8) -> Table {
+/// Writes the log, with one item for each committed statement, in commit order.
+pub(super) fn write(execution: &Execution, kind: LogKind) -> Vec<Logged> {
+    let mut pages = Pages::of(&execution.options.initial_table());
+    let log = |(transaction, executed): (&Transaction, &ExecutedStatement)| {
+        let mut logged = Logged { lines: Vec::new(), n_bytes: 0 };
+        let mut add = |text: String, n_bytes: usize, n_records: u32| {
+            let text = if n_records > 1 { format!("{text} (and {} more like it)", n_records - 1) } else { text };
+            logged.lines.push(LogLine { line: executed.line, transaction: transaction.number, text });
+            logged.n_bytes += n_bytes as u64 * u64::from(n_records);
+        };
+        let changes = executed.changes.iter().map(|change| (change, execution.table.weight(change.id)));
+        match kind {
+            LogKind::Statement(substitutes) => {
+                let pinned = substitutes.logged_values(&executed.used);
+                add(executed.statement.format_with(&pinned), executed.statement.sql_with(&pinned).len(), 1);
+            }
+            LogKind::Row => changes.for_each(|(change, n_rows)| add(row_line(change), row_record_size(change), n_rows)),
+            LogKind::WriteAhead => changes.for_each(|(change, n_rows)| {
+                let record = pages.write(change);
+                add(record.text(execution.options.n_older_rows), ADDRESS_BYTES + record.bytes.len(), n_rows);
+            }),
+        }
+        logged
+    };
+    statements(execution).map(log).collect()
+}
+
+/// A follower that has applied the log.
+pub(super) struct Follower {
+    pub table: Table,
+    /// The effect of each committed statement. Empty if the follower cannot read the log.
+    pub applied: Vec<Applied>,
+}
+
+/// Applies the log on a follower.
+pub(super) fn apply(execution: &Execution, setting: &Setting, replica: u8) -> Follower {
+    let mut table = execution.options.initial_table();
+    let changes = statements(execution).flat_map(|(_, executed)| &executed.changes);
     match setting.kind {
         LogKind::Statement(substitutes) => {
-            replay(committed, setting.seed, replica, |used| substitutes.logged_values(used))
+            return replay(execution, setting.seed, replica, |used| substitutes.logged_values(used));
         }
-        LogKind::Row => {
-            let mut table = Table::default();
-            all_changes(committed).for_each(|change| table.apply(change));
-            table
+        LogKind::Row => changes.for_each(|change| table.apply(change)),
+        LogKind::WriteAhead if setting.follower_version != STORAGE_VERSION => {
+            return Follower { table, applied: Vec::new() };
         }
         LogKind::WriteAhead => {
-            let (mut leader, mut follower) = (Pages::default(), Pages::default());
-            for change in all_changes(committed) {
-                follower.apply(&leader.write(change));
-            }
-            follower.table(setting.follower_version)
+            let (mut leader, mut follower) = (Pages::of(&table), Pages::of(&table));
+            changes.for_each(|change| follower.apply(&leader.write(change)));
+            table = follower.decode_into(table.emptied());
         }
     }
+    let delay = delay(execution, setting.seed, replica);
+    let copy = |(transaction, executed): (&Transaction, &ExecutedStatement)| Applied {
+        at: transaction.at.saturating_add(delay),
+        changes: executed.changes.clone(),
+    };
+    Follower { table, applied: statements(execution).map(copy).collect() }
 }
 
 /// Re-executes all statements on a follower. `pinned` selects which of the leader's values it reuses.
 pub(super) fn replay(
-    committed: &[Transaction],
+    execution: &Execution,
     seed: u64,
     replica: u8,
     pinned: impl Fn(&PinnedValues) -> PinnedValues,
-) -> Table {
-    let name = format!("r{replica}");
-    let offset = clock_offset(&mut stream(seed, "clocks", &name));
-    let mut executor = Executor::new(stream(seed, "statements", &name));
-    let mut table = Table::default();
-    for transaction in committed {
-        for executed in &transaction.statements {
-            let now = transaction.at.saturating_add(offset);
-            let effect = executor.execute(&executed.statement, &table, now, &pinned(&executed.used));
-            effect.changes.iter().for_each(|change| table.apply(change));
-        }
+) -> Follower {
+    let delay = delay(execution, seed, replica);
+    let mut executor = Executor::new(stream(seed, "statements", &format!("r{replica}")));
+    let mut follower = Follower { table: execution.options.initial_table(), applied: Vec::new() };
+    for (transaction, executed) in statements(execution) {
+        let at = transaction.at.saturating_add(delay);
+        let changes = executor.execute(&executed.statement, &follower.table, at, &pinned(&executed.used)).changes;
+        changes.iter().for_each(|change| follower.table.apply(change));
+        follower.applied.push(Applied { at, changes });
     }
-    table
+    follower
 }
 
-/// Samples the difference between a follower's clock at replay and the leader's at commit: replication lag plus clock
-/// skew.
+/// Returns the difference between a follower's clock at replay and the leader's at commit, in milliseconds.
+fn delay(execution: &Execution, seed: u64, replica: u8) -> i32 {
+    match execution.options.lag_ms {
+        Some(lag) => i32::from(lag) + i32::from(replica - 1) * FURTHER_LAG_MS,
+        None => clock_offset(&mut stream(seed, "clocks", &format!("r{replica}"))),
+    }
+}
+
+/// Samples a short replication lag plus a clock skew.
 fn clock_offset(rng: &mut SimRng) -> i32 {
     let mut draw = |n: i32| (rng.next_u64() % u64::from(n.unsigned_abs())) as i32;
     let lag = 1 + draw(40);
@@ -103,8 +136,14 @@ fn clock_offset(rng: &mut SimRng) -> i32 {
     if draw(2) == 0 { lag + skew } else { lag - skew }
 }
 
-fn all_changes(committed: &[Transaction]) -> impl Iterator<Item = &Change> {
-    committed.iter().flat_map(|transaction| &transaction.statements).flat_map(|executed| &executed.changes)
+/// Returns the committed statements in log order.
+pub(super) fn statements(execution: &Execution) -> impl Iterator<Item = (&Transaction, &ExecutedStatement)> {
+    let transactions = execution.committed.iter();
+    transactions.flat_map(|transaction| transaction.statements.iter().map(move |executed| (transaction, executed)))
+}
+
+fn row_record_size(change: &Change) -> usize {
+    ROW_HEADER_BYTES + change.after.map_or(0, |row| 2 * size_of::<i32>() + row.author.as_str().len())
 }
 
 fn row_line(change: &Change) -> String {
@@ -138,9 +177,14 @@ struct WalRecord {
 }
 
 impl Pages {
+    /// Stores a table. The older rows take one slot here, and as many as they need in a record's address.
+    fn of(table: &Table) -> Pages {
+        Pages(table.row(OLDER_ID).map(encode).into_iter().collect())
+    }
+
     /// Applies a row change and returns its WAL record.
     fn write(&mut self, change: &Change) -> WalRecord {
-        let holds = |bytes: &Vec<u8>| decode(bytes, STORAGE_VERSION).is_some_and(|row| row.id == change.id);
+        let holds = |bytes: &Vec<u8>| decode(bytes).is_some_and(|row| row.id == change.id);
         let slot = self.0.iter().position(holds).or_else(|| self.0.iter().position(Vec::is_empty));
         let record = WalRecord {
             slot: slot.unwrap_or(self.0.len()),
@@ -158,10 +202,9 @@ impl Pages {
         self.0[record.slot].clone_from(&record.bytes);
     }
 
-    /// Decodes the rows as a replica with this storage version would.
-    fn table(&self, version: u8) -> Table {
-        let mut table = Table::default();
-        for row in self.0.iter().filter_map(|bytes| decode(bytes, version)) {
+    /// Adds the stored rows to `table`.
+    fn decode_into(&self, mut table: Table) -> Table {
+        for row in self.0.iter().filter_map(|bytes| decode(bytes)) {
             table.apply(&Change { id: row.id, before: None, after: Some(row) });
         }
         table
@@ -169,8 +212,9 @@ impl Pages {
 }
 
 impl WalRecord {
-    fn text(&self) -> String {
-        let (page, slot) = (self.slot / SLOTS, self.slot % SLOTS);
+    fn text(&self, n_older_rows: u32) -> String {
+        let address = self.slot + if self.slot > 0 { n_older_rows.saturating_sub(1) as usize } else { 0 };
+        let (page, slot) = (address / SLOTS, address % SLOTS);
         let mut text = format!("page {page} slot {slot}:");
         if self.bytes.is_empty() {
             text.push_str(" free");
@@ -193,11 +237,11 @@ fn encode(row: &Row) -> Vec<u8> {
 }
 
 /// Decodes a slot. Returns `None` if it is free or has another storage version.
-fn decode(bytes: &[u8], version: u8) -> Option<Row> {
+fn decode(bytes: &[u8]) -> Option<Row> {
     let (&[stored_version, id], rest) = bytes.split_first_chunk()?;
     let (likes, rest) = rest.split_first_chunk()?;
     let (at, author) = rest.split_first_chunk()?;
     let author = std::str::from_utf8(author).ok()?.parse().ok()?;
     let row = Row { id, author, likes: i32::from_be_bytes(*likes), at: i32::from_be_bytes(*at) };
-    (stored_version == version).then_some(row)
+    (stored_version == STORAGE_VERSION).then_some(row)
 }

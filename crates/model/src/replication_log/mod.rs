@@ -11,25 +11,32 @@
 //! number, assign different ids or match different rows (Kleppmann, *Designing Data-Intensive Applications*, 2017,
 //! chapter 5; MySQL Reference Manual, *Replication Formats*).
 //!
+//! [`replicate`] also follows each statement from the leader's rows through the log to the first follower's rows
+//! (`entry`), and counts its bytes: those of its SQL text (`sql`), or of its records, without framing or compression.
+//!
 //! Not modelled: other isolation levels, locks other than on modified rows, statements that depend on physical row
 //! order (`LIMIT`), and per-row function calls (`RANDOM()` is evaluated once per statement). A real WAL also contains
 //! uncommitted changes.
 
 mod compare;
+mod entry;
 mod execute;
 mod leader;
 mod log;
 mod script;
+mod sql;
 mod statement;
 mod table;
 
 pub use crate::deprecated::in_replication_log::*;
 pub use compare::{Cause, Difference};
+pub use entry::{Applied, Entry};
 pub use leader::Remark;
 pub use log::LogLine;
 pub use script::{BadLine, LINES_MAX, Line, Script, parse_script};
+pub use sql::time_of_day;
 pub use statement::{Condition, NUMBER_MAX, Operator, Set, Statement, StatementError, Term};
-pub use table::{Cell, Column, Row, Table};
+pub use table::{Cell, Change, Column, OLDER_ID, Row, Table};
 
 /// Maximum number of followers.
 pub const FOLLOWERS_MAX: u8 = 5;
@@ -70,6 +77,26 @@ pub struct Setting {
     pub seed: u64,
 }
 
+/// Further inputs of a run. With the default, [`replicate`] gives the same outcome as [`run`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The first follower's replication lag, with exact clocks. Each further follower lags a second more. With `None`,
+    /// each follower has a random lag of up to 40 ms and a random clock skew.
+    pub lag_ms: Option<u16>,
+    /// The number of rows that every replica has before the script: see [`OLDER_ID`].
+    pub n_older_rows: u32,
+}
+
+/// Result of [`replicate`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Replication {
+    pub outcome: ReplayOutcome,
+    /// The committed statements, in log order.
+    pub entries: Vec<Entry>,
+}
+
 /// Result of running a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayOutcome {
@@ -93,16 +120,43 @@ impl Setting {
     }
 }
 
+impl Options {
+    fn initial_table(self) -> Table {
+        Table::with_older_rows(self.n_older_rows)
+    }
+}
+
+impl Replication {
+    /// Returns the size of the log.
+    pub fn n_bytes(&self) -> u64 {
+        self.entries.iter().map(|entry| entry.n_bytes).sum()
+    }
+}
+
 /// Runs the script on the leader, and its log on each follower.
 pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
-    let execution = leader::execute(script, setting.seed);
+    replicate(script, setting, Options::default()).outcome
+}
+
+/// Like [`run`], with further options, and with the way that each statement takes.
+pub fn replicate(script: &Script, setting: &Setting, options: Options) -> Replication {
+    let execution = leader::execute(script, setting.seed, options);
     let is_unreadable = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let (mut followers, mut differences) = (Vec::new(), Vec::new());
     for replica in 1..=setting.n_followers.clamp(1, FOLLOWERS_MAX) {
-        let table = log::apply(&execution.committed, setting, replica);
-        differences.extend(compare::differences(&execution, &table, setting, replica));
-        followers.push(table);
+        let follower = log::apply(&execution, setting, replica);
+        differences.extend(compare::differences(&execution, &follower.table, setting, replica));
+        followers.push(follower);
     }
-    let log = log::write(&execution.committed, setting.kind);
-    ReplayOutcome { leader: execution.table, log, followers, differences, remarks: execution.remarks, is_unreadable }
+    let logged = log::write(&execution, setting.kind);
+    let entries = entry::entries(&execution, setting.kind, &logged, &followers[0].applied);
+    let outcome = ReplayOutcome {
+        leader: execution.table,
+        log: logged.into_iter().flat_map(|logged| logged.lines).collect(),
+        followers: followers.into_iter().map(|follower| follower.table).collect(),
+        differences,
+        remarks: execution.remarks,
+        is_unreadable,
+    };
+    Replication { outcome, entries }
 }

@@ -1,9 +1,9 @@
 //! Parser for the leader's script: autocommit statements and interleaved transactions.
 //!
 //! ```text
-//! insert author=ann at=NOW()                   autocommit
-//! T1: update likes=likes+1 where author=ann    the first line of T1 begins it
-//! T2: insert author=ann
+//! insert author=ana at=NOW()                   autocommit
+//! T1: update likes=likes+1 where author=ana    the first line of T1 begins it
+//! T2: insert author=ana
 //! commit T2                                    the log has T2 first
 //! commit T1                                    or `rollback T1`
 //! ```

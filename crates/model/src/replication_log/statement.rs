@@ -1,7 +1,7 @@
 //! Parser and printer for SQL-like statements on the table `posts`.
 //!
 //! ```text
-//! insert author=ann likes=3 at=NOW()         the id comes from the replica's counter; likes and at are 0 if left out
+//! insert author=ana likes=3 at=NOW()         the id comes from the replica's counter; likes and at are 0 if left out
 //! update likes=likes+1 where likes<10        also `-` and `*`; without a condition: all rows
 //! update author=bob where id=1
 //! delete where likes>5
@@ -101,6 +101,10 @@ impl Operator {
         (">", Operator::Greater),
         ("=", Operator::Equal),
     ];
+
+    pub(super) fn symbol(self) -> &'static str {
+        Operator::ALL.iter().find(|(_, operator)| *operator == self).map_or("", |(symbol, _)| symbol)
+    }
 }
 
 impl std::str::FromStr for Statement {
@@ -285,7 +289,7 @@ impl Statement {
     }
 
     /// Returns the assignments, excluding an insert's author.
-    pub(super) fn sets(&self) -> &[Set] {
+    pub fn sets(&self) -> &[Set] {
         match self {
             Statement::Insert(_, sets) | Statement::Update(sets, _) => sets,
             Statement::Delete(_) => &[],
@@ -317,9 +321,7 @@ impl fmt::Display for Statement {
 /// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let symbol =
-            Operator::ALL.iter().find(|(_, operator)| *operator == self.operator).map_or("", |(symbol, _)| symbol);
-        write!(f, "{}{symbol}{}", self.column.name(), self.cell)
+        write!(f, "{}{}{}", self.column.name(), self.operator.symbol(), self.cell)
     }
 }
 
@@ -328,14 +330,14 @@ impl fmt::Display for StatementError {
         match self {
             StatementError::Verb(found) => write!(
                 f,
-                "expected a statement such as `insert author=ann`, `T1: update likes=likes+1 where likes<10`, \
+                "expected a statement such as `insert author=ana`, `T1: update likes=likes+1 where likes<10`, \
                  `delete where likes>5` or `commit T1`, not `{found}`"
             ),
             StatementError::Shape { expected, found } if found.is_empty() => write!(f, "expected {expected}"),
             StatementError::Shape { expected, found } => write!(f, "expected {expected}, not `{found}`"),
             StatementError::Column(found) => write!(f, "expected id, author, likes or at, not `{found}`"),
             StatementError::Value { column: Column::Author, found } => {
-                write!(f, "expected 1 to 8 small letters, digits or hyphens for author, such as `ann`, not `{found}`")
+                write!(f, "expected 1 to 8 small letters, digits or hyphens for author, such as `ana`, not `{found}`")
             }
             StatementError::Value { column: Column::Id, found } => {
                 write!(f, "expected a number for id, such as `1`, not `{found}`")
@@ -349,7 +351,7 @@ impl fmt::Display for StatementError {
                 )
             }
             StatementError::Twice(column) => write!(f, "`{}` stands twice: leave one out", column.name()),
-            StatementError::NoAuthor => f.write_str("an insert needs an author, such as `insert author=ann`"),
+            StatementError::NoAuthor => f.write_str("an insert needs an author, such as `insert author=ana`"),
             StatementError::Transaction(found) => write!(f, "expected a transaction from `T1` to `T9`, not `{found}`"),
             StatementError::NotBegun(number) => {
                 write!(f, "T{number} has nothing to end here: begin it with a line such as `T{number}: delete`")

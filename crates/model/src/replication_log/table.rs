@@ -6,12 +6,22 @@ use crate::ids::ShortStr;
 
 /// A table of rows, sorted by id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Table(Vec<Row>);
+pub struct Table {
+    rows: Vec<Row>,
+    /// The number of rows that the row with the id [`OLDER_ID`] stands for.
+    n_older: u32,
+}
+
+/// The id of the row that stands for all rows that are older than the script. They are identical, so a statement
+/// changes all of them or none.
+pub const OLDER_ID: u8 = 0;
+/// The time of the older rows: ten minutes before the script.
+const OLDER_AT: i32 = -600_000;
 
 /// A post.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Auto-increment id, from 1.
+    /// Auto-increment id, from 1, or [`OLDER_ID`].
     pub id: u8,
     pub author: ShortStr,
     pub likes: i32,
@@ -37,7 +47,8 @@ pub enum Cell {
 
 /// Before and after images of a changed row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Change {
+#[non_exhaustive]
+pub struct Change {
     pub id: u8,
     /// `None` for an insert.
     pub before: Option<Row>,
@@ -46,23 +57,45 @@ pub(super) struct Change {
 }
 
 impl Table {
+    /// Creates a table with `n_older` posts by Ben, each with 5 likes.
+    pub(super) fn with_older_rows(n_older: u32) -> Table {
+        let author = "ben".parse().expect("a valid author");
+        let older = (n_older > 0).then_some(Row { id: OLDER_ID, author, likes: 5, at: OLDER_AT });
+        Table { rows: older.into_iter().collect(), n_older }
+    }
+
+    /// Returns the number of rows that the row with this id stands for.
+    pub fn weight(&self, id: u8) -> u32 {
+        if id == OLDER_ID { self.n_older } else { 1 }
+    }
+
+    /// Counts the rows, including each of the older ones.
+    pub(super) fn count(&self) -> u32 {
+        self.rows.iter().map(|row| self.weight(row.id)).sum()
+    }
+
+    /// Returns the table without its rows.
+    pub(super) fn emptied(&self) -> Table {
+        Table { rows: Vec::new(), n_older: self.n_older }
+    }
+
     /// Returns the rows, sorted by id.
     pub fn rows(&self) -> &[Row] {
-        &self.0
+        &self.rows
     }
 
     /// Returns the row with this id.
     pub fn row(&self, id: u8) -> Option<&Row> {
-        self.0.iter().find(|row| row.id == id)
+        self.rows.iter().find(|row| row.id == id)
     }
 
     pub(super) fn apply(&mut self, change: &Change) {
-        let at = self.0.iter().position(|row| row.id >= change.id).unwrap_or(self.0.len());
-        if self.0.get(at).is_some_and(|row| row.id == change.id) {
-            self.0.remove(at);
+        let at = self.rows.iter().position(|row| row.id >= change.id).unwrap_or(self.rows.len());
+        if self.rows.get(at).is_some_and(|row| row.id == change.id) {
+            self.rows.remove(at);
         }
         if let Some(row) = change.after {
-            self.0.insert(at, row);
+            self.rows.insert(at, row);
         }
     }
 }

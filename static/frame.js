@@ -330,7 +330,6 @@
     const written = await listed("condition");
     const examples = new Map(written.map(([name, value]) => [name, `${name}:${value.split(",")[0].trim()}`]));
     conditions = [...examples.values()];
-    if (!conditions.length) note("goal", "this lab has no goals");
   }
 
   /** Shows the host's goal above the lab, from what the lab marks among its challenges. */

@@ -416,13 +416,11 @@ test("a lab names the keys and parts that it does not have", async ({ page }) =>
   await expect(page.getByRole("region", { name: "Goal" })).toBeHidden();
 });
 
-test("of a goal only the wrong condition is named, and a lab without goals says so", async ({ page }) => {
+test("of a goal only the wrong condition is named", async ({ page }) => {
   const notes = page.getByRole("status").filter({ hasText: "Not everything" }).getByRole("listitem");
   await open(page, "labs/single_leader/?embed=1&goal=writes_min:1,nose:1");
   await expect(notes).toHaveText([/^goal: there is no “nose:1” here; there is \w+:/]);
   await expect(page.getByRole("region", { name: "Goal" }).getByRole("listitem")).toHaveCount(1);
-  await open(page, "labs/replication_log/?embed=1&goal=writes_min:1");
-  await expect(notes).toHaveText(["goal: this lab has no goals"]);
 });
 
 test("without motion a run is shown event by event", async ({ page }) => {

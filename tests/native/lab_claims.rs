@@ -61,6 +61,19 @@ const CLAIMS: &[Claim] = &[
         lines: &["c0 write x=2: done", "c1 read x: 1", "Acknowledged writes lost: 1"],
     },
     Claim {
+        statement: "logged ids and values do not help a condition that matches other rows",
+        lab: "replication_log",
+        query: "log=ids&version=newer&script=insert author=ana likes=1;T1: update likes=likes+10 where author=ben;\
+                T2: update author=ben where id=1;commit T2;commit T1",
+        lines: &["Follower B, row 1, likes: 11 instead of 1"],
+    },
+    Claim {
+        statement: "a follower with a newer storage format cannot read a write-ahead log",
+        lab: "replication_log",
+        query: "log=wal&version=newer&older=10000&script=update likes=0 where at<0",
+        lines: &["Log size: 170 kB", "The followers cannot read the log"],
+    },
+    Claim {
         statement: "with leader stickiness, one cut link does not depose the leader",
         lab: "raft",
         query: "sticky=on&do=0 partition r0 | r2;10..910/100 write c1 r1 x",

@@ -1,20 +1,32 @@
 //! Replication log lab: statement-based replication, logical (row-based) replication and write-ahead log shipping. It
-//! shows how non-deterministic statements make followers diverge.
+//! shows how non-deterministic statements make followers diverge, and what the other formats cost.
 //!
-//! The lab has no time and no network: a leader with one small table executes a script, and each follower replays its
-//! log. `settings` maps the configuration to the query string, `run` runs the model and `strings` holds the UI strings.
-//! `svg` and `view` (the page) are Yew.
+//! The lab has no playhead and no network: a leader executes a script, and each follower replays its log. `settings`
+//! maps the configuration to the query string, `scripts` has the examples and the writes that the picture offers, and
+//! `run` runs the model. `divergence` explains an entry, `view_model` and `text_fit` decide what the picture shows, and
+//! `challenge` checks goals. `strings`, `caption` and `report` hold the text. The rest is Yew.
 
+mod caption;
+mod challenge;
+mod controls;
+mod divergence;
+mod report;
 mod run;
+mod scripts;
 mod settings;
 mod strings;
 mod svg;
+mod tabs;
+mod text_fit;
+mod theory;
 mod view;
+mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
 use settings::LogConfig;
+use view_model::{Concealed, LogPicture};
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::REPLICATION_LOG;
@@ -22,19 +34,26 @@ const LAB: Lab = content::rows::REPLICATION_LOG;
 pub(crate) type Spec = LogConfig;
 
 impl LabSpec for LogConfig {
-    const HIDEABLE: &'static [EmbedOption] =
-        &[("beside", strings::SETTINGS), ("twin", strings::TEXT_VIEW), labs::PREDICTIONS, labs::SHARE];
+    const HIDEABLE: &'static [EmbedOption] = &[
+        ("beside", strings::SETTINGS),
+        ("twin", strings::TEXT_VIEW),
+        ("formats", strings::FORMATS),
+        labs::PREDICTIONS,
+        labs::CHALLENGES,
+        labs::SHARE,
+    ];
 
     fn page() -> Html {
         html! { <view::ReplicationLogLab /> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        svg::render(&run::outcome(self), props.viewport.is_narrow, false)
+        let picture = LogPicture::new(self, &run::replication(self), Concealed::Nothing);
+        svg::render(&picture, props.viewport.is_narrow, None)
     }
 
     fn summary(&self) -> RunSummary {
-        let outcome = run::outcome(self);
-        RunSummary { text: strings::report(self, &outcome), fingerprint: run::fingerprint(&outcome) }
+        let run = run::replication(self);
+        RunSummary { text: report::report(self, &run), fingerprint: run::fingerprint(&run.outcome) }
     }
 }

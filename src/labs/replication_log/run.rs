@@ -1,13 +1,24 @@
 //! Runs the replication-log model and fingerprints its result.
 
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::replication_log::{Column, ReplayOutcome, Row, run};
+use faultline_model::replication_log::{Column, Options, ReplayOutcome, Replication, Row, replicate};
 
 use super::settings::LogConfig;
 
-/// Returns the leader's log and the resulting table of every replica.
-pub fn outcome(config: &LogConfig) -> ReplayOutcome {
-    run(&config.statements, &config.setting())
+/// Returns the leader's log, each entry's effects, and the resulting table of every replica.
+pub fn replication(config: &LogConfig) -> Replication {
+    let mut options = Options::default();
+    options.lag_ms = (config.lag_s > 0).then(|| u16::from(config.lag_s) * 1_000);
+    options.n_older_rows = config.n_older_rows;
+    replicate(&config.statements, &config.setting(), options)
+}
+
+/// Counts the rows in which a follower differs from the leader. B is follower 1.
+pub fn n_differing_rows(outcome: &ReplayOutcome, follower: u8) -> u64 {
+    let differences = outcome.differences.iter().filter(|difference| difference.replica == follower);
+    let mut ids: Vec<u8> = differences.map(|difference| difference.row).collect();
+    ids.dedup();
+    ids.into_iter().map(|id| u64::from(outcome.leader.weight(id))).sum()
 }
 
 /// Returns a short hash of the log and of every cell in every table.

@@ -4,24 +4,30 @@ use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, 
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, SeedSetting, Setting, SettingValue, SliderSetting, fingerprint_field, lens, row,
+    ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SettingValue, SliderSetting, TextSetting,
+    fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
-use crate::platform::query_values::{Choices, parse_builtin};
+use crate::platform::query_values::{Choices, choice_name, parse_builtin, parse_choice, parse_count};
 
 /// Maximum number of followers. A third would show nothing new.
 const FOLLOWERS_MAX: u8 = 2;
+const LAG_MAX_S: u8 = 9;
+const OLDER_ROWS: &[u32] = &[0, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
 /// The default script.
-pub const STATEMENTS: &str = "insert author=ann at=NOW();insert author=bob;update likes=likes+1 where author=ann";
+const STATEMENTS: &str = "insert author=ann at=NOW();insert author=bob;update likes=likes+1 where author=ann";
 
-const LOG_FORMATS: Choices<LogFormat> = &[
+pub const LOG_FORMATS: Choices<LogFormat> = &[
     ("statement", LogFormat::Statement),
     ("values", LogFormat::Values),
     ("ids", LogFormat::ValuesAndIds),
     ("row", LogFormat::Row),
     ("wal", LogFormat::WriteAhead),
-    ("upgrade", LogFormat::WriteAheadUpgrade),
 ];
+/// The released value of `log` that stands for `log=wal&version=newer`.
+const UPGRADE: &str = "upgrade";
+/// Whether the followers have a newer storage format than the leader.
+pub const VERSIONS: Choices<bool> = &[("same", false), ("newer", true)];
 
 /// Format of the replication log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,8 +39,13 @@ pub enum LogFormat {
     ValuesAndIds,
     Row,
     WriteAhead,
-    /// Write-ahead log, with followers that run a newer storage version.
-    WriteAheadUpgrade,
+}
+
+impl LogFormat {
+    /// Returns whether followers execute the statements again.
+    pub fn has_statements(self) -> bool {
+        !matches!(self, LogFormat::Row | LogFormat::WriteAhead)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -42,6 +53,12 @@ pub struct LogConfig {
     /// Number of followers: 1 or 2.
     pub followers: u8,
     pub format: LogFormat,
+    /// Whether the followers have a newer storage format than the leader.
+    pub is_upgraded: bool,
+    /// B's replication lag in seconds, with exact clocks. At 0, the clocks have a random skew instead.
+    pub lag_s: u8,
+    /// Number of rows that every replica has before the script.
+    pub n_older_rows: u32,
     pub statements: Script,
     /// Seed of each replica's clock and RNG.
     pub seed: u64,
@@ -54,6 +71,9 @@ impl Default for LogConfig {
         LogConfig {
             followers: 2,
             format: LogFormat::Statement,
+            is_upgraded: false,
+            lag_s: 0,
+            n_older_rows: 0,
             statements: parse_builtin(STATEMENTS),
             seed: 1,
             trace: None,
@@ -69,10 +89,9 @@ impl LogConfig {
             LogFormat::Values => LogKind::Statement(Substitutes::Calls),
             LogFormat::ValuesAndIds => LogKind::Statement(Substitutes::CallsAndIds),
             LogFormat::Row => LogKind::Row,
-            LogFormat::WriteAhead | LogFormat::WriteAheadUpgrade => LogKind::WriteAhead,
+            LogFormat::WriteAhead => LogKind::WriteAhead,
         };
-        let is_upgraded = self.format == LogFormat::WriteAheadUpgrade;
-        let follower_version = STORAGE_VERSION + u8::from(is_upgraded);
+        let follower_version = STORAGE_VERSION + u8::from(self.is_upgraded);
         let defaults = replication_log::Setting::new(kind, self.seed);
         replication_log::Setting { n_followers: self.followers, follower_version, ..defaults }
     }
@@ -86,16 +105,58 @@ impl Config for LogConfig {
             strings::FOLLOWERS_LABEL,
             &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX },
         ),
+        row("log", strings::FORMAT_LABEL, &Format),
         row(
-            "log",
-            strings::FORMAT_LABEL,
-            &ChoiceSetting { lens: lens!(format), choices: LOG_FORMATS, name: strings::log_format },
+            "version",
+            strings::VERSION_LABEL,
+            &ChoiceSetting { lens: lens!(is_upgraded), choices: VERSIONS, name: strings::version },
+        ),
+        row(
+            "lag",
+            strings::LAG_LABEL,
+            &TextSetting {
+                lens: lens!(lag_s),
+                parse: parse_lag,
+                format: |seconds| format!("{seconds}s"),
+                control: Control::Slider { min: 0, max: LAG_MAX_S as i32, unit: "s" },
+            },
+        ),
+        row(
+            "older",
+            strings::OLDER_ROWS_LABEL,
+            &IntegerSetting { lens: lens!(n_older_rows), min: 0, max: 1_000_000, stops: OLDER_ROWS },
         ),
         row("script", strings::SCRIPT_LABEL, &Statements),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
     ];
 
     fingerprint_field!(trace);
+}
+
+fn parse_lag(text: &str) -> Result<u8, String> {
+    let expected = |_| format!("expected whole seconds from 0s to {LAG_MAX_S}s, not `{}`", truncate(text));
+    parse_count(text.strip_suffix('s').unwrap_or(text), 0, LAG_MAX_S).map_err(expected)
+}
+
+/// Codec for the log format.
+struct Format;
+
+impl SettingValue<LogConfig> for Format {
+    fn read(&self, config: &mut LogConfig, text: &str) -> Result<(), String> {
+        match text.trim() {
+            UPGRADE => (config.format, config.is_upgraded) = (LogFormat::WriteAhead, true),
+            _ => config.format = parse_choice(text, LOG_FORMATS)?,
+        }
+        Ok(())
+    }
+
+    fn write(&self, config: &LogConfig) -> String {
+        choice_name(config.format, LOG_FORMATS).to_owned()
+    }
+
+    fn control(&self, _: &LogConfig) -> Control {
+        Control::Choice(LOG_FORMATS.iter().map(|&(key, format)| (key, strings::format_button(format))).collect())
+    }
 }
 
 /// Codec for the script that the leader executes.
@@ -139,6 +200,11 @@ mod tests {
         "#]],
         );
         assert_eq!(LogConfig::default().to_query(), "");
+    }
+
+    #[test]
+    fn the_released_upgrade_format_is_a_write_ahead_log_for_newer_followers() {
+        assert_eq!(LogConfig::from_query("log=upgrade").0.to_query(), "log=wal&version=newer");
     }
 
     #[test]

@@ -1,180 +1,371 @@
-//! SVG of log replication: Ana's request becomes an entry in the leader's log, the followers replay it, and each
-//! replica shows its resulting table.
+//! SVG of log replication. Each line has the leader's row, the entry on the log's tape, and the follower's row.
 
-use faultline_model::replication_log::{Column, ReplayOutcome, Table};
+use faultline_model::replication_log::Column;
 use yew::prelude::*;
 
-use super::strings;
-use crate::ui::widgets::{by_key, placeholder};
+use super::scripts::Write;
+use super::text_fit::{self, FittedText, fit};
+use super::view_model::{Effect, Line, LogPicture, Mark, N_SLOTS, Note, Server};
+use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, disc, pressable, rect, rounded_rect, straight, stroke};
 
-/// Maximum number of log entries drawn. `ROWS_MAX` is the same for table rows. The text view lists them all.
-const LINES_MAX: usize = 3;
-const ROWS_MAX: usize = 4;
-/// Widths of a table's columns, in per cent.
-const COLUMNS: [i32; 4] = [12, 30, 24, 34];
+const TAPE_WIDTH: i32 = 244;
+pub const ENTRY_SIZE: [i32; 2] = [TAPE_WIDTH - 26, 38];
+/// The top of both servers.
+const SERVER_TOP: i32 = 66;
+/// The heights of a row and of its note in the narrow layout.
+const NARROW_ROW: i32 = 21;
+const NARROW_NOTE: i32 = 13;
 
-/// Dimensions of one layout, in SVG units.
-struct Geometry {
-    is_tall: bool,
-    width: i32,
-    /// Width of a replica's box.
-    server: i32,
-    /// Font sizes of a replica's name, its table and its log.
-    font_sizes: [i32; 3],
+/// The empty entries, each with its name, and what pressing one does.
+pub struct Offers {
+    pub writes: Vec<(Write, String)>,
+    pub on_press: Callback<Write>,
 }
 
-const WIDE: Geometry = Geometry { is_tall: false, width: 900, server: 270, font_sizes: [30, 20, 15] };
-const TALL: Geometry = Geometry { is_tall: true, width: 358, server: 174, font_sizes: [20, 14, 12] };
+/// Positions in one of the two layouts, in SVG units.
+struct Geometry {
+    is_narrow: bool,
+    size: [i32; 2],
+    /// The left edges of the leader and the follower.
+    servers: [i32; 2],
+    server_size: [i32; 2],
+    /// The tape's top left corner.
+    tape: [i32; 2],
+    /// The middle of each line's rows.
+    rows: Vec<i32>,
+}
 
-/// Renders the leader, its log and the followers' tables. If `is_asking`, the followers have applied nothing yet.
-pub fn render(outcome: &ReplayOutcome, is_narrow: bool, is_asking: bool) -> Html {
-    let followers = vec![Table::default(); outcome.followers.len()];
-    let pending = ReplayOutcome { followers, differences: Vec::new(), is_unreadable: false, ..outcome.clone() };
-    let outcome = if is_asking { &pending } else { outcome };
-    let geometry = if is_narrow { &TALL } else { &WIDE };
-    let n = outcome.followers.len() as i32;
-    let box_height = geometry.height(outcome);
-    // The minimum height leaves space for Ana.
-    let followers_height = n * (box_height + 22);
-    let height = if is_narrow { 2 * box_height + 76 } else { (followers_height + 26).max(300) };
-    let leader = if is_narrow { [geometry.width - 8 - 226 / 2, 8 + box_height / 2] } else { [340, height / 2] };
-    let follower = |nth: i32| match is_narrow {
-        true => [if n == 1 { geometry.width / 2 } else { 4 + 87 + nth * 176 }, height - box_height / 2 - 8],
-        false => [
-            geometry.width - 8 - geometry.server / 2,
-            (height - followers_height + 22 + box_height) / 2 + nth * (box_height + 22),
-        ],
+/// Renders the picture. With `offers`, its empty entries can be pressed.
+pub fn render(picture: &LogPicture, is_narrow: bool, offers: Option<&Offers>) -> Html {
+    let geometry = if is_narrow { Geometry::narrow(&picture.lines) } else { Geometry::wide() };
+    let n_lines = picture.lines.len();
+    let line = |(slot, line): (usize, &Line)| geometry.line(slot, line, slot + 1 == n_lines);
+    let content = html! {
+        <>
+            { geometry.tape(picture) }
+            { for (0..2).map(|side| geometry.server(side, &picture.servers[side])) }
+            { by_key(picture.lines.iter().enumerate().map(line)) }
+            { offers.map(|offers| geometry.offers(n_lines, offers)).unwrap_or_default() }
+            { geometry.ana(picture.request.as_ref()) }
+            { geometry.ben(picture) }
+        </>
     };
-    let link = |nth: i32| {
-        let [[x, y], [to_x, to_y]] = [leader, follower(nth)];
-        match is_narrow {
-            true => format!("M{x} {}V{}H{to_x}V{}", y + box_height / 2, y + box_height / 2 + 34, to_y - box_height / 2),
-            false => format!("M{} {y}H{}V{to_y}H{}", x + 135, (x + to_x) / 2, to_x - 135),
-        }
-    };
-    let replica =
-        |(nth, table): (i32, &Table)| geometry.server(outcome, nth as u8 + 1, table, follower(nth), box_height);
-    let (agree, verdict) = match outcome.differences.is_empty() && !outcome.is_unreadable {
-        _ if is_asking => ("soft", "?"),
-        true => ("agree", strings::AGREE),
-        false => ("differ", strings::DIFFER),
-    };
-    let (size, below) = if is_narrow { (14, 20) } else { (24, 38) };
-    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(outcome) };
-    let class = if outcome.is_unreadable { "cable" } else { "trail write" };
-    html! {
-        <svg class="people-picture log-picture" role="img" aria-label={description}
-            viewBox={format!("0 0 {} {height}", geometry.width)}>
-            <path {class} d={(0..n).map(link).collect::<String>()} />
-            { geometry.ana(outcome, leader) }
-            { geometry.server(outcome, 0, &outcome.leader, leader, box_height) }
-            { by_key((0..).zip(&outcome.followers).map(replica)) }
-            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + box_height / 2 + below], size, verdict) }
-        </svg>
-    }
+    let has_controls = offers.is_some_and(|offers| !offers.writes.is_empty());
+    sketch::picture(
+        geometry.size,
+        picture.description(),
+        has_controls,
+        html! { <g class="log-picture">{ content }</g> },
+    )
 }
 
 impl Geometry {
-    /// Returns the height of every replica's box, which fits the largest table.
-    fn height(&self, outcome: &ReplayOutcome) -> i32 {
-        let [name, row, line] = self.font_sizes;
-        let tables = std::iter::once(&outcome.leader).chain(&outcome.followers);
-        let n_rows = tables.map(|table| table.rows().len()).max().unwrap_or_default();
-        let n_lines = outcome.log.len().clamp(1, LINES_MAX) as i32;
-        let n_rows = n_rows.clamp(1, ROWS_MAX) as i32 + i32::from(n_rows > ROWS_MAX);
-        name * 3 / 2 + n_lines * line * 3 / 2 + 18 + (n_rows + 1) * row * 8 / 5 + 4
+    fn wide() -> Geometry {
+        Geometry {
+            is_narrow: false,
+            size: sketch::size(false),
+            servers: [6, 502],
+            server_size: [180, 246],
+            tape: [208, SERVER_TOP],
+            rows: (0..N_SLOTS as i32).map(|slot| 148 + slot * 46).collect(),
+        }
     }
 
-    /// Renders a replica with its latest log entries and its table. The leader is replica 0.
-    fn server(&self, outcome: &ReplayOutcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
-        let Geometry { is_tall, font_sizes: [name, row, line], .. } = *self;
-        let width = if is_tall && replica == 0 { 226 } else { self.server };
-        let (left, top) = (x - width / 2, y - height / 2);
-        let (inner, inner_width) = (left + 8, width - 16);
-        let n_lines = outcome.log.len().min(LINES_MAX);
-        let log_area = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
-        let entries = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, log_entry)| {
-            // A character is about half as wide as it is high.
-            let entry = strings::ellipsise(&strings::log_line(log_entry), (inner_width * 2 / line - 1) as usize);
-            html! {
-                <g key={nth}>
-                    { text("start", [inner + 6, log_area[0] + line * (3 * nth as i32 + 3) / 2], line, entry) }
-                </g>
-            }
-        });
-        let role = if replica == 0 { strings::LEADS } else { strings::FOLLOWS };
-        let first = log_area[0] + log_area[1] + row * 3 / 2;
-        let column = |nth: usize| {
-            let before: i32 = COLUMNS[..nth].iter().sum();
-            inner + (before * 2 + COLUMNS[nth]) * inner_width / 200
-        };
-        let head = Column::ALL.into_iter().enumerate().map(|(nth, col)| {
-            html! { <g key={nth}>{ text("soft", [column(nth), first], line, col.name()) }</g> }
-        });
-        let differs = |id: u8, column: Column| {
-            outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, id, column))
-        };
-        let n_more = table.rows().len().saturating_sub(ROWS_MAX);
-        let rows = table.rows().iter().take(ROWS_MAX).enumerate().map(|(at, record)| {
-            let y = first + (at as i32 + 1) * row * 8 / 5;
-            let cell = |(nth, col): (usize, Column)| {
-                let is_different = differs(record.id, col);
-                let cell_width = COLUMNS[nth] * inner_width / 100 - 4;
-                let background = format!(
-                    "M{} {}h{cell_width}v{}h-{cell_width}z",
-                    column(nth) - cell_width / 2,
-                    y - row * 11 / 10,
-                    row * 3 / 2
-                );
-                html! {
-                    <g key={nth} class={if is_different { "differs" } else { "" }}>
-                        <path class="ground" d={if is_different { background } else { String::new() }} />
-                        { text("", [column(nth), y], row, strings::ellipsise(&record.cell(col).to_string(), 8)) }
-                    </g>
-                }
-            };
-            html! { <g key={at}>{ for Column::ALL.into_iter().enumerate().map(cell) }</g> }
-        });
-        let more = if n_more > 0 { strings::more(n_more) } else { String::new() };
-        let log_path = format!("M{inner} {}h{inner_width}v{}h-{inner_width}z", log_area[0], log_area[1]);
+    /// Puts the servers above the tape. The picture grows if more than one line has a note.
+    fn narrow(lines: &[Line]) -> Geometry {
+        const FIRST: i32 = SERVER_TOP + 56;
+        let (mut rows, mut bottom) = (Vec::new(), FIRST);
+        for line in lines {
+            rows.push(bottom + NARROW_ROW / 2 + 1);
+            let has_note = line.effects.iter().filter_map(Effect::note).any(|note| note.is_essential);
+            bottom += NARROW_ROW + if has_note { NARROW_NOTE } else { 0 };
+        }
+        let usual = FIRST + N_SLOTS as i32 * NARROW_ROW + NARROW_NOTE;
+        let (bottom, [width, height]) = (bottom.max(usual), sketch::size(true));
+        Geometry {
+            is_narrow: true,
+            size: [width, height + bottom - usual],
+            servers: [3, 183],
+            server_size: [172, bottom + 3 - SERVER_TOP],
+            tape: [57, bottom + 10],
+            rows,
+        }
+    }
+
+    /// Returns the centre of an entry.
+    fn slot(&self, slot: usize) -> [i32; 2] {
+        let y = if self.is_narrow { self.tape[1] + 46 + slot as i32 * 42 } else { self.rows[slot] };
+        [self.tape[0] + TAPE_WIDTH / 2, y]
+    }
+
+    /// Returns the middles of a server's columns.
+    fn columns(&self, side: usize) -> [i32; 4] {
+        let offsets = if self.is_narrow { [14, 47, 86, 135] } else { [15, 49, 90, 142] };
+        offsets.map(|offset| self.servers[side] + offset)
+    }
+
+    fn tape(&self, picture: &LogPicture) -> Html {
+        let [x, y] = self.tape;
+        let height = self.size[1] - y - 2;
+        let hole = |[x, y]: [i32; 2]| format!("M{} {y}a2 2 0 1 0 4 0a2 2 0 1 0-4 0", x - 2);
+        let holes = (0..height / 14).flat_map(|nth| [x + 6, x + TAPE_WIDTH - 6].map(|x| hole([x, y + 10 + nth * 14])));
+        let [title, contents] = picture.heading.clone();
+        let tone = if picture.is_large { Tone::Lit } else { Tone::Well };
         html! {
-            <g key={replica} class="server">
-                { server_box_with_overshoot([x, y], [width, height], if is_tall { 2 } else { 4 }) }
-                { text("start name", [left + 12, top + name * 11 / 10], name, strings::letter(replica)) }
-                { text("start soft", [left + 16 + name, top + name * 11 / 10], row, role) }
-                <path class="paper" d={log_path} />
-                { by_key(entries) }
-                { by_key(head) }
-                { by_key(rows) }
-                { text("soft", [x, top + height - 10], line, more) }
+            <>
+                { rounded_rect([x, y], [TAPE_WIDTH, height], 0, Tone::Paper) }
+                { stroke("thin", holes.collect(), Tone::Plain) }
+                { text("start", [x + 15, y + 19], 15, title) }
+                { chip([x + TAPE_WIDTH - 50, y + 14], [74, 19], tone, 14, &picture.size) }
+                { text("start soft", [x + 15, y + 39], SMALL, if self.is_narrow { String::new() } else { contents }) }
+            </>
+        }
+    }
+
+    fn server(&self, side: usize, server: &Server) -> Html {
+        let (x, [width, height]) = (self.servers[side], self.server_size);
+        let (status, mark) = &server.status;
+        let head = |(column, x): (Column, i32)| text("soft", [x, SERVER_TOP + 52], SMALL, column.name());
+        let centre = [x + width / 2, SERVER_TOP + height / 2];
+        html! {
+            <>
+                <g class="server">{ server_box_with_overshoot(centre, [width, height], 2) }</g>
+                { text("start", [x + 7, SERVER_TOP + 19], 15, ["A", "B"][side]) }
+                { text("start soft", [x + 21, SERVER_TOP + 19], 14, server.role.clone()) }
+                { text(if *mark == Mark::Wrong { "start red" } else { "start" }, [x + 7, SERVER_TOP + 35], SMALL, status.clone()) }
+                { clock([x + width - 19, SERVER_TOP + 20], server) }
+                { for Column::ALL.into_iter().zip(self.columns(side)).map(head) }
+            </>
+        }
+    }
+
+    fn line(&self, slot: usize, line: &Line, is_last: bool) -> Html {
+        let [x, y] = self.slot(slot);
+        let transaction = line.transaction.map(|number| format!("T{number}")).unwrap_or_default();
+        // A changed line is a new element, so that it is animated.
+        html! {
+            <g key={format!("{slot} {:?} {}", line.entry, line.transfer.0)} class={classes!(is_last.then_some("latest"))}>
+                { self.effect(slot, 0, &line.effects[0]) }
+                { text("", [self.tape[0] - 11, y - 8], SMALL, transaction) }
+                <g class="logged">{ entry([x, y], line) }</g>
+                <g class="applied">{ self.effect(slot, 1, &line.effects[1]) }</g>
+                if line.entry.is_some() && (is_last || !self.is_narrow) {
+                    { self.arrows(y, line.transfer) }
+                }
             </g>
         }
     }
 
-    /// Renders Ana and her request to the leader.
-    fn ana(&self, outcome: &ReplayOutcome, [leader, y]: [i32; 2]) -> Html {
-        if outcome.log.is_empty() {
-            return placeholder();
+    /// Renders the arrows from the leader to an entry, and from there to the follower.
+    fn arrows(&self, y: i32, (verb, mark): (&'static str, Mark)) -> Html {
+        let ([left, right], below) = ([self.tape[0] - 1, self.tape[0] + TAPE_WIDTH + 1], self.tape[1] - 4);
+        let [into, out] = match self.is_narrow {
+            true => [[[20, below], [20, y], [20, y], [left, y]], [[right, y], [340, y], [340, y], [340, below]]],
+            false => [
+                straight([self.servers[0] + self.server_size[0] + 2, y], [left, y]),
+                straight([right, y], [self.servers[1] - 2, y]),
+            ],
+        };
+        let (tone, class) = if mark == Mark::Wrong { (Tone::Red, "red") } else { (Tone::Pen, "soft") };
+        html! {
+            <>
+                { arrow("", into, Tone::Pen) }
+                <g class="applied">
+                    { arrow("", out, tone) }
+                    { text(class, [right + 24, if self.is_narrow { y + 16 } else { y - 8 }], SMALL, verb) }
+                </g>
+            </>
         }
-        let post = || [AttrValue::from(strings::POST), AttrValue::default()];
-        match self.is_tall {
-            true => html! {
+    }
+
+    fn effect(&self, slot: usize, side: usize, effect: &Effect) -> Html {
+        let (left, width, y) = (self.servers[side], self.server_size[0], self.rows[slot]);
+        let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { 11 } else { 23 }, width - 10);
+        let content = match effect {
+            Effect::Message(message, mark) => text(text_class(*mark), [left + width / 2, y + 5], 14, message.clone()),
+            Effect::Row { cells, is_deleted, note } => {
+                let note = note.as_ref().filter(|note| note.is_essential || !self.is_narrow);
+                let y = if note.is_some() && !self.is_narrow { y - 7 } else { y };
+                let cell = |((value, mark), x): (&(String, Mark), i32)| cell([x, y], value, *mark);
+                html! {
+                    <>
+                        { for cells.iter().zip(self.columns(side)).map(cell) }
+                        { note.map(|note| self.note(side, y, cells, note)).unwrap_or_default() }
+                        if *is_deleted {
+                            { stroke("thin", format!("M{} {y}h{}", left + 5, width - 10), Tone::Ink) }
+                        }
+                    </>
+                }
+            }
+        };
+        html! { <>{ stroke("thin", rule, Tone::Well) }{ content }</> }
+    }
+
+    /// Renders a note below the cell that it is about, or else below the middle of its row.
+    fn note(&self, side: usize, y: i32, cells: &[(String, Mark); 4], note: &Note) -> Html {
+        let (left, width) = (self.servers[side], self.server_size[0]);
+        let about = cells.iter().position(|(_, mark)| *mark == note.mark && *mark != Mark::Plain);
+        let margin = (text_fit::width(&note.text, SMALL) / 2 + 6).min(width / 2);
+        let x =
+            about.map_or(left + width / 2, |nth| self.columns(side)[nth].clamp(left + margin, left + width - margin));
+        text(text_class(note.mark), [x, y + if self.is_narrow { 20 } else { 23 }], SMALL, note.text.clone())
+    }
+
+    /// Renders the empty entries. They are keyed by position, so that the focus stays in the picture after a press.
+    fn offers(&self, first_slot: usize, offers: &Offers) -> Html {
+        let offer = |(nth, (slot, (write, name))): (usize, (usize, &(Write, String)))| {
+            let (write, [x, y]) = (*write, self.slot(slot));
+            let face = html! {
                 <>
-                    <path class="trail write" d={format!("M90 {y}H{}", leader - 113)} />
-                    { avatar(0, [54, y + 16], "0.8", Expression::Good) }
-                    { speech_bubble([54, y - 41], [84, 28], SpeakerSide::Below, Expression::Good, 14, post()) }
+                    { rect([x - ENTRY_SIZE[0] / 2, y - ENTRY_SIZE[1] / 2], ENTRY_SIZE, Tone::Ghost) }
+                    { text("pen", [x, y + 5], 14, format!("+ {name}")) }
                 </>
-            },
-            false => html! {
-                <>
-                    <path class="trail write" d={format!("M140 {y}H{}", leader - 135)} />
-                    { avatar(0, [84, y], "1.12", Expression::Good) }
-                    { speech_bubble([84, y - 90], [116, 40], SpeakerSide::Below, Expression::Good, 19, post()) }
-                    { text("", [84, y + 78], 19, strings::ANA) }
-                </>
-            },
+            };
+            html! { <g key={nth}>{ pressable(name.clone(), None, offers.on_press.reform(move |()| write), face) }</g> }
+        };
+        by_key((first_slot..N_SLOTS).zip(&offers.writes).enumerate().map(offer))
+    }
+
+    fn ana(&self, request: Option<&[String; 2]>) -> Html {
+        let width = if self.is_narrow { 228 } else { 390 };
+        let x = 66 + width / 2;
+        let bubble = |request: &[String; 2]| {
+            let whole = request.join(" ");
+            let fitted = fit(request, width - 12, 0);
+            let words = match text_fit::width(&whole, 14) <= width - 12 {
+                true => sql("", [x, 33], 14, &whole),
+                false => (0..)
+                    .zip(&fitted.lines)
+                    .map(|(nth, line)| sql("", [x, 25 + nth * 15], fitted.font_size, line))
+                    .collect(),
+            };
+            let outline =
+                speech_bubble([x, 28], [width, 38], SpeakerSide::Left, Expression::Good, SMALL, Default::default());
+            html! { <>{ outline }{ words }</> }
+        };
+        html! { <>{ person(0, 28, Expression::Good) }{ request.map(bubble).unwrap_or_default() }</> }
+    }
+
+    fn ben(&self, picture: &LogPicture) -> Html {
+        let expression = match picture.is_consistent {
+            None => Expression::Calm,
+            Some(true) => Expression::Good,
+            Some(false) => Expression::Bad,
+        };
+        let verdict = picture.verdict.clone().map(AttrValue::from);
+        html! {
+            <>
+                { person(1, self.size[0] - 28, expression) }
+                if !self.is_narrow {
+                    { speech_bubble([545, 28], [154, 38], SpeakerSide::Right, expression, 13, verdict) }
+                }
+            </>
+        }
+    }
+}
+
+fn person(client: u8, x: i32, expression: Expression) -> Html {
+    let name = ["Ana", "Ben"][usize::from(client)];
+    html! { <>{ avatar(client, [x, 24], "0.46", expression) }{ text("", [x, 58], SMALL, name) }</> }
+}
+
+/// Renders a clock just after noon, with a second hand.
+fn clock([x, y]: [i32; 2], server: &Server) -> Html {
+    let (sin, cos) = (f64::from(server.clock) * std::f64::consts::TAU / 60_000.0).sin_cos();
+    let [right, up] = [sin, cos].map(|share| (share * 12.0).round() as i32);
+    html! {
+        <>
+            { disc([x, y], 14, if server.has_read_clock { Tone::Glow } else { Tone::Ink }) }
+            { stroke("", format!("M{x} {y}v-8"), Tone::Ink) }
+            { stroke("", format!("M{x} {y}l{right} {}", -up), Tone::Pen) }
+        </>
+    }
+}
+
+fn text_class(mark: Mark) -> &'static str {
+    match mark {
+        Mark::Plain => "soft",
+        Mark::Computed => "pen",
+        Mark::Wrong => "red",
+    }
+}
+
+fn cell([x, y]: [i32; 2], value: &str, mark: Mark) -> Html {
+    let is_long = value.len() > if value.contains(':') { 8 } else { 4 };
+    let font_size = if is_long { SMALL } else { 14 };
+    let size = [text_fit::width(value, font_size) + if is_long { 7 } else { 12 }, 18];
+    match mark {
+        Mark::Plain => sketch::lines("", [x, y], font_size, value),
+        Mark::Computed => chip([x, y], size, Tone::Wash, font_size, value),
+        Mark::Wrong => html! { <g class="wrong-cell">{ chip([x, y], size, Tone::Bad, font_size, value) }</g> },
+    }
+}
+
+/// Renders a line's log entry around its centre.
+pub fn entry([x, y]: [i32; 2], line: &Line) -> Html {
+    let Some(lines) = &line.entry else { return text("soft", [x, y + 4], 13, "no row changed: nothing to log") };
+    let [width, height] = ENTRY_SIZE;
+    let (left, top) = (x - width / 2, y - height / 2);
+    let fitted = fit_entry(lines, &line.size);
+    let baselines = [y - 4, y + 12];
+    let sheets: &[i32] = if line.is_stack { &[4, 2, 0] } else { &[0] };
+    html! {
+        <>
+            { for sheets.iter().map(|offset| rect([left + offset, top + offset], ENTRY_SIZE, Tone::Ink)) }
+            { for (0..2).map(|nth| sql("start", [left + 6, baselines[nth]], fitted.font_size, &fitted.lines[nth])) }
+            { text("end soft", [left + width - 5, baselines[fitted.shorter]], SMALL, line.size.clone()) }
+        </>
+    }
+}
+
+fn fit_entry(lines: &[String; 2], size: &str) -> FittedText {
+    fit(lines, ENTRY_SIZE[0] - 11, text_fit::width(size, SMALL) + 5)
+}
+
+/// Renders a line of SQL, with its function calls underlined.
+fn sql(class: &'static str, [x, y]: [i32; 2], font_size: i32, line: &str) -> Html {
+    let piece = |piece: &str| match piece.strip_suffix("()") {
+        Some(before) => {
+            let (plain, call) = piece.split_at(before.trim_end_matches(|it: char| it.is_ascii_uppercase()).len());
+            html! { <>{ plain.to_owned() }<tspan class="call">{ call.to_owned() }</tspan></> }
+        }
+        None => html! { <>{ piece.to_owned() }</> },
+    };
+    let [x, y, font_size] = [x, y, font_size].map(|n| n.to_string());
+    html! { <text {class} {x} {y} font-size={font_size}>{ for line.split_inclusive("()").map(piece) }</text> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::content;
+    use crate::lab_kit::page_state::scene;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::replication_log::run::replication;
+    use crate::labs::replication_log::scripts::EXAMPLES;
+    use crate::labs::replication_log::settings::{LOG_FORMATS, LogConfig};
+    use crate::labs::replication_log::view_model::Concealed;
+
+    #[test]
+    fn no_entry_of_an_example_or_an_exercise_is_cut_off_in_any_format() {
+        let exercises = content::exercises(LogConfig::LAB);
+        let scenes = exercises.story.iter().chain(&exercises.challenges).map(|it| scene::parse(&it.scene.query));
+        let examples = EXAMPLES.iter().map(|example| {
+            let mut config = LogConfig::default();
+            example.load(&mut config);
+            config
+        });
+        for config in scenes.chain(examples) {
+            for &(_, format) in LOG_FORMATS {
+                let config = LogConfig { format, ..config.clone() };
+                for line in LogPicture::new(&config, &replication(&config), Concealed::Nothing).lines {
+                    let Some(entry) = &line.entry else { continue };
+                    assert_eq!(fit_entry(entry, &line.size).lines.join(" ").trim(), entry.join(" ").trim());
+                }
+            }
         }
     }
 }

@@ -1,26 +1,50 @@
 // The replication log lab.
-import { enter, openLabWithAllTabs } from "../pages/lab.js";
+import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-test("the log format, the script and a prediction drive the picture", async ({ page }) => {
+const button = (region, name) => region.getByRole("button", { name, exact: true });
+
+test("the story can be followed in the picture and with the switches", async ({ page }) => {
+  const lab = await openLab(page, "replication_log");
+  await lab.waitUntilLoaded();
+  await button(lab.stage, "Insert with NOW()").click();
+  await expect(lab.story.currentStep).toHaveText("2");
+  await expect(lab.stage).not.toContainText("12:00:05");
+  await expect(button(lab.controls, "Rows")).toBeDisabled();
+  await lab.story.choices.filter({ hasText: "12:00:05" }).click();
+  await expect(lab.stage).toContainText("reran it at 12:00:05");
+
+  await button(lab.stage, "Insert with RANDOM()").press("Enter");
+  await expect(lab.stage).toContainText("2 rows differ on B");
+  await expect(button(lab.stage, "Update 10,000 rows")).toBeFocused();
+  await button(lab.controls, "Rows").click();
+  await expect(lab.stage).toContainText("B matches A");
+  await button(lab.stage, "Update 10,000 rows").press("Space");
+  await expect(lab.stage).toContainText("130 kB");
+  await expect(button(page, "Undo")).toBeFocused();
+
+  await button(lab.controls, "Write-ahead log (WAL)").click();
+  await button(lab.controls, "Newer").click();
+  await expect(lab.story.currentStep).toHaveText("7");
+  await expect(lab.story.caption).toContainText("B rejects every entry");
+  await lab.expectParameter("version", "newer");
+});
+
+test("the lag, an example and a typed script drive the picture", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "replication_log");
-  const stage = lab.region("The log and the tables");
-  await expect(stage).toContainText("evaluates NOW() with its own clock");
-  await lab.setting("Log format").selectOption({ label: "row-based (logical log)" });
-  await expect(stage).toContainText("gives every follower the same data as the leader.");
-  await lab.expectParameter("log", "row");
+  await lab.reopen("script=insert+author=ana+at=NOW()");
+  await lab.setting("Replication lag").fill("7");
+  await expect(lab.stage).toContainText("stores 12:00:08, not 12:00:01");
+  await lab.setting("Script for the leader").selectOption({ label: "Auto-increment ids" });
+  await expect(lab.stage).toContainText("A’s row 1 becomes row 2 on B");
 
   const script = lab.setting("Script as text, one line per second");
-  await enter(script, "insert author=ann\ndrop posts");
+  await enter(script, "insert author=ana\ndrop posts");
   await expect(page.getByText(/line 2: expected a statement such as/)).toBeVisible();
-  await expect(script).toHaveValue("insert author=ann\ndrop posts");
+  await expect(script).toHaveValue("insert author=ana\ndrop posts");
   await enter(script, "insert author=eve");
-  await expect(lab.region("The log")).toContainText("row 1 new: author=eve");
+  await expect(lab.region("The log")).toContainText("INSERT INTO posts VALUES ('Eve', 0, '12:00:00')");
   await lab.expectParameter("script", "insert author=eve");
-
-  await lab.challenges.select("Write-ahead log shipping");
-  await lab.challenges.choices.filter({ hasText: "Nothing: they cannot read it" }).click();
-  await expect(stage).toContainText("cannot read the log");
 });

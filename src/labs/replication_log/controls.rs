@@ -1,0 +1,66 @@
+//! The controls beside the picture of the replication log lab.
+
+use yew::prelude::*;
+
+use super::scripts::{EXAMPLES, Example};
+use super::settings::{LOG_FORMATS, LogConfig, VERSIONS};
+use super::strings;
+use crate::lab_kit::controls::{basic_fields, wrapper_classes};
+use crate::lab_kit::editor_controls::switch;
+use crate::lab_kit::session::Session;
+use crate::platform::query_values::Choices;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::select;
+
+/// Renders the controls. They are disabled during a question, because another setting would reveal its outcome.
+pub fn controls(session: &Session<LogConfig>) -> Html {
+    let LogConfig { format, is_upgraded, .. } = session.config;
+    html! {
+        <fieldset class="log-controls" disabled={session.mode().is_asking()}>
+            { choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button) }
+            { basic_fields(session, "", &["lag"]) }
+            { choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version) }
+            <div class="setting" data-setting="script">{ examples(session) }</div>
+        </fieldset>
+    }
+}
+
+/// Renders a setting as a row of buttons.
+fn choice<T: Copy + PartialEq>(
+    session: &Session<LogConfig>,
+    [key, label]: [&'static str; 2],
+    choices: Choices<T>,
+    current: T,
+    name: fn(T) -> &'static str,
+) -> Html {
+    let names: Vec<&str> = choices.iter().map(|(_, value)| name(*value)).collect();
+    let on_choose = {
+        let session = session.clone();
+        Callback::from(move |nth: usize| {
+            session.set(key, InputValue { text: choices[nth].0.into(), is_gesture: false })
+        })
+    };
+    html! {
+        <div class={wrapper_classes(session, key)} data-setting={key}>
+            <div class={"log-choice"}>
+                <span aria-hidden="true">{ label }</span>
+                { switch(label, &names, choices.iter().position(|(_, value)| *value == current), Some(on_choose)) }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the list of example scripts.
+fn examples(session: &Session<LogConfig>) -> Html {
+    let loaded = EXAMPLES.iter().find(|example| example.is_loaded(&session.config));
+    let own = loaded.is_none().then_some(("", strings::OWN_SCRIPT));
+    let options = EXAMPLES.iter().map(|example| (example.id, example.name)).chain(own);
+    let options = options.map(|(id, name)| (id.to_owned(), name.to_owned())).collect();
+    let session = session.clone();
+    let on_select = Callback::from(move |id: String| {
+        if let Some(example) = Example::find(&id) {
+            session.change(false, |config| example.load(config));
+        }
+    });
+    select(strings::SCRIPT_LABEL, options, loaded.map_or("", |example| example.id), on_select)
+}

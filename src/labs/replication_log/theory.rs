@@ -1,0 +1,78 @@
+//! The main idea of the replication log lab, with a figure of one statement in the three log formats.
+
+use yew::prelude::*;
+
+use super::scripts::N_BULK_ROWS;
+use super::settings::{LogConfig, LogFormat};
+use super::svg::{ENTRY_SIZE, entry};
+use super::view_model::Line;
+use super::{run, strings};
+use crate::lab_kit::theory::{self, Chapter};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::format::format_thousands;
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, Tone, arrow, chip, straight};
+
+const FORMATS: [(LogFormat, &str); 3] =
+    [(LogFormat::Statement, "Statement-based"), (LogFormat::Row, "Row-based"), (LogFormat::WriteAhead, "WAL shipping")];
+const VERSIONS: [&str; 2] = ["Same storage format", "Newer storage format"];
+const RESULT_WIDTH: i32 = 156;
+
+/// Renders the chapter.
+pub fn main_idea(is_narrow: bool) -> Html {
+    let paragraphs = [
+        "A follower has only the [replication log](term:replication-log) to go by. The log can hold the request or its \
+         result.",
+        "A *statement* is short, but the follower must run it again. If it is non-deterministic, the replicas diverge.",
+        "*Rows* are results, so the follower computes nothing. The price is one entry for every changed row.",
+        "The *write-ahead log* (WAL) also holds results, as bytes on the leader’s disk. Only a follower with the same \
+         storage format can use them.",
+    ];
+    theory::main_idea(Chapter {
+        part: "",
+        title: "Log the request, or log its result",
+        paragraphs: paragraphs.map(str::to_owned).to_vec(),
+        figure: figure(is_narrow),
+        note: html! { "Source: Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5." },
+    })
+}
+
+fn figure(is_narrow: bool) -> Html {
+    let title = format!("One UPDATE with NOW() changes {} rows", format_thousands(N_BULK_ROWS.into()));
+    let (width, pitch) = if is_narrow { (330, 128) } else { (600, 76) };
+    let (descriptions, lanes): (Vec<String>, Vec<Html>) =
+        (0..).zip(FORMATS).map(|(nth, (format, name))| lane(format, name, 30 + nth * pitch, is_narrow)).unzip();
+    let content = html! { <g class="log-picture">{ text("start", [2, 16], 15, title.clone()) }{ for lanes }</g> };
+    sketch::picture([width, 30 + 3 * pitch], format!("{title}. {}", descriptions.join(" ")), false, content)
+}
+
+/// Returns the description and the drawing of one format: its entry, and the result on either kind of follower.
+fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (String, Html) {
+    let runs = [false, true].map(|is_upgraded| {
+        let (statements, n_older_rows) = (parse_builtin("update at=NOW()"), N_BULK_ROWS);
+        run::replication(&LogConfig { format, is_upgraded, statements, n_older_rows, lag_s: 3, ..LogConfig::default() })
+    });
+    let results = runs.each_ref().map(|run| match run::n_differing_rows(&run.outcome, 1) {
+        _ if run.outcome.is_unreadable => ("B cannot read the log".to_owned(), Tone::Bad),
+        0 => (strings::verdict(0), Tone::Good),
+        n_rows => (strings::verdict(n_rows), Tone::Bad),
+    });
+    let line = Line::new(format, &runs[0], &runs[0].entries[0]);
+    let ([left, y], entry_end) = (if is_narrow { [4, top + 102] } else { [274, top + 42] }, ENTRY_SIZE[0] + 10);
+    let result = |(nth, (verdict, tone)): (usize, &(String, Tone))| {
+        let x = left + RESULT_WIDTH / 2 + nth as i32 * (RESULT_WIDTH + 10);
+        html! { <>{ text("soft", [x, y - 19], 13, VERSIONS[nth]) }{ chip([x, y], [RESULT_WIDTH, 26], *tone, 14, verdict) }</> }
+    };
+    let drawing = html! {
+        <>
+            { text("start", [2, top + 16], 14, name) }
+            { entry([2 + ENTRY_SIZE[0] / 2, top + 42], &line) }
+            if !is_narrow {
+                { arrow("", straight([entry_end, y], [left - 5, y]), Tone::Pen) }
+            }
+            { for results.iter().enumerate().map(result) }
+        </>
+    };
+    let [(same, _), (newer, _)] = &results;
+    (format!("{name}: {}. {}: {same}. {}: {newer}.", line.size, VERSIONS[0], VERSIONS[1]), drawing)
+}

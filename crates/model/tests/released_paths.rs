@@ -887,7 +887,8 @@ mod step {
 
 mod storage_power_cut {
     use faultline_model::storage::power_cut::{
-        CrashPoint, Cut, Disk, Fate, Force, FsyncMode, PAGES_MAX, Page, Plan, RecoveryResult, Step, all_disks, cuts,
+        Block, CrashPoint, Cut, Disk, Fate, Force, FsyncMode, PAGES_MAX, Page, Plan, RecoveryResult, Step, all_disks,
+        cuts,
     };
 }
 

@@ -116,7 +116,69 @@ pub struct CrashPoint {
     pub disks: Vec<Disk>,
 }
 
+/// A block of the disk: a log record, the log's commit record, or a data page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Block {
+    is_log: bool,
+    /// The index of the page that it holds or logs, or `None` for the commit record.
+    page: Option<u8>,
+}
+
+impl Block {
+    /// The end marker of the log.
+    pub const COMMIT: Block = Block { is_log: true, page: None };
+
+    /// Returns the blocks of an update of `n_pages` pages: the log records, the commit record, and then the pages.
+    pub fn all(n_pages: u8) -> impl Iterator<Item = Block> {
+        let each_page = |is_log| (0..n_pages.min(PAGES_MAX)).map(move |page| Block { is_log, page: Some(page) });
+        each_page(true).chain([Block::COMMIT]).chain(each_page(false))
+    }
+
+    /// Returns whether the block is part of the log.
+    pub fn is_log(self) -> bool {
+        self.is_log
+    }
+
+    /// Returns the index of the page that the block holds or logs, or `None` for the commit record.
+    pub fn page(self) -> Option<u8> {
+        self.page
+    }
+
+    /// Returns whether the block holds its part of the update in the page cache once `steps` have run, or `None` if
+    /// they have not changed it. Only a commit record that has been cleared is changed and does not hold it.
+    pub fn cached_after(self, steps: &[Step]) -> Option<bool> {
+        steps.iter().fold(None, |cached, step| match step {
+            Step::Log if self.is_log => Some(true),
+            Step::Pages if !self.is_log => Some(true),
+            Step::Clear if self == Block::COMMIT => cached.and(Some(false)),
+            _ => cached,
+        })
+    }
+}
+
+impl CrashPoint {
+    /// Returns whether the block differs between the possible disk states, because no fsync has flushed its last write.
+    pub fn is_uncertain(&self, block: Block) -> bool {
+        self.disks.windows(2).any(|pair| pair[0].has(block) != pair[1].has(block))
+    }
+}
+
 impl Disk {
+    /// Returns whether the block holds its part of the update.
+    pub fn has(self, block: Block) -> bool {
+        match block.page {
+            Some(page) if block.is_log => self.has_logged(page),
+            Some(page) => self.has_page(page),
+            None => self.has_end(),
+        }
+    }
+
+    /// Returns whether recovery redoes the log: it has its end marker, and no checksum shows that it is incomplete.
+    pub fn is_redone(self, plan: &Plan) -> bool {
+        let is_complete = self.log == page_mask(plan) | END;
+        self.has_end() && (is_complete || !plan.has_checksum)
+    }
+
     /// Returns whether the page with this index is new on disk.
     pub fn has_page(self, page: u8) -> bool {
         self.pages >> page & 1 == 1
@@ -134,8 +196,7 @@ impl Disk {
 
     /// Returns the pages after recovery.
     pub fn recovered(self, plan: &Plan) -> impl Iterator<Item = Page> {
-        let is_complete = self.log == page_mask(plan) | END;
-        let is_redone = self.has_end() && (is_complete || !plan.has_checksum);
+        let is_redone = self.is_redone(plan);
         (0..plan.n_pages).map(move |page| match (is_redone, self.has_logged(page), self.has_page(page)) {
             (true, true, _) | (false, _, true) => Page::New,
             (true, false, _) => Page::Garbage,
@@ -296,6 +357,37 @@ mod tests {
                 chosen.pop();
             }
         }
+    }
+
+    /// Restates the rule without disk states: a changed block is certain once an fsync of its file follows the change.
+    #[test]
+    fn a_block_is_uncertain_from_its_write_until_its_fsync() {
+        orders(&mut Vec::new(), &mut |steps| {
+            let Some(cut) = cuts(&plan(steps)).pop() else { return };
+            for block in Block::all(3) {
+                let (write, fsync) = if block.is_log() { (Log, ForceLog) } else { (Pages, ForcePages) };
+                let position = |step| steps.iter().position(|other| *other == step);
+                let cleared = position(Clear).filter(|at| block == Block::COMMIT && Some(*at) > position(write));
+                let cached = position(write).map(|_| cleared.is_none());
+                assert_eq!(block.cached_after(steps), cached, "{steps:?} {block:?}");
+                let is_dirty = cached.is_some() && position(fsync) < position(write).max(cleared);
+                assert_eq!(cut.is_uncertain(block), is_dirty, "{steps:?} {block:?}");
+                assert!(is_dirty || cut.disks.iter().all(|disk| disk.has(block) == (cached == Some(true))));
+            }
+            // Blocks reach the disk independently, so every combination is possible.
+            assert_eq!(cut.disks.len(), 1 << Block::all(3).filter(|block| cut.is_uncertain(*block)).count());
+        });
+    }
+
+    #[test]
+    fn a_checksum_stops_the_redo_of_an_incomplete_log() {
+        let disks = &cuts(&plan(&[Log]))[0].disks;
+        let n_redone = |has_checksum| {
+            let plan = Plan { has_checksum, ..plan(&[Log]) };
+            disks.iter().filter(|disk| disk.is_redone(&plan)).count()
+        };
+        // Of the 16 subsets of four log blocks, one is complete and eight have the commit record.
+        assert_eq!([n_redone(true), n_redone(false)], [1, 8]);
     }
 
     #[test]

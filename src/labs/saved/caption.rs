@@ -1,60 +1,88 @@
-//! Caption of the crash recovery lab: what a power cut can do to the change, and why.
+//! Caption of the crash recovery lab: what has happened at the moment in the picture, and why.
 
-use faultline_model::storage::power_cut::{self, CrashPoint, FsyncMode, Plan, RecoveryResult, Step};
+use faultline_model::storage::power_cut::{self, FsyncMode, Page, Plan, RecoveryResult, Step};
 
-use super::strings;
-use super::view_model::tally;
+use super::settings::{Moment, SavedConfig};
+use super::view_model::{Snapshot, is_violation};
+use super::{payment, strings};
 
-fn is_unsafe(plan: &Plan, cut: &CrashPoint) -> bool {
-    cut.disks.iter().any(|disk| disk.recovery_result(plan) >= RecoveryResult::Half)
+/// Describes the power cut without giving away what it does.
+pub fn question(snapshot: &Snapshot) -> String {
+    format!("The power fails after “{}”, and memory is wiped.", strings::step(snapshot.plan.steps[snapshot.at]))
 }
 
-/// Returns the index of the first power cut that violates a guarantee, or else of the one during the page writes.
-pub fn focus(plan: &Plan, cuts: &[CrashPoint]) -> Option<usize> {
-    let during_pages = || cuts.iter().position(|cut| cut.after == Step::Pages);
-    cuts.iter().position(|cut| is_unsafe(plan, cut)).or_else(during_pages)
-}
-
-/// Explains the power cuts in one sentence, which may link to the glossary.
-pub fn caption(plan: &Plan, cuts: &[CrashPoint]) -> String {
-    let Some(at) = cuts.iter().position(|cut| is_unsafe(plan, cut)) else { return all_safe(plan, cuts).to_owned() };
-    let [n, _, n_torn, n_lost] = tally(&mut cuts[at].disks.iter().map(|disk| disk.recovery_result(plan)));
-    let damage =
-        if n_torn > 0 { format!("tears the change in {n_torn}") } else { format!("loses the change in {n_lost}") };
-    let step = strings::step(cuts[at].after);
-    format!("A power cut after “{step}” {damage} of {n} disk states: {}.", cause(plan, at, n_torn > 0))
-}
-
-fn all_safe(plan: &Plan, cuts: &[CrashPoint]) -> &'static str {
-    let has = |step| plan.steps.contains(&step);
-    if cuts.is_empty() {
-        "The power stays on, so everything that the program writes reaches the disk."
-    } else if has(Step::Log) {
-        "Every power cut is safe: recovery replays a complete [log](term:write-ahead-log) entry and discards an incomplete one."
-    } else if has(Step::Pages) {
-        "Every power cut is safe: the change fits in one page, which the disk writes atomically."
-    } else {
-        "The program writes nothing, so a power cut has nothing to damage."
+/// Explains the picture in a sentence or two, which may link to the glossary and have bold text.
+pub fn caption(config: &SavedConfig, snapshot: &Snapshot) -> String {
+    match snapshot.moment {
+        Moment::Before => before_the_cut(snapshot).to_owned(),
+        Moment::PowerCut => {
+            let total = payment::format_balance(payment::total(&snapshot.pages()));
+            let invitation = if snapshot.disks().len() > 1 { " Press a yellow tag for another outcome." } else { "" };
+            format!("Memory is wiped, and the balances on disk total {total}.{invitation}")
+        }
+        Moment::Recovered if is_violation(snapshot.result()) => violation(snapshot),
+        Moment::Recovered if config.group_size > 1 && config.order.n_forces_before_ack() > Some(0) => format!(
+            "With *group commit*, {} changes share each fsync: {} changes per second.",
+            config.group_size,
+            strings::per_second(config)
+        ),
+        Moment::Recovered => safe_recovery(snapshot).to_owned(),
     }
 }
 
-/// Explains why the power cut with index `at` is unsafe.
-fn cause(plan: &Plan, at: usize, is_torn: bool) -> &'static str {
-    let is_cured_by = |other: Plan| !is_unsafe(&other, &power_cut::cuts(&other)[at]);
-    let position = |step| plan.steps[..=at].iter().position(|done| *done == step);
+fn before_the_cut(snapshot: &Snapshot) -> &'static str {
+    let with_working_fsync = Plan { force: FsyncMode::Works, ..snapshot.plan.clone() };
+    match snapshot.disks().len() {
+        1 if snapshot.done().iter().any(|step| matches!(step, Step::Log | Step::Pages)) => {
+            "Everything written so far is on the disk."
+        }
+        1 => "The program has not written anything yet.",
+        n if n > power_cut::cuts(&with_working_fsync)[snapshot.at].disks.len() => {
+            "[fsync](term:fsync) reported success, but the blocks still may or may not be on the disk."
+        }
+        _ => "A write changes only memory. Until [fsync](term:fsync), each block may or may not be on the disk.",
+    }
+}
+
+fn safe_recovery(snapshot: &Snapshot) -> &'static str {
+    let Snapshot { plan, disk, .. } = snapshot;
+    match snapshot.result() {
+        RecoveryResult::New if disk.is_redone(plan) => {
+            "Recovery finds the commit record and *redoes* the log, so the payment is complete."
+        }
+        RecoveryResult::New => "The whole change reached the data pages, so the payment is complete.",
+        _ if disk.has_end() => {
+            "The [checksum](term:checksum) does not match, so recovery discards the entry. Ana never heard “Saved”."
+        }
+        _ => "The payment never happened, and Ana was never told that it had. That is safe.",
+    }
+}
+
+fn violation(snapshot: &Snapshot) -> String {
+    let violated = match snapshot.result() {
+        RecoveryResult::Lost => "The payment is lost, which violates *durability*",
+        _ => "The payment is torn, which violates *atomicity*",
+    };
+    format!("{violated}: {}.", cause(snapshot))
+}
+
+/// Explains why the disk state in the picture violates a guarantee.
+fn cause(snapshot: &Snapshot) -> &'static str {
+    let with_working_fsync = Plan { force: FsyncMode::Works, ..snapshot.plan.clone() };
+    let position = |step| snapshot.done().iter().position(|done| *done == step);
     let is_logged = position(Step::Log).is_some();
-    if plan.force != FsyncMode::Works && is_cured_by(Plan { force: FsyncMode::Works, ..plan.clone() }) {
-        "[fsync](term:fsync) reported success, but the data was not on disk"
-    } else if !plan.has_checksum && is_cured_by(Plan { has_checksum: true, ..plan.clone() }) {
-        "without a [checksum](term:checksum), recovery replays an incomplete log entry"
-    } else if is_logged && position(Step::Clear) > position(Step::Log) {
+    if snapshot.pages().contains(&Page::Garbage) {
+        "without a [checksum](term:checksum), recovery redid an incomplete log"
+    } else if !power_cut::cuts(&with_working_fsync)[snapshot.at].disks.contains(&snapshot.disk) {
+        "[fsync](term:fsync) reported success without flushing the data"
+    } else if is_logged && position(Step::Clear) > position(Step::Log) && !snapshot.disk.has_end() {
         "the log was cleared before the pages were on disk"
-    } else if !is_torn {
-        "it was acknowledged before it was on disk"
+    } else if snapshot.result() == RecoveryResult::Lost {
+        "Ana heard “Saved” before it was on disk"
     } else if !is_logged {
         "there is no log to recover from"
     } else {
-        "the pages were written before the log was on disk"
+        "a page reached the disk before the log did"
     }
 }
 
@@ -62,22 +90,29 @@ fn cause(plan: &Plan, at: usize, is_torn: bool) -> &'static str {
 mod tests {
     use super::*;
     use crate::lab_kit::setting::Config;
-    use crate::labs::saved::settings::SavedConfig;
 
     #[test]
-    fn caption_names_the_cause() {
+    fn caption_describes_the_outcome_in_the_picture() {
         for (query, expected) in [
-            ("", "recovery replays a complete"),
-            ("order=pages-forcepages-saved", "tears the change in 6 of 8 disk states: there is no log"),
-            ("order=pages-forcepages-saved&pages=1", "fits in one page"),
-            ("order=log-saved-forcelog", "loses the change in 15 of 16 disk states: it was acknowledged before"),
-            ("order=log-pages-forcelog-saved", "written before the log was on disk"),
+            ("", "*redoes* the log"),
+            ("row=0", "never happened"),
+            ("row=0&arrived=log1-commit", "discards the entry"),
+            ("row=0&arrived=log1-commit&checksum=off", "redid an incomplete log"),
+            ("order=pages-forcepages-saved", "*atomicity*: there is no log"),
+            ("order=pages-forcepages-saved&arrived=page1-page2-page3", "reached the data pages"),
+            ("order=pages-forcepages-saved&pages=2&moment=cut", "total 70."),
+            ("order=log-saved-forcelog", "*durability*: Ana heard “Saved” before"),
+            ("order=log-pages-forcelog-saved", "before the log did"),
             ("order=log-forcelog-saved-pages-clear", "the log was cleared"),
-            ("checksum=off", "incomplete log entry"),
-            ("force=lies", "reported success"),
+            ("force=lies", "reported success without"),
+            ("force=fails&row=1&moment=before", "reported success, but"),
+            ("row=0&moment=before", "changes only memory"),
+            ("cut=off&row=4", "Everything written so far"),
+            ("order=saved&moment=before", "not written anything"),
+            ("together=50", "10,000 changes per second"),
         ] {
-            let plan = SavedConfig::from_query(query).0.plan();
-            let caption = caption(&plan, &power_cut::cuts(&plan));
+            let config = SavedConfig::from_query(query).0;
+            let caption = caption(&config, &Snapshot::new(&config));
             assert!(caption.contains(expected), "{query}: {caption}");
         }
     }

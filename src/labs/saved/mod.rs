@@ -2,19 +2,24 @@
 //! may fail after any step. The lab shows which step orders preserve atomicity and durability.
 //!
 //! The runs use no randomness: the lab tries every crash point and every disk state that it can leave. `settings` maps
-//! the configuration to the query string, and `step_order` holds the order of the steps. `view_model` computes each
-//! row, `strings`, `caption` and `report` hold the text, and `challenge` checks goals. These modules are pure. `svg`,
-//! `disks`, `view` and the lazy-loaded `tabs` are Yew.
+//! the configuration to the query string, and `step_order` holds the order of the steps. `view_model` picks the disk
+//! state to draw, `payment` gives its pages their balances, and `geometry` has the positions. `strings`, `caption` and
+//! `report` hold the text, and `challenge` checks goals. These modules are pure. `svg`, `storage_svg`, `stage`, `view`
+//! and the lazy-loaded `tabs` and `theory` are Yew.
 
 mod caption;
 mod challenge;
-mod disks;
+mod geometry;
+mod payment;
 mod report;
 mod settings;
+mod stage;
 mod step_order;
+mod storage_svg;
 mod strings;
 mod svg;
 mod tabs;
+mod theory;
 mod view;
 mod view_model;
 
@@ -25,7 +30,10 @@ use yew::{Html, html};
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
+use geometry::Geometry;
 use settings::SavedConfig;
+use svg::Picture;
+use view_model::Snapshot;
 
 const LAB: Lab = content::rows::SAVED;
 
@@ -47,8 +55,8 @@ impl LabSpec for SavedConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        let plan = self.plan();
-        svg::render(&plan, &cuts(&plan, self.has_cut), props.viewport.is_narrow, None, false)
+        let geometry = Geometry::new(props.viewport.is_narrow);
+        Picture { snapshot: &Snapshot::new(self), geometry, is_asking: false, on_toggle: None }.render()
     }
 
     fn summary(&self) -> RunSummary {

@@ -2,9 +2,10 @@
 
 use faultline_model::storage::power_cut::{CrashPoint, Plan, RecoveryResult, Step, all_disks};
 
-use super::settings::SavedConfig;
+use super::payment::format_sum;
+use super::settings::{Moment, SavedConfig};
 use super::strings::{closed_forms, guarantees};
-use super::view_model::{tally, without_power_cut};
+use super::view_model::{Snapshot, tally};
 
 const GUARANTEES: [&str; 2] = ["A change is there completely, or not at all", "What was called saved is there"];
 const METRICS: [&str; 5] = [
@@ -20,7 +21,8 @@ pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
     let plan = config.plan();
     let mut lines = vec![format!("Steps: {}", plan.steps.iter().copied().map(step).collect::<Vec<_>>().join(", "))];
     if cuts.is_empty() {
-        lines.push(format!("The power stays on: {}", outcome(&mut std::iter::once(without_power_cut(&plan).result))));
+        let is_written = plan.steps.iter().any(|step| matches!(step, Step::Log | Step::Pages));
+        lines.push(format!("The power stays on: all {}", if is_written { "new" } else { "old" }));
     } else {
         lines.extend(cuts.iter().map(|cut| line(&plan, cut)));
         lines.push(total(&plan, cuts));
@@ -30,7 +32,19 @@ pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
         }));
     }
     lines.extend(METRICS.into_iter().zip(closed_forms(config)).map(|(name, (_, value))| format!("{name}: {value}")));
+    lines.push(balances(&Snapshot::new(config)));
     lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// Describes the one outcome in the picture: `Balances on disk: 50 + 20 = 70, at a power cut after write the pages`.
+fn balances(snapshot: &Snapshot) -> String {
+    let moment = match snapshot.moment {
+        Moment::Before => "with the power on",
+        Moment::PowerCut => "at a power cut",
+        Moment::Recovered => "recovered from a power cut",
+    };
+    let after = step(snapshot.plan.steps[snapshot.at]);
+    format!("Balances on disk: {}, {moment} after {after}", format_sum(&snapshot.pages()))
 }
 
 /// Names a step in the report and in challenge conditions.
@@ -45,7 +59,7 @@ pub fn step(step: Step) -> &'static str {
     }
 }
 
-/// Formats one row: `Power cut after write the pages: 6 of 8 half changed`.
+/// Formats one power cut: `Power cut after write the pages: 6 of 8 half changed`.
 fn line(plan: &Plan, cut: &CrashPoint) -> String {
     format!(
         "Power cut after {}: {}",

@@ -1,18 +1,34 @@
 //! Settings of the crash recovery lab and their query-string encoding.
 
-use faultline_model::storage::power_cut::{FsyncMode, PAGES_MAX, Plan};
+use faultline_model::storage::power_cut::{Block, FsyncMode, PAGES_MAX, Plan};
 use faultline_model::tick::Tick;
 
 use super::step_order::StepOrder;
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row, state_row,
+    fingerprint_field, lens, row,
 };
-use crate::platform::query_values::Choices;
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, parse_count};
 
 const FORCES: Choices<FsyncMode> =
     &[("works", FsyncMode::Works), ("fails", FsyncMode::FailsOnce), ("lies", FsyncMode::Lies)];
+
+pub const MOMENTS: Choices<Moment> =
+    &[("before", Moment::Before), ("cut", Moment::PowerCut), ("recovered", Moment::Recovered)];
+/// The value of `arrived` when no block did.
+const NO_BLOCK: &str = "none";
+
+/// The moment that the picture shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Moment {
+    /// The power is still on.
+    Before,
+    PowerCut,
+    /// The power is back, and recovery has run.
+    Recovered,
+}
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct SavedConfig {
@@ -34,8 +50,11 @@ pub struct SavedConfig {
     pub checkpoint: Tick,
     /// Mean time between failures. Used only by the metrics tab.
     pub mtbf: Tick,
-    /// Index of the row whose disk states are listed.
-    pub row: u8,
+    /// Index of the step after which the power fails. Without one, it fails where it first does damage.
+    pub cut_after: Option<u8>,
+    /// The blocks that reached the disk without an fsync. Without a list, the picture shows the worst outcome.
+    pub arrived: Option<Vec<Block>>,
+    pub moment: Moment,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
@@ -54,7 +73,9 @@ impl Default for SavedConfig {
             flush_interval: Tick::SECOND,
             checkpoint: Tick(30 * Tick::SECOND.0),
             mtbf: Tick::DAY,
-            row: 0,
+            cut_after: None,
+            arrived: None,
+            moment: Moment::Recovered,
             trace: None,
         }
     }
@@ -65,6 +86,29 @@ impl SavedConfig {
     pub fn plan(&self) -> Plan {
         let &SavedConfig { n_pages, has_checksum, force, .. } = self;
         Plan { steps: self.order.steps.clone(), n_pages, has_checksum, force }
+    }
+
+    /// Returns the moment in the picture, which is before the power cut if the power cannot fail.
+    pub fn shown_moment(&self) -> Moment {
+        if self.has_cut { self.moment } else { Moment::Before }
+    }
+
+    /// Shows another moment, and lets the power fail if that moment needs it.
+    pub fn set_moment(&mut self, moment: Moment) {
+        (self.moment, self.has_cut) = (moment, true);
+    }
+
+    /// Moves the power cut, which opens on its worst outcome.
+    pub fn move_cut(&mut self, after: usize) {
+        (self.cut_after, self.arrived) = (Some(after as u8), None);
+    }
+
+    /// Replaces the order of the steps. The power cut stays among them, and opens on its worst outcome.
+    pub fn reorder(&mut self, order: StepOrder) {
+        if order != self.order {
+            self.cut_after = self.cut_after.map(|after| after.min(order.steps.len() as u8 - 1));
+            (self.order, self.arrived) = (order, None);
+        }
     }
 }
 
@@ -122,10 +166,59 @@ impl Config for SavedConfig {
             &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
         row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
-        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
+        row(
+            "row",
+            strings::CUT_AFTER_LABEL,
+            &TextSetting {
+                lens: lens!(cut_after),
+                parse: |text| (!text.is_empty()).then(|| parse_count(text, 0, 5)).transpose(),
+                format: |after| after.map(|after| after.to_string()).unwrap_or_default(),
+                control: Control::Hidden,
+            },
+        ),
+        row(
+            "arrived",
+            strings::ARRIVED_LABEL,
+            &TextSetting {
+                lens: lens!(arrived),
+                parse: parse_blocks,
+                format: |blocks| blocks.as_deref().map(format_blocks).unwrap_or_default(),
+                control: Control::Hidden,
+            },
+        ),
+        row(
+            "moment",
+            strings::MOMENT_LABEL,
+            &ChoiceSetting { lens: lens!(moment), choices: MOMENTS, name: strings::moment },
+        ),
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Returns a block's name in the query string: `log1`, `commit` or `page2`.
+fn block_key(block: Block) -> String {
+    let file = if block.is_log() { "log" } else { "page" };
+    block.page().map_or_else(|| "commit".to_owned(), |page| format!("{file}{}", page + 1))
+}
+
+/// Parses block names separated by hyphens, and puts the blocks in disk order.
+fn parse_blocks(text: &str) -> Result<Option<Vec<Block>>, String> {
+    let names = || text.split('-').map(str::trim);
+    let blocks: Vec<Block> = Block::all(PAGES_MAX).filter(|it| names().any(|name| name == block_key(*it))).collect();
+    match text {
+        "" => Ok(None),
+        _ if text == NO_BLOCK || blocks.len() == names().count() => Ok(Some(blocks)),
+        _ => Err(format!(
+            "expected {NO_BLOCK}, or some of log1 to log4, commit and page1 to page4, each once, such as `log1-commit`, not `{}`",
+            truncate(text)
+        )),
+    }
+}
+
+fn format_blocks(blocks: &[Block]) -> String {
+    let names: Vec<String> = blocks.iter().copied().map(block_key).collect();
+    if names.is_empty() { NO_BLOCK.to_owned() } else { names.join("-") }
 }
 
 #[cfg(test)]
@@ -137,13 +230,13 @@ mod tests {
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {
         testing::check::<SavedConfig>(
-            "order=pages-forcepages-saved&pages=3&force=works&row=2",
+            "order=pages-forcepages-saved&pages=3&force=works&row=2&arrived=page2-commit&moment=cut",
             expect![[r#"
-                order=pages-forcepages-saved&row=2
+                order=pages-forcepages-saved&row=2&arrived=commit-page2&moment=cut
             "#]],
         );
         testing::check::<SavedConfig>(
-            "order=log-log&cut=maybe&pages=5&checksum=x&force=no&together=0&takes=2s&every=1h&row=6",
+            "order=log-log&cut=maybe&pages=5&checksum=x&force=no&together=0&takes=2s&every=1h&row=6&arrived=log5&moment=x",
             expect![[r#"
 
                 order: expected some of log, forcelog, saved, pages, forcepages, clear, each once, such as `pages-forcepages-saved`, not `log-log`; used log-forcelog-saved-pages-forcepages-clear instead
@@ -154,7 +247,9 @@ mod tests {
                 together: expected a whole number from 1 to 1000, not `0`; used 1 instead
                 takes: expected a duration from 0.01ms to 1s, not `2s`; used 5ms instead
                 every: expected a duration from 1ms to 10s, not `1h`; used 1s instead
-                row: expected a number from 0 to 5, not `6`; used 0 instead"#]],
+                row: expected a number from 0 to 5, not `6`; ignored
+                arrived: expected none, or some of log1 to log4, commit and page1 to page4, each once, such as `log1-commit`, not `log5`; ignored
+                moment: expected before, cut, recovered, not `x`; used recovered instead"#]],
         );
         assert_eq!(SavedConfig::default().to_query(), "");
     }

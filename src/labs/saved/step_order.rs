@@ -2,7 +2,6 @@
 
 use faultline_model::storage::power_cut::Step;
 
-use super::strings;
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice};
 use crate::study::shuffle::moved;
@@ -15,6 +14,12 @@ pub const STEPS: Choices<Step> = &[
     ("pages", Step::Pages),
     ("forcepages", Step::ForcePages),
     ("clear", Step::Clear),
+];
+/// The orders that the menu offers, with their names.
+pub const PROGRAMS: [(&str, &str); 3] = [
+    ("pages-forcepages-saved", "No log"),
+    ("log-forcelog-saved-pages-forcepages-clear", "Write-ahead log"),
+    ("log-saved-forcelog-pages-forcepages-clear", "“Saved” before the fsync"),
 ];
 /// Separates the executed steps from the omitted ones in the query string.
 const END: &str = "end";
@@ -83,40 +88,21 @@ impl StepOrder {
         }
     }
 
-    fn position(&self, predicate: impl Fn(&Step) -> bool) -> Option<usize> {
-        self.steps.iter().position(predicate)
+    /// Returns the order with an executed step moved to the index `to`, or as near to it as possible.
+    pub fn with_step_at(&self, step: Step, to: usize) -> StepOrder {
+        let to = to.min(self.steps.len() - 1);
+        self.position(step).map_or_else(|| self.clone(), |from| self.moved([from, to]))
+    }
+
+    /// Returns the index of a step, unless it is omitted.
+    pub fn position(&self, step: Step) -> Option<usize> {
+        self.steps.iter().position(|other| *other == step)
     }
 
     /// Returns the number of forced writes before the acknowledgement, or `None` if there is no acknowledgement.
     pub fn n_forces_before_ack(&self) -> Option<u32> {
-        let ack_at = self.position(|step| *step == Step::Tell)?;
+        let ack_at = self.position(Step::Tell)?;
         Some(self.steps[..ack_at].iter().filter(|step| is_force(step)).count() as u32)
-    }
-
-    /// Returns whether the change is acknowledged before anything is forced to disk.
-    pub fn acks_early(&self) -> bool {
-        self.n_forces_before_ack() == Some(0)
-    }
-
-    /// Returns the standard order with or without a log, keeping an early acknowledgement early.
-    pub fn with_log(&self, has_log: bool) -> StepOrder {
-        let in_place = || StepOrder {
-            steps: vec![Step::Pages, Step::ForcePages, Step::Tell],
-            omitted: vec![Step::Log, Step::ForceLog, Step::Clear],
-        };
-        let order = if has_log { StepOrder::default() } else { in_place() };
-        order.with_ack(self.acks_early())
-    }
-
-    /// Returns the order with the acknowledgement just before or just after the first forced write.
-    pub fn with_ack(&self, is_early: bool) -> StepOrder {
-        let mut order = self.clone();
-        order.steps.retain(|step| *step != Step::Tell);
-        order.omitted.retain(|step| *step != Step::Tell);
-        let first_force = order.position(is_force).unwrap_or(order.steps.len());
-        let position = if is_early { first_force } else { first_force + 1 };
-        order.steps.insert(position.min(order.steps.len()), Step::Tell);
-        order
     }
 }
 
@@ -128,11 +114,6 @@ fn expected(text: &str) -> String {
     let all: Vec<&str> = STEPS.iter().map(|(name, _)| *name).collect();
     let all = all.join(", ");
     format!("expected some of {all}, each once, such as `pages-forcepages-saved`, not `{}`", truncate(text))
-}
-
-/// Formats steps as a comma-separated list.
-pub fn format_steps(steps: &[Step]) -> String {
-    steps.iter().map(|step| strings::step(*step)).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]
@@ -160,15 +141,18 @@ mod tests {
     }
 
     #[test]
-    fn ack_goes_just_before_or_after_the_first_force() {
-        let logged = StepOrder::default();
-        let early = logged.with_ack(true);
+    fn a_dragged_step_stays_among_the_executed_ones() {
+        let early = StepOrder::default().with_step_at(Step::Tell, 1);
         assert_eq!(early.format(), "log-saved-forcelog-pages-forcepages-clear");
-        assert_eq!((early.acks_early(), logged.acks_early()), (true, false));
-        assert_eq!(early.with_ack(false), logged);
-        assert_eq!(early.with_log(false), order("pages-saved-forcepages"));
-        assert_eq!(logged.with_log(false).with_log(true), logged);
-        assert_eq!(order("log-pages").with_ack(false).format(), "log-pages-saved");
-        assert_eq!(order("log-pages").n_forces_before_ack(), None);
+        assert_eq!(early.with_step_at(Step::Tell, 2), StepOrder::default());
+        assert_eq!(order("log-pages").with_step_at(Step::Log, 5).format(), "pages-log");
+        assert_eq!(order("log-pages").with_step_at(Step::Clear, 0).format(), "log-pages");
+    }
+
+    #[test]
+    fn only_fsyncs_before_the_acknowledgement_delay_it() {
+        let n_forces = |text| order(text).n_forces_before_ack();
+        assert_eq!(PROGRAMS.map(|(text, _)| n_forces(text)), [Some(1), Some(1), Some(0)]);
+        assert_eq!(n_forces("log-pages"), None);
     }
 }

@@ -2,14 +2,16 @@
 
 use faultline_model::maths::durability::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
 use faultline_model::maths::estimates::checkpoint_interval;
-use faultline_model::storage::power_cut::{CrashPoint, Disk, FsyncMode, Page, Plan, RecoveryResult, Step, all_disks};
+use faultline_model::storage::power_cut::{
+    Block, CrashPoint, Disk, FsyncMode, Page, Plan, RecoveryResult, Step, all_disks,
+};
 
-use super::settings::SavedConfig;
-use super::step_order::format_steps;
-use super::view_model::tally;
+use super::payment::{self, TOTAL};
+use super::settings::{Moment, SavedConfig};
+use super::view_model::{Snapshot, tally};
 use crate::ui::format::{self, fixed, format_thousands};
 
-pub const VISUALISATION: &str = "Disk states after each power cut";
+pub const VISUALISATION: &str = "Memory and disk at a power cut";
 pub const CONTROLS: &str = "Story and controls";
 pub const STEPS: &str = "Order of steps";
 pub const END: &str = "The program ends here and skips the steps below.";
@@ -23,14 +25,23 @@ pub const METRICS_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const SETTINGS: &str = "Pages and disk";
 pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start again";
-/// Shown in place of the outcomes while the story asks for a prediction.
-pub const ASKING: &str = "Each row is the same change, with the power failing after a different step.";
-/// Shown in place of the rows while power cuts are disabled.
-pub const NO_POWER_CUT: &str = "The power stays on";
+/// Shown in place of the guarantees and the disk states while power cuts are disabled.
+pub const NO_POWER_CUT: &str =
+    "The power stays on, so nothing is tested. Choose the moment “Power cut” or “Recovered”.";
 
+pub const POWER_CUT: &str = "Power cut";
+pub const IF_CUT: &str = "Power cut:";
+pub const LOG: &str = "Write-ahead log";
+pub const NO_LOG: &str = "No log";
+pub const PAGES: &str = "Data pages";
+pub const ONE_PAGE: &str = "Data page";
+
+pub const PROGRAM: &str = "Program";
+pub const OWN_ORDER: &str = "Your own order";
 pub const ORDER_LABEL: &str = "Order of the steps";
-pub const USE_LOG: &str = "Use a write-ahead log";
-pub const ACK_EARLY: &str = "Acknowledge before the fsync";
+pub const CUT_AFTER_LABEL: &str = "Position of the power cut";
+pub const ARRIVED_LABEL: &str = "Blocks that reached the disk";
+pub const MOMENT_LABEL: &str = "Moment";
 pub const CUT_LABEL: &str = "The power can fail";
 pub const PAGES_LABEL: &str = "Pages per change";
 pub const PAGES_HINT: &str = "The disk writes each single page atomically.";
@@ -66,14 +77,80 @@ pub fn step(step: Step) -> &'static str {
     }
 }
 
-/// Returns a step's legend entry.
-pub fn legend(step: Step) -> &'static str {
+/// Names a step in two words, for its card in the picture.
+pub fn step_card(step: Step) -> &'static str {
     match step {
-        Step::Log => "Write the log",
-        Step::ForceLog | Step::ForcePages => "fsync: flush to disk",
-        Step::Tell => "Acknowledge",
-        Step::Pages => "Write the pages",
-        Step::Clear => "Clear the log",
+        Step::Log => "Write log",
+        Step::ForceLog => "fsync log",
+        Step::Tell => "Say “Saved”",
+        Step::Pages => "Write pages",
+        Step::ForcePages => "fsync pages",
+        Step::Clear => "Clear log",
+    }
+}
+
+pub fn moment(moment: Moment) -> &'static str {
+    match moment {
+        Moment::Before => "Before",
+        Moment::PowerCut => POWER_CUT,
+        Moment::Recovered => "Recovered",
+    }
+}
+
+/// Names the worst that a power cut can do.
+pub fn verdict(violation: Option<RecoveryResult>) -> &'static str {
+    match violation {
+        None => "safe",
+        Some(RecoveryResult::Lost) => "can lose",
+        Some(_) => "can tear",
+    }
+}
+
+/// Labels the button that leaves the outcome with this index.
+pub fn next_outcome(index: usize, n_outcomes: usize) -> String {
+    if n_outcomes > 1 {
+        format!("Next outcome (showing {} of {n_outcomes})", index + 1)
+    } else {
+        "Only one outcome".to_owned()
+    }
+}
+
+/// Returns the accessible name of a block's tag.
+pub fn block_arrived(snapshot: &Snapshot, block: Block) -> String {
+    let owner = block.page().map(|page| payment::accounts(snapshot.plan.n_pages, page)[0].owner);
+    let name = match owner {
+        Some(owner) => format!("{owner}’s {}", if block.is_log() { "log record" } else { "page" }),
+        None if block.cached_after(snapshot.done()) == Some(true) => "The commit record".to_owned(),
+        None => "The clearing of the log".to_owned(),
+    };
+    format!("{name} reached the disk")
+}
+
+/// Says what recovery finds and does.
+pub fn recovery(snapshot: &Snapshot) -> &'static str {
+    match snapshot.disk {
+        disk if disk.is_redone(&snapshot.plan) => "commit record found: redo",
+        disk if disk.has_end() => "wrong checksum: nothing to redo",
+        _ if snapshot.has_log() => "no commit record: nothing to redo",
+        _ => "no log: nothing to redo",
+    }
+}
+
+/// Returns the two lines of Ana's speech bubble.
+pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
+    match (snapshot.result(), payment::total(&snapshot.pages())) {
+        _ if !is_recovered && snapshot.disk.is_told => ["It said “Saved”", ""],
+        _ if !is_recovered => match snapshot.plan.n_pages {
+            ..=2 => ["Pay Ben 30", ""],
+            3 => ["Pay Ben and Cleo", "15 each"],
+            _ => ["Pay Ben, Cleo and", "Dev 10 each"],
+        },
+        (RecoveryResult::New, _) => ["My payment", "went through"],
+        (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
+        (RecoveryResult::Lost, _) => ["It said “Saved”,", "but nothing was"],
+        (RecoveryResult::Half, None) => ["A balance", "is garbage"],
+        (RecoveryResult::Half, Some(..TOTAL)) => ["Money has", "vanished"],
+        (RecoveryResult::Half, Some(_)) => ["Money appeared", "from nowhere"],
     }
 }
 
@@ -100,7 +177,7 @@ pub fn outcome(results: &mut dyn Iterator<Item = RecoveryResult>) -> String {
     }
 }
 
-/// Formats one row: `Power cut after “write the pages”: 6 of 8 torn`.
+/// Describes one power cut: `Power cut after “write the pages”: 6 of 8 torn`.
 pub fn line(plan: &Plan, cut: &CrashPoint) -> String {
     format!(
         "Power cut after “{}”: {}",
@@ -110,15 +187,21 @@ pub fn line(plan: &Plan, cut: &CrashPoint) -> String {
 }
 
 /// Describes the visualisation for screen readers.
-pub fn describe(plan: &Plan, cuts: &[CrashPoint]) -> String {
-    if cuts.is_empty() {
-        return format!("{NO_POWER_CUT}. The steps: {}.", format_steps(&plan.steps));
-    }
-    let lines: Vec<String> = cuts.iter().map(|cut| line(plan, cut)).collect();
-    format!("Possible disk states after recovery. {}.", lines.join(". "))
+pub fn describe(snapshot: &Snapshot) -> String {
+    let steps: Vec<&str> = snapshot.plan.steps.iter().copied().map(step).collect();
+    let [pages, log, ..] = disk(&snapshot.plan, snapshot.disk);
+    let power = if snapshot.moment == Moment::Before { "is still on" } else { "fails" };
+    let recovered = (snapshot.moment == Moment::Recovered).then(|| format!(" Recovery: {}.", recovery(snapshot)));
+    format!(
+        "The steps: {}. The power {power} after “{}”. Pages on disk: {pages}. Log on disk: {log}.{} Balances: {}.",
+        steps.join(", "),
+        steps[snapshot.at],
+        recovered.unwrap_or_default(),
+        payment::format_sum(&snapshot.pages())
+    )
 }
 
-/// Returns the two guarantees, atomicity and durability, each with the first row that violates it, if any.
+/// Returns the two guarantees, atomicity and durability, each with the first power cut that violates it, if any.
 pub fn guarantees(plan: &Plan, cuts: &[CrashPoint]) -> [(&'static str, Option<String>); 2] {
     let has = |cut: &CrashPoint, result| cut.disks.iter().any(|disk| disk.recovery_result(plan) == result);
     let violation = |result| cuts.iter().find(|cut| has(cut, result)).map(|cut| line(plan, cut));
@@ -130,7 +213,10 @@ pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let disks = all_disks(cuts);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
     let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
-    format!("Distinct disk states: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.", disks.len())
+    format!(
+        "Distinct disk states over all power cuts: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
+        disks.len()
+    )
 }
 
 /// Returns a disk state's table row: its pages, its log, the pages after recovery and the result.
@@ -139,7 +225,8 @@ pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
         let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "new" } else { missing });
         blocks.collect::<Vec<_>>().join(" ")
     };
-    let log = format_blocks(Disk::has_logged, "–");
+    let is_empty = !(0..plan.n_pages).any(|page| disk.has_logged(page));
+    let log = if is_empty { "no records".to_owned() } else { format_blocks(Disk::has_logged, "missing") };
     let after = disk.recovered(plan).map(page).collect::<Vec<_>>().join(" ");
     let result = match disk.recovery_result(plan) {
         RecoveryResult::Old => "all old",
@@ -151,12 +238,12 @@ pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     [format_blocks(Disk::has_page, "old"), log, after, result.to_owned()]
 }
 
-/// Returns the symbol of a page after recovery.
-pub fn page(page: Page) -> &'static str {
+/// Names the contents of a page after recovery.
+fn page(page: Page) -> &'static str {
     match page {
         Page::Old => "old",
         Page::New => "new",
-        Page::Garbage => "?",
+        Page::Garbage => "garbage",
     }
 }
 

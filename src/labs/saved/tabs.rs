@@ -9,13 +9,15 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::SavedConfig;
-use super::{fingerprint, report, strings};
+use super::view_model::Snapshot;
+use super::{fingerprint, report, strings, theory};
 use crate::content::Inline;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::flashcard::ordering::sortable_list;
 use crate::ui::format::{self, fixed};
 use crate::ui::table::{head, row, table};
@@ -35,8 +37,6 @@ const N_CHANGES_MAX: u32 = 1_000_000;
 pub struct SavedTabProps {
     pub session: Session<SavedConfig>,
     pub cuts: Rc<Vec<CrashPoint>>,
-    /// Called with the index of the row that the user selects.
-    pub on_select: Callback<usize>,
     pub layout: LabLayout,
 }
 
@@ -46,9 +46,14 @@ static TABS: TabSet<SavedTabProps> = TabSet {
         goal_section(|props| if props.session.is_brought("order") { step_list(&props.session) } else { placeholder() }),
         section(Tab::Run, strings::GUARANTEES, |props| {
             let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.cuts));
-            panel("guarantees", strings::GUARANTEES, vec![list])
+            panel(
+                "guarantees",
+                strings::GUARANTEES,
+                vec![if props.cuts.is_empty() { paragraph(strings::NO_POWER_CUT) } else { list }],
+            )
         }),
         section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
+        section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(Tab::Theory))),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
@@ -75,24 +80,27 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
     let names: Vec<&[Inline]> = names.iter().map(Vec::as_slice).collect();
     let session = session.clone();
     let on_move = Callback::from(move |by: [usize; 2]| {
-        session.change(false, move |config| config.order = config.order.moved(by));
+        session.change(false, move |config| config.reorder(config.order.moved(by)));
     });
     html! { <div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">{ sortable_list(&names, &on_move) }</div> }
 }
 
-/// Renders a button for each row, and the disk states of the selected one.
+/// Renders a button for each power cut, and the disk states of the one in the picture.
 fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
-    let selected = usize::from(props.session.config.row).min(props.cuts.len().saturating_sub(1));
+    if props.cuts.is_empty() {
+        return panel("listed", strings::DISKS, vec![paragraph(strings::NO_POWER_CUT)]);
+    }
+    let selected = Snapshot::new(&props.session.config).at;
     let button = |(at, cut): (usize, &CrashPoint)| {
-        let on_select = props.on_select.clone();
-        let onclick = Callback::from(move |_: MouseEvent| on_select.emit(at));
+        let session = props.session.clone();
+        let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.move_cut(at)));
         html! {
             <li key={at}>
                 <button type="button" {onclick} aria-pressed={(at == selected).to_string()}>{ strings::line(plan, cut) }</button>
             </li>
         }
     };
-    let mut disks = props.cuts.get(selected).map(|cut| cut.disks.clone()).unwrap_or_default();
+    let mut disks = props.cuts[selected].disks.clone();
     disks.sort_by_key(|disk| std::cmp::Reverse(disk.recovery_result(plan)));
     let n_more = disks.len().saturating_sub(N_LISTED_MAX);
     let line = |disk| {
@@ -105,7 +113,9 @@ fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
         strings::DISKS,
         vec![
             hint(strings::DISKS_HINT),
-            html! { <ul class="presets">{ for props.cuts.iter().enumerate().map(button) }</ul> },
+            html! {
+                <ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for props.cuts.iter().enumerate().map(button) }</ul>
+            },
             table(strings::DISKS, &head(&strings::DISKS_HEAD), rows),
             if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },
             paragraph(strings::total(plan, &props.cuts)),
@@ -145,5 +155,5 @@ fn metrics_table(config: &SavedConfig) -> Html {
 
 fn settings_tab(session: &Session<SavedConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "checksum", "pages"]), tools])
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "pages", "cut"]), tools])
 }

@@ -1,23 +1,23 @@
-//! Page component of the crash recovery lab: the table of power cuts, with the story and controls beside it and the
-//! tabs below.
+//! Page component of the crash recovery lab: the picture, with the story and controls beside it and the tabs below.
 
-use faultline_model::storage::power_cut::{CrashPoint, Plan, Step};
-use web_sys::HtmlInputElement;
+use std::rc::Rc;
+
 use yew::prelude::*;
 
-use super::caption::caption;
-use super::settings::SavedConfig;
-use super::step_order::StepOrder;
-use super::svg::render;
+use super::caption::{caption, question};
+use super::settings::{MOMENTS, SavedConfig};
+use super::stage::use_stage;
+use super::step_order::{PROGRAMS, StepOrder};
 use super::tabs::{self, SavedTabProps};
+use super::view_model::Snapshot;
 use super::{cuts, fingerprint, strings};
-use crate::lab_kit::controls::{fields, wrapper_classes};
+use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
-use crate::viz::primitives::RowSelection;
+use crate::ui::term::with_emphasis;
+use crate::ui::widgets::{dynamic_text, select};
 
 lazy_view! { static LAZY_TABS: SavedTabProps = saved_tabs::saved_tabs(tabs::render_tabs); }
 
@@ -27,49 +27,25 @@ pub fn SavedLab() -> Html {
     let session = use_session::<SavedConfig>();
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
-    let inputs: (Plan, bool) = (config.plan(), config.has_cut);
-    let cuts = use_memo(inputs.clone(), |(plan, has_cut)| -> Vec<CrashPoint> { cuts(plan, *has_cut) });
-    // Animate the rows when they change, but not on the first render.
-    let run_id = fingerprint(&inputs.0, &cuts);
-    let initial_run = use_state(|| run_id.clone());
-    let on_select = {
-        let (session, open) = (session.clone(), layout.open_tab.clone());
-        Callback::from(move |row: usize| {
-            session.update_view_state(move |config| config.row = row as u8);
-            open.set(Some(Tab::Run));
-        })
-    };
-    let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
-    let is_asking = layout.is_asking();
-    let rows = (!cuts.is_empty() && !is_asking).then(|| RowSelection { selected, on_select: on_select.clone() });
-    let plan = &inputs.0;
-    let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), on_select, layout: layout.clone() };
-    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(plan, &cuts) };
-    let stage = html! {
-        <>
-            <div key={run_id.clone()} class={classes!("squared", (*initial_run != run_id).then_some("changed"))}>
-                { render(plan, &cuts, layout.viewport.is_narrow, rows.as_ref(), is_asking) }
-            </div>
-            <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
-        </>
-    };
-    // A goal that brings the whole list of steps does without these two shortcuts, which would solve it.
+    let snapshot = use_memo(config.clone(), Snapshot::new);
+    let cuts = Rc::new(cuts(&snapshot.plan, config.has_cut));
+    let picture = use_stage(&session, &snapshot, layout.viewport.is_narrow);
+    let caption = if layout.is_asking() { question(&snapshot) } else { caption(config, &snapshot) };
+    let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), layout: layout.clone() };
+    // The menu of programs would solve a goal, and the number of outcomes would answer a question.
     let controls = html! {
-        <>
-            <div class="fields" role="group" aria-label={strings::ORDER_LABEL} hidden={session.is_brought("order")}>
-                <div class={wrapper_classes(&session, "order")}>
-                    { order_checkbox(&session, strings::USE_LOG, plan.steps.contains(&Step::Log), StepOrder::with_log) }
-                    { order_checkbox(&session, strings::ACK_EARLY, config.order.acks_early(), StepOrder::with_ack) }
-                </div>
-            </div>
-            { fields(&session, "", &["cut"]) }
-        </>
+        <div class="saved-controls" hidden={layout.is_asking()}>
+            <div role="group" aria-label={strings::ORDER_LABEL} hidden={layout.mode.goal().is_some()}>{ program_menu(&session) }</div>
+            { basic_fields(&session, "", &["checksum"]) }
+            { moment_switch(&session) }
+            { outcome_button(&session, &snapshot) }
+        </div>
     };
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        fingerprint: Some(&|| run_id.clone()),
-        stage,
+        fingerprint: Some(&|| fingerprint(&snapshot.plan, &cuts)),
+        stage: html! { <>{ picture }<p class="stage-caption" role="status">{ with_emphasis(&caption) }</p></> },
         controls,
         below: tabs.render(&props),
         ..PageSlots::default()
@@ -77,17 +53,52 @@ pub fn SavedLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders a checkbox that rearranges the steps with `reorder`.
-fn order_checkbox(
-    session: &Session<SavedConfig>,
-    label: &'static str,
-    checked: bool,
-    reorder: fn(&StepOrder, bool) -> StepOrder,
-) -> Html {
+/// Renders the menu of standard orders. Each opens at its most instructive power cut.
+fn program_menu(session: &Session<SavedConfig>) -> Html {
+    let current = session.config.order.format();
+    let own = PROGRAMS.iter().all(|(order, _)| *order != current).then_some((current.as_str(), strings::OWN_ORDER));
+    let options = PROGRAMS.into_iter().chain(own).map(|(order, name)| (order.to_owned(), name.to_owned())).collect();
     let session = session.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let is_checked = event.target_unchecked_into::<HtmlInputElement>().checked();
-        session.change(false, move |config| config.order = reorder(&config.order, is_checked));
+    let on_select = Callback::from(move |text: String| {
+        let Ok(order) = StepOrder::parse(&text) else { return };
+        session.change(false, move |config| {
+            config.reorder(order);
+            config.cut_after = None;
+        });
     });
-    html! { <label class="field check"><input type="checkbox" {checked} {onchange} /><span>{ label }</span></label> }
+    select(strings::PROGRAM, options, &current, on_select)
+}
+
+fn moment_switch(session: &Session<SavedConfig>) -> Html {
+    let names: Vec<&str> = MOMENTS.iter().map(|(_, moment)| strings::moment(*moment)).collect();
+    let current = MOMENTS.iter().position(|(_, moment)| *moment == session.config.shown_moment());
+    let session = session.clone();
+    let on_choose = Callback::from(move |nth: usize| {
+        if Some(nth) != current {
+            session.change(false, move |config| config.set_moment(MOMENTS[nth].1));
+        }
+    });
+    html! {
+        <div class="moments" data-setting="moment">
+            <span aria-hidden="true">{ strings::MOMENT_LABEL }</span>
+            { switch(strings::MOMENT_LABEL, &names, current, Some(on_choose)) }
+        </div>
+    }
+}
+
+/// Renders the button that shows the next disk state that this power cut can leave.
+fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
+    let (session, n) = (session.clone(), snapshot.disks().len());
+    let onclick = (n > 1).then(|| {
+        Callback::from(move |_: MouseEvent| {
+            session.change(false, |config| config.arrived = Some(Snapshot::new(config).arrived_in_next_outcome()));
+        })
+    });
+    html! {
+        <div role="group" aria-label={strings::ARRIVED_LABEL}>
+            <button type="button" class="outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
+                { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
+            </button>
+        </div>
+    }
 }

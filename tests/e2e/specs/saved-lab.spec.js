@@ -1,34 +1,64 @@
-// The durability lab.
+// The write-ahead logging lab.
 import { openLab } from "../pages/lab.js";
 import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-test("the story drives the crash table, and its rows and steps work by keyboard", async ({ page }) => {
-  const lab = await openLab(page, "saved");
-  const { story, caption } = lab;
-  const tornWrite = lab.stage.getByRole("button", { name: "Power cut after “write the pages”: 6 of 8 torn" });
-  await story.follow("Cut the power");
-  await expect(lab.picture).toHaveAccessibleName(/failing after a different step/);
-  await expect(lab.picture).not.toContainText("torn");
-  await story.follow("Any mixture");
-  await expect(tornWrite).toBeVisible();
-  await lab.setting("Use a write-ahead log").check();
-  await expect(caption).toContainText("Every power cut is safe");
-  await story.follow("Acknowledge sooner");
-  await expect(caption).toContainText("it was acknowledged before it was on disk");
-  await story.follow("Acknowledge after the fsync");
-  await expect(lab.setting("Acknowledge before the fsync")).not.toBeChecked();
-  await expect(story.region).toContainText("Every acknowledged change survives");
+/** Drags a handle sideways by a number of steps, whose distance in the wide picture is 108 of its 688 units. */
+async function drag(lab, handle, steps) {
+  const [box, picture] = await Promise.all([handle.boundingBox(), lab.stage.locator("svg").boundingBox()]);
+  const [x, y] = [box.x + box.width / 2, box.y + box.height - 20];
+  await lab.page.mouse.move(x, y);
+  await lab.page.mouse.down();
+  await lab.page.mouse.move(x + (steps * 108 * picture.width) / 688, y, { steps: 4 });
+  await lab.page.mouse.up();
+}
 
-  await test.step("a row lists the possible disk states", async () => {
-    await lab.reopen("order=pages-forcepages-saved");
-    await lab.tabs.showAll();
-    await tornWrite.press("Enter");
-    await expect(lab.region("Disk states")).toContainText("torn");
-    await expect(lab.region("Disk states")).toContainText("Distinct disk states: 9.");
-    await expect(lab.verdicts.violated("Atomicity")).toHaveCount(1);
-  });
+test("the story is followed by hand, in the picture and with its controls", async ({ page }) => {
+  const lab = await openLab(page, "saved");
+  const { story, stage, caption } = lab;
+  const cut = stage.getByRole("slider", { name: "Power cut" });
+  await lab.button("Power cut").click();
+  await expect(story.choices).toHaveCount(3);
+  await expect(stage).not.toContainText(/can tear|arrived|too late|= \d/);
+  await story.follow("70, 100 or 130");
+  await expect(stage).toContainText("50 + 20 = 70");
+  await stage.getByRole("button", { name: "Ben’s page reached the disk" }).click();
+  await expect(stage).toContainText("50 + 50 = 100");
+  await expect(story.currentStep).toHaveText("3");
+
+  await page.getByRole("combobox", { name: "Program" }).selectOption("Write-ahead log");
+  await expect(caption).toContainText("redoes the log");
+  await story.goTo(5);
+  await drag(lab, cut, -3);
+  await expect(cut).toHaveAttribute("aria-valuetext", "after “write the log”: safe");
+  await lab.setting("Log entries have a checksum").uncheck();
+  await expect(story.currentStep).toHaveText("6");
+  await expect(cut).toHaveAttribute("aria-valuetext", "after “write the log”: can tear");
+
+  await story.follow("Say “Saved” too early");
+  await expect(caption).toContainText("violates durability");
+  await drag(lab, stage.getByRole("slider", { name: "Say “Saved”" }), 1);
+  await expect(story.verdict).toContainText("Goal reached");
+});
+
+test("the picture works by keyboard, and the tabs follow it", async ({ page }) => {
+  const lab = await openLab(page, "saved", "pages=2");
+  const fsync = lab.stage.getByRole("slider", { name: "fsync log" });
+  await fsync.focus();
+  for (const key of ["ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
+  await lab.expectParameter("order", "log-saved-pages-forcelog-forcepages-clear");
+  await expect(fsync).toBeFocused();
+  await lab.stage.getByRole("slider", { name: "Power cut" }).press("ArrowRight");
+  await lab.stage.getByRole("button", { name: "Ben’s page reached the disk" }).press("Enter");
+  await lab.expectParameter("row", "2");
+  await lab.expectParameter("arrived", "page2");
+  await expect(lab.stage).toContainText("80 + 50 = 130");
+  await lab.button(/^Next outcome/).click();
+  await lab.expectParameter("arrived", "log1-page2");
+  await lab.tabs.showAll();
+  await expect(lab.verdicts.violated("Atomicity")).toHaveCount(1);
+  await expect(lab.region("Disk states").getByRole("button", { pressed: true })).toContainText("write the pages");
 
   await test.step("a step moved past the end is left out and keeps the focus", async () => {
     await lab.reopen("checksum=on&order=log-forcelog-saved-pages");

@@ -1,0 +1,105 @@
+//! The picture with its input: dragging the power cut and the steps, and pressing the tags.
+
+use faultline_model::storage::power_cut::Block;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::geometry::Geometry;
+use super::settings::SavedConfig;
+use super::step_order::STEPS;
+use super::svg::Picture;
+use super::view_model::Snapshot;
+use crate::lab_kit::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::session::Session;
+use crate::viz::sketch::{self, arrow_step};
+
+const HANDLE: &str = "data-handle";
+
+/// A drag in progress.
+#[derive(Clone, Copy)]
+struct Drag {
+    handle: usize,
+    /// Whether it has changed the scene, and so has an undo step.
+    has_moved: bool,
+}
+
+/// Renders the picture. It takes no input while a question is open.
+#[hook]
+pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow: bool) -> Html {
+    let (surface, drag) = (use_drag_surface(), use_mut_ref(|| None::<Drag>));
+    let is_asking = session.mode().is_asking();
+    let on_pointer = {
+        let session = session.clone();
+        Callback::from(move |pointer: Pointer| {
+            let held = *drag.borrow();
+            drag.replace(follow(&session, &Geometry::new(is_narrow), held, &pointer));
+        })
+    };
+    let on_key = {
+        let session = session.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let (Some(handle), Some(by)) = (index_in(&event, HANDLE), arrow_step(&event)) else { return };
+            event.prevent_default();
+            session.change(false, move |config| {
+                move_handle(config, handle, position(config, handle).saturating_add_signed(by as isize));
+            });
+        })
+    };
+    let on_toggle = (!is_asking).then(|| {
+        let session = session.clone();
+        Callback::from(move |block: Block| {
+            session.change(false, move |config| {
+                config.arrived = Some(Snapshot::new(config).arrived_after_toggling(block))
+            });
+        })
+    });
+    let picture = Picture { snapshot, geometry: Geometry::new(is_narrow), is_asking, on_toggle }.render();
+    html! {
+        <div class="saved-stage" data-setting="order row arrived">
+            { surface.view(picture, sketch::size(is_narrow), on_pointer, on_key) }
+        </div>
+    }
+}
+
+/// Applies a pointer event, and returns the drag that is then in progress.
+fn follow(session: &Session<SavedConfig>, geometry: &Geometry, held: Option<Drag>, pointer: &Pointer) -> Option<Drag> {
+    let drag = match pointer.phase {
+        Phase::Down => grab(&pointer.event)?,
+        Phase::Move => held?,
+        Phase::Up | Phase::Cancel => return None,
+    };
+    let (handle, x) = (drag.handle, pointer.at[0]);
+    let to = if handle < STEPS.len() { geometry.step_at(x) } else { geometry.cut_at(x) };
+    if to.min(session.config.order.steps.len() - 1) == position(&session.config, handle) {
+        return Some(drag);
+    }
+    session.change(drag.has_moved, move |config| move_handle(config, handle, to));
+    Some(Drag { has_moved: true, ..drag })
+}
+
+/// Starts a drag if a handle is pressed. Otherwise the surface gives the pointer back, so that a tag gets its click.
+fn grab(event: &PointerEvent) -> Option<Drag> {
+    let handle = index_in(event, HANDLE);
+    if handle.is_none() {
+        let surface = event.target_dyn_into::<Element>()?.closest(".drag-surface").ok()??;
+        surface.release_pointer_capture(event.pointer_id()).ok()?;
+    }
+    Some(Drag { handle: handle?, has_moved: false })
+}
+
+/// Returns the index of a handle's step, or of the step that the power cut follows.
+fn position(config: &SavedConfig, handle: usize) -> usize {
+    match STEPS.get(handle) {
+        Some((_, step)) => config.order.position(*step).unwrap_or_default(),
+        None => Snapshot::new(config).at,
+    }
+}
+
+fn move_handle(config: &mut SavedConfig, handle: usize, to: usize) {
+    let to = to.min(config.order.steps.len() - 1);
+    match STEPS.get(handle) {
+        _ if to == position(config, handle) => {}
+        Some((_, step)) => config.reorder(config.order.with_step_at(*step, to)),
+        None => config.move_cut(to),
+    }
+}

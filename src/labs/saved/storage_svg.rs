@@ -1,0 +1,201 @@
+//! SVG of the memory above the disk. Each block falls from one to the other, past a tag that says whether it got there.
+
+use faultline_model::storage::power_cut::{Block, Page};
+use yew::prelude::*;
+
+use super::geometry::{BLOCK_HEIGHT, Column, Geometry, LEFT, TAG_SIZE};
+use super::payment::{accounts, format_balance};
+use super::settings::Moment;
+use super::strings;
+use super::svg::Picture;
+use super::view_model::{Flush, Snapshot, is_violation};
+use crate::ui::widgets::by_key;
+use crate::viz::primitives::{server_box, text};
+use crate::viz::sketch::{SMALL, Tone, arrow, chip, lines, pressable, rounded_rect, straight, stroke};
+
+/// The least width of a block that has room for larger type and longer words.
+const ROOMY: i32 = 52;
+
+impl Picture<'_> {
+    pub(super) fn storage(&self) -> Html {
+        let columns = self.geometry.columns(self.snapshot.plan.n_pages);
+        let (log, pages) = columns.split_at(usize::from(self.snapshot.plan.n_pages) + 1);
+        let heading = |file: &[Column], name: &'static str| {
+            let x = (file[0].x + file[file.len() - 1].x) / 2;
+            text("soft", [x, self.geometry.cached_y() - 25], SMALL, name)
+        };
+        let shown = columns.iter().enumerate().filter(|(_, column)| self.snapshot.has_log() || !column.block.is_log());
+        html! {
+            <g>
+                { self.devices() }
+                { heading(log, if self.snapshot.has_log() { strings::LOG } else { strings::NO_LOG }) }
+                { heading(pages, if pages.len() > 1 { strings::PAGES } else { strings::ONE_PAGE }) }
+                { by_key(shown.map(|(nth, column)| html! { <g key={nth}>{ self.column(column) }</g> })) }
+                if self.moment() == Moment::Recovered {
+                    { self.recovery(log, pages) }
+                }
+            </g>
+        }
+    }
+
+    /// Renders the memory and the disk, with their names.
+    fn devices(&self) -> Html {
+        let Geometry { is_narrow, width, memory, disk, .. } = self.geometry;
+        let (tone, state) =
+            if self.moment() == Moment::Before { (Tone::Ink, "page cache") } else { (Tone::Ghost, "wiped") };
+        let [memory_at, state_at, disk_at, note_at] = match is_narrow {
+            true => [[14, memory[0] + 17], [74, memory[0] + 17], [14, disk[0] + 108], [48, disk[0] + 108]],
+            false => [[14, memory[0] + 34], [14, memory[0] + 50], [14, disk[0] + 32], [14, disk[0] + 48]],
+        };
+        html! {
+            <>
+                { rounded_rect([LEFT, memory[0]], [width, memory[1]], 6, tone) }
+                <g class="server">{ server_box([LEFT + width / 2, disk[0] + disk[1] / 2], [width, disk[1]]) }</g>
+                { text("start", memory_at, 15, "Memory") }
+                { text("start soft", state_at, SMALL, state) }
+                { text("start", disk_at, 15, "Disk") }
+                { text("start soft", note_at, SMALL, "survives") }
+            </>
+        }
+    }
+
+    /// Renders a block in memory, its way down, and the block on the disk.
+    fn column(&self, column: &Column) -> Html {
+        let (block, flush) = (column.block, self.snapshot.flush(column.block));
+        let below = html! { <>{ for flush.map(|flush| self.fall(column, flush)) }{ self.stored(column) }</> };
+        let below = match (&self.on_toggle, flush) {
+            (Some(on_toggle), Some(flush @ (Flush::Arrived | Flush::Pending))) => {
+                let label = strings::block_arrived(self.snapshot, block);
+                pressable(label, Some(flush == Flush::Arrived), on_toggle.reform(move |()| block), below)
+            }
+            _ => below,
+        };
+        html! { <>{ self.cached(column) }{ below }</> }
+    }
+
+    /// Renders a block in the page cache. The pages are there from the start, and the log once it is written.
+    fn cached(&self, column: &Column) -> Html {
+        let cached = column.block.cached_after(self.snapshot.done());
+        if cached.is_none() && column.block.is_log() {
+            return Html::default();
+        }
+        let (is_new, y) = (cached == Some(true), self.geometry.cached_y());
+        let tone = if self.moment() == Moment::Before { tone(column.block, is_new) } else { Tone::Ghost };
+        block_chip(column, y, tone, &self.label(column, is_new))
+    }
+
+    /// Renders the arrow from the memory to the disk with its tag. It stops short if the block has not arrived.
+    fn fall(&self, &Column { x, tag_y, .. }: &Column, flush: Flush) -> Html {
+        let [top, bottom] = [self.geometry.cached_y() + 21, self.geometry.stored_y() - 21];
+        let whole_way = |class| arrow(class, straight([x, top], [x, bottom]), Tone::Pen);
+        let half_way = stroke("thin dashed", format!("M{x} {top}V{tag_y}"), Tone::Plain);
+        let (line, tone, word) = match flush {
+            _ if self.is_asking => (half_way, Tone::Plain, "?"),
+            Flush::Synced => (whole_way("thick"), Tone::Wash, "fsynced"),
+            Flush::Arrived => (whole_way("thin dashed"), Tone::Lit, "arrived"),
+            Flush::Pending if self.moment() == Moment::Before => (half_way, Tone::Lit, "not yet"),
+            Flush::Pending => (half_way, Tone::Lit, "too late"),
+        };
+        html! {
+            <g class={tone.class()}>
+                { line }
+                { rounded_rect([x - TAG_SIZE[0] / 2, tag_y - TAG_SIZE[1] / 2], TAG_SIZE, TAG_SIZE[1] / 2, tone) }
+                { lines("toned", [x, tag_y], SMALL, word) }
+            </g>
+        }
+    }
+
+    /// Renders a block on the disk.
+    fn stored(&self, column: &Column) -> Html {
+        let (block, y) = (column.block, self.geometry.stored_y());
+        let is_new = self.snapshot.disk.has(block);
+        match block.page() {
+            _ if self.is_asking && self.snapshot.flush(block).is_some() => block_chip(column, y, Tone::Ghost, "?"),
+            Some(page) if !block.is_log() && self.moment() == Moment::Recovered => self.recovered_page(column, page),
+            _ => block_chip(column, y, tone(block, is_new), &self.label(column, is_new)),
+        }
+    }
+
+    /// Renders a data page after recovery. If the redo has changed its balance, the old one is struck out.
+    fn recovered_page(&self, column: &Column, page: u8) -> Html {
+        let (contents, y) = (self.snapshot.pages()[usize::from(page)], self.geometry.stored_y());
+        let tone = match contents {
+            Page::New => Tone::Pen,
+            _ if is_violation(self.snapshot.result()) => Tone::Bad,
+            _ => Tone::Ink,
+        };
+        let is_repaired = contents == Page::New && !self.snapshot.disk.has_page(page);
+        let (&[account], true) = (&accounts(self.snapshot.plan.n_pages, page)[..], is_repaired) else {
+            return block_chip(column, y, tone, &self.page_label(page, contents));
+        };
+        let (size, x) = (font_size(column), column.x);
+        let [offset, baseline] = [size * 2 / 3, y + size * 17 / 20 + 1];
+        html! {
+            <g class={tone.class()}>
+                { block_chip(column, y, tone, &format!("{}\n", account.owner)) }
+                { text("toned struck", [x - offset, baseline], size, account.old.to_string()) }
+                { text("toned", [x + offset, baseline], size, account.new.to_string()) }
+            </g>
+        }
+    }
+
+    /// Returns what a block says, with or without its part of the change.
+    fn label(&self, column: &Column, is_new: bool) -> String {
+        let is_roomy = column.width >= ROOMY;
+        match column.block.page() {
+            Some(page) if !column.block.is_log() => self.page_label(page, if is_new { Page::New } else { Page::Old }),
+            _ if !is_new => if column.width < 40 { "–" } else { "empty" }.to_owned(),
+            None => "commit".to_owned(),
+            Some(page) => match accounts(self.snapshot.plan.n_pages, page)[..] {
+                [one] if is_roomy => format!("set {}\nto {}", one.owner, one.new),
+                [one] => format!("{}\n= {}", one.owner, one.new),
+                ref all => all.iter().map(|it| format!("{} = {}", it.owner, it.new)).collect::<Vec<_>>().join("\n"),
+            },
+        }
+    }
+
+    fn page_label(&self, page: u8, contents: Page) -> String {
+        let accounts = accounts(self.snapshot.plan.n_pages, page);
+        let separator = if accounts.len() > 1 { ' ' } else { '\n' };
+        let lines =
+            accounts.iter().map(|it| format!("{}{separator}{}", it.owner, format_balance(it.balance(contents))));
+        lines.collect::<Vec<_>>().join("\n")
+    }
+
+    /// Renders what recovery does: an arrow from each log record to its page, or the reason why it does nothing.
+    fn recovery(&self, log: &[Column], pages: &[Column]) -> Html {
+        let Snapshot { plan, disk, .. } = self.snapshot;
+        let (y, is_redone) = (self.geometry.stored_y() + 21, disk.is_redone(plan));
+        let redo = |(record, page): (&Column, &Column)| {
+            let curve = [[record.x, y], [record.x + 10, y + 31], [page.x - 10, y + 31], [page.x, y]];
+            arrow("", curve, if disk.has(record.block) { Tone::Pen } else { Tone::Bad })
+        };
+        let at = [(log[0].x + pages[pages.len() - 1].x) / 2, y + if is_redone { 40 } else { 26 }];
+        html! {
+            <g class="recovery">
+                { for log.iter().zip(pages).filter(|_| is_redone).map(redo) }
+                { text(if is_redone { "pen" } else { "soft" }, at, 13, strings::recovery(self.snapshot)) }
+            </g>
+        }
+    }
+}
+
+fn tone(block: Block, is_new: bool) -> Tone {
+    match is_new {
+        true => Tone::Pen,
+        false if block.is_log() => Tone::Ghost,
+        false => Tone::Ink,
+    }
+}
+
+fn font_size(column: &Column) -> i32 {
+    match column.width {
+        ..ROOMY => SMALL,
+        _ if column.block.is_log() => 13,
+        _ => 15,
+    }
+}
+
+fn block_chip(column: &Column, y: i32, tone: Tone, label: &str) -> Html {
+    chip([column.x, y], [column.width, BLOCK_HEIGHT], tone, font_size(column), label)
+}

@@ -3,7 +3,7 @@
 //!
 //! The verdicts involve neither time nor randomness. `settings` maps the configuration to the query string, `run`
 //! decodes the message with each code, `strings`, `caption` and `report` hold the text, and `challenge` checks
-//! goals. These modules are pure. `svg`, `crc_view`, `bits`, `view` and the lazy-loaded `tabs` are Yew.
+//! goals. These modules are pure. `svg`, `crc_view`, `bits`, `view` and the lazy-loaded `tabs` and `theory` are Yew.
 
 mod bits;
 mod caption;
@@ -15,6 +15,7 @@ mod settings;
 mod strings;
 mod svg;
 mod tabs;
+mod theory;
 mod view;
 
 use yew::{Html, html};
@@ -45,7 +46,7 @@ impl LabSpec for FlipsConfig {
     fn picture(&self, props: &StaticViewProps) -> Html {
         match self.is_long() {
             true => crc_view::render(self.length, props.viewport.is_narrow, false),
-            false => svg::render(self, &run::decode_all(self), props.viewport.is_narrow),
+            false => svg::render(self, &run::decode_all(self), props.viewport.is_narrow, false),
         }
     }
 

@@ -37,6 +37,11 @@ impl FlipsConfig {
         self.flips & !((1 << (8 * self.lost)) - 1)
     }
 
+    /// Returns the message with its flipped bits.
+    pub fn arriving(&self) -> u64 {
+        self.message ^ self.flips
+    }
+
     /// Returns whether the CRC-32 view replaces the eight-character message.
     pub fn is_long(&self) -> bool {
         self.length > N_BITS

@@ -13,9 +13,17 @@ pub const BITS: &str = "Bits of the message. The arrow keys move, and Enter flip
 pub const RESTORE: &str = "Undo all flips";
 pub const SENT: &str = "Sent";
 pub const ARRIVES: &str = "Arrived";
-pub const READS: &str = "Bank accepts";
-pub const FOOLED: &str = "Miss rate";
-pub const ASKS: &str = "resend";
+pub const ON_THE_WAY: &str = "Bits on the way";
+pub const SUM: &str = "sum of the characters";
+pub const ONES: &str = "number of ones";
+pub const CHECK_BITS: &str = "Check bits";
+pub const ANA_SENDS: &str = "Ana sends";
+pub const BANK_COMPUTES: &str = "Bank computes";
+/// Shown in place of check bits that cannot be recomputed, because characters are missing.
+pub const INCOMPLETE: &str = "cannot";
+/// The key to the ring in the wide and in the narrow picture.
+pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory flips to correct the message", "ECC flips this"];
+pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const PATTERNS: &str = "All error patterns";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits. A range \
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
@@ -25,7 +33,7 @@ pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC dete
     Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C.";
 pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
 pub const SETTINGS: &str = "Message and length";
-pub const GUARANTEES: &str = "Guarantees";
+pub const GUARANTEES: &str = "Each code’s verdict";
 pub const RESET: &str = "Start again";
 
 pub const MESSAGE_LABEL: &str = "Message";
@@ -43,6 +51,31 @@ pub fn code(code: Code) -> &'static str {
         Code::Hamming => "ECC memory",
         Code::ReedSolomon => "Reed–Solomon",
     }
+}
+
+/// Says in a few words how a code computes its check bits.
+pub fn recipe(code: Code) -> &'static str {
+    match code {
+        Code::Parity => "ones mod 2",
+        Code::Sum => "sum mod 256",
+        Code::Crc => "a remainder",
+        Code::Hamming => "8 parity bits",
+        Code::ReedSolomon => "4 check bytes",
+    }
+}
+
+/// Formats check bits: in decimal if they follow from a total in the picture, and otherwise in eight digits.
+pub fn check_bits(code: Code, check: u32) -> String {
+    match code {
+        Code::Parity | Code::Sum => check.to_string(),
+        Code::Hamming => format!("{check:08b}"),
+        Code::Crc | Code::ReedSolomon => format!("{check:08x}"),
+    }
+}
+
+/// Says what the bank does with the message.
+pub fn action(result: &CodeResult) -> String {
+    result.accepted.map_or_else(|| "asks Ana to resend".to_owned(), |text| format!("accepts “{}”", message(text)))
 }
 
 /// Names the outcome of decoding.
@@ -73,7 +106,7 @@ pub fn message(message: u64) -> String {
 
 /// Formats the received message, with an underscore for each lost character.
 pub fn arriving(config: &FlipsConfig) -> String {
-    let all = (config.message ^ config.flips).to_be_bytes().map(character);
+    let all = config.arriving().to_be_bytes().map(character);
     let n = (N_CHARACTERS - u32::from(config.lost)) as usize;
     let gaps = std::iter::repeat_n('_', usize::from(config.lost));
     all[..n].iter().copied().chain(gaps).collect::<String>().trim_end().to_owned()
@@ -96,11 +129,6 @@ pub fn bits(n: u32) -> String {
     pluralise_large(n.into(), "bit")
 }
 
-/// Returns the caption of the rates beside the verdicts.
-pub fn rates_caption(config: &FlipsConfig) -> String {
-    format!("Miss rate: over all {}-bit errors", config.arriving_flips().count_ones())
-}
-
 /// Prefixes a verdict with a symbol that shows whether it is correct.
 pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
     let sign = match outcome {
@@ -111,18 +139,19 @@ pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
     format!("{sign} {}", verdict(outcome))
 }
 
-/// Describes a code's verdict and the message that the receiver accepts.
+/// Describes a code's verdict, the message that the receiver accepts, and the comparison behind them.
 pub fn line(result: &CodeResult) -> String {
-    let accepted =
-        result.accepted.map_or_else(|| "asks Ana to resend".to_owned(), |text| format!("accepts “{}”", message(text)));
-    format!("{}: {}; the bank {accepted}", code(result.code), verdict(result.outcome))
+    let &CodeResult { code: used, sent_check, recomputed_check, outcome, .. } = result;
+    let recomputed = recomputed_check.map(|check| format!(", recomputed {}", check_bits(used, check)));
+    let comparison = format!("sent {}{}", check_bits(used, sent_check), recomputed.unwrap_or_default());
+    format!("{}: {}; the bank {} ({comparison})", code(used), verdict(outcome), action(result))
 }
 
 /// Describes the visualisation for screen readers.
 pub fn describe(config: &FlipsConfig, all: &[CodeResult]) -> String {
     let sent = message(config.message);
-    let lines = all.iter().map(line).collect::<Vec<_>>().join(". ");
-    format!("Ana sends “{sent}”, and “{}” arrives. {lines}.", arriving(config))
+    let lines = all.iter().map(|result| format!(" {}.", line(result))).collect::<String>();
+    format!("Ana sends “{sent}”, and “{}” arrives.{lines}", arriving(config))
 }
 
 /// Returns the captions of the CRC-32 view: its heading, the errors that are always detected, and the one that is

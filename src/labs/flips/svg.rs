@@ -1,225 +1,208 @@
-//! SVG of the message as one row of bits per character, next to each code's verdict.
-//!
-//! Flipped bits are solid. A correctly accepted message is a solid card, and a corrupt one that was accepted is
-//! outlined.
+//! SVG of the message as one row of bits per character, next to the comparison that the bank makes for each code.
 
-use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
-use faultline_model::maths::codes::Fraction;
+use faultline_model::error_codes::{CheckOutcome, Code, N_CHARACTERS};
 use yew::prelude::*;
 
-use super::run::CodeResult;
+use super::run::{CodeResult, bit_flipped_by_ecc, byte_sum};
 use super::settings::{FlipsConfig, mask};
 use super::strings;
 use crate::viz::primitives::text;
+use crate::viz::sketch::{self, SMALL, Tone, chip, rounded_rect, stroke};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
-    size: [i32; 2],
     /// Origin of the bit grid. `pitch` is the distance between bits. `style.css` overlays the buttons at the same
-    /// positions, as fractions of `size`.
+    /// positions, as fractions of the picture.
     bits: [i32; 2],
     pitch: [i32; 2],
-    /// X coordinates of the sent and the received characters.
+    /// X coordinates of the sent and the received characters. Their values are [`VALUE_OFFSET`] further right.
     characters: [i32; 2],
-    /// Left and right edge of the list of codes, and the y coordinate of its first row.
-    checks: [i32; 3],
-    check_pitch: i32,
-    /// Offset of a code's name within its row. `verdict` is the offset of its verdict.
-    name: [i32; 2],
-    verdict: [i32; 2],
-    /// X coordinate of the centre of the card that shows the accepted message.
-    card: i32,
-    card_size: [i32; 2],
-    /// Vertical offset of the bar below a code.
-    bar: i32,
-    /// Font sizes of headings and rates, names and cards, verdicts, and bits.
-    font_sizes: [i32; 4],
+    /// Baselines of the sum and of the number of ones.
+    totals: [i32; 2],
+    /// Left and right edge of the table of codes, and the top of its first row.
+    table: [i32; 3],
+    row_height: i32,
+    /// X coordinates of the centres of the sent and the recomputed check bits, and of the left edge of the verdict.
+    columns: [i32; 3],
+    /// Font size of names, verdicts and bits.
+    font_size: i32,
 }
+
+const VALUE_OFFSET: i32 = 24;
 
 const WIDE: Geometry = Geometry {
-    size: [900, 560],
-    bits: [63, 42],
-    pitch: [45, 63],
-    characters: [34, 450],
-    checks: [506, 884, 88],
-    check_pitch: 100,
-    name: [0, -10],
-    verdict: [0, 16],
-    card: 749,
-    card_size: [90, 38],
-    bar: 34,
-    font_sizes: [16, 18, 19, 20],
+    bits: [56, 26],
+    pitch: [25, 30],
+    characters: [14, 270],
+    totals: [286, 306],
+    table: [322, 682, 26],
+    row_height: 54,
+    columns: [448, 532, 574],
+    font_size: 13,
 };
 const NARROW: Geometry = Geometry {
-    size: [390, 384],
-    bits: [39, 22],
-    pitch: [39, 24],
-    characters: [19, 366],
-    checks: [8, 384, 246],
-    check_pitch: 26,
-    name: [0, 4],
-    verdict: [99, 4],
-    card: 269,
-    card_size: [70, 20],
-    bar: 13,
-    font_sizes: [13, 13, 13, 14],
+    bits: [59, 20],
+    pitch: [30, 24],
+    characters: [14, 314],
+    totals: [226, 241],
+    table: [4, 354, 266],
+    row_height: 32,
+    columns: [122, 206, 248],
+    font_size: SMALL,
 };
 
-/// Renders the message and the codes' results. Without results, each code shows a question mark.
-pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool) -> Html {
+/// Renders the message and each code's comparison. If `is_asking`, all that the bank computes is a question mark.
+pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let [width, height] = geometry.size;
-    html! {
-        <svg class="people-picture flips-picture" role="img" aria-label={strings::describe(config, results)}
-            viewBox={format!("0 0 {width} {height}")}>
-            { geometry.headings(config) }
+    let flipped_by_ecc = bit_flipped_by_ecc(config).filter(|_| !is_asking);
+    let content = html! {
+        <g class="flips-picture">
+            { geometry.headings() }
             { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
-            { for results.iter().enumerate().map(|(at, result)| geometry.code_row(result, at)) }
-            if results.is_empty() {
-                { geometry.hidden_rows() }
-            }
-        </svg>
-    }
-}
-
-fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
-    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
-    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
+            <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit, is_narrow)) }</g>
+            { geometry.totals(config, is_asking) }
+            { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, is_asking)) }
+        </g>
+    };
+    let description = strings::describe(config, if is_asking { &[] } else { results });
+    sketch::picture(sketch::size(is_narrow), description, false, content)
 }
 
 impl Geometry {
-    fn headings(&self, config: &FlipsConfig) -> Html {
-        let (size, above) = (self.font_sizes[0], self.bits[1] - self.font_sizes[0] / 2);
-        let [_, right, first] = self.checks;
-        let above_checks = first - self.check_pitch / 2 - if self.is_wide() { 0 } else { 4 };
-        let fooled = || {
-            html! {
-                <>
-                    { text("end soft", [right, above_checks], size, strings::FOOLED) }
-                    { text("end soft", [right, self.size[1] - 6], size, strings::rates_caption(config)) }
-                </>
-            }
-        };
+    fn headings(&self) -> Html {
+        let (above_bits, above_table) = (self.bits[1] - 7, self.table[2] - 7);
         html! {
             <>
-                { text("soft", [self.characters[0], above], size, strings::SENT) }
-                { text("soft", [self.characters[1], above], size, strings::ARRIVES) }
-                { text("soft", [self.card, above_checks], size, strings::READS) }
-                { if config.arriving_flips() == 0 { Html::default() } else { fooled() } }
+                { text("soft", [self.characters[0] + VALUE_OFFSET / 2, above_bits], SMALL, strings::SENT) }
+                { text("soft", [self.bits[0] + 4 * self.pitch[0], above_bits], SMALL, strings::ON_THE_WAY) }
+                { text("soft", [self.characters[1] + VALUE_OFFSET / 2, above_bits], SMALL, strings::ARRIVES) }
+                { text("start soft", [self.table[0], above_table], SMALL, strings::CHECK_BITS) }
+                { text("soft", [self.columns[0], above_table], SMALL, strings::ANA_SENDS) }
+                { text("soft", [self.columns[1], above_table], SMALL, strings::BANK_COMPUTES) }
             </>
         }
     }
 
-    fn is_wide(&self) -> bool {
-        self.size[0] > 600
+    /// Returns the centre of the bit with this number.
+    fn bit_centre(&self, number: u32) -> [i32; 2] {
+        let centre = |axis: usize, nth: u32| self.bits[axis] + self.pitch[axis] * nth as i32 + self.pitch[axis] / 2;
+        [centre(0, number % 8), centre(1, number / 8)]
+    }
+
+    fn bit_size(&self) -> [i32; 2] {
+        self.pitch.map(|pitch| pitch - 4)
     }
 
     /// Renders one row: the sent character, its bits and the received character.
     fn character(&self, config: &FlipsConfig, at: u32) -> Html {
-        let sent = config.message.to_be_bytes()[at as usize];
-        let arrives = (config.message ^ config.flips).to_be_bytes()[at as usize];
+        let [sent, arrived] = [config.message, config.arriving()].map(|message| message.to_be_bytes()[at as usize]);
         let is_lost = at + u32::from(config.lost) >= N_CHARACTERS;
-        let y = self.bits[1] + self.pitch[1] * at as i32 + self.pitch[1] / 2;
-        let size = self.font_sizes[2] + 4;
-        let (class, arriving) = match arrives {
-            _ if is_lost => ("bad", "?".to_owned()),
-            same if same == sent => ("", strings::letter(same)),
-            other => ("bad", strings::letter(other)),
-        };
-        let letter = |class, x, glyph| text(class, [x, y + size / 3], size, glyph);
-        html! {
-            <g key={at}>
-                { letter("", self.characters[0], strings::letter(sent)) }
-                { for (8 * at..8 * at + 8).map(|bit| self.bit(config, bit, y, is_lost)) }
-                { letter(class, self.characters[1], arriving) }
-            </g>
-        }
-    }
-
-    fn bit(&self, config: &FlipsConfig, number: u32, y: i32, is_lost: bool) -> Html {
-        let is_in = |bits: u64| bits & mask(number) != 0;
-        let (class, digit) = match is_in(config.message ^ config.flips) {
-            _ if is_lost => ("bit lost", ""),
-            true if is_in(config.flips) => ("bit flipped", "1"),
-            false if is_in(config.flips) => ("bit flipped", "0"),
-            true => ("bit one", "1"),
-            false => ("bit", "0"),
-        };
-        let [width, height] = [self.pitch[0] - 5, (self.pitch[1] - 5).min(self.pitch[0])];
-        let x = self.bits[0] + self.pitch[0] * (number % 8) as i32 + self.pitch[0] / 2;
-        let size = self.font_sizes[3];
-        html! {
-            <g key={number} {class}>
-                { rect("", [x - width / 2, y - height / 2], [width, height]) }
-                { text("", [x, y + size / 3 + 1], size, digit) }
-            </g>
-        }
-    }
-
-    /// Renders the codes' names without their results.
-    fn hidden_rows(&self) -> Html {
-        let ([left, _, first], [dx, dy], size) = (self.checks, self.name, self.font_sizes[1]);
-        let row = |(at, code): (i32, Code)| {
-            let y = first + self.check_pitch * at;
-            html! {
-                <g key={at}>
-                    { text("start", [left + dx, y + dy], size, strings::code(code)) }
-                    { text("soft", [self.card, y + dy], size, "?") }
-                </g>
-            }
-        };
-        html! { <g>{ for (0..).zip(CODES).map(row) }</g> }
-    }
-
-    /// Renders a code's verdict, the accepted message and the rate of undetected errors.
-    fn code_row(&self, result: &CodeResult, at: usize) -> Html {
-        let [left, right, first] = self.checks;
-        let y = first + self.check_pitch * at as i32;
-        let [heads, names, verdicts, _] = self.font_sizes;
-        let class = match result.outcome {
-            CheckOutcome::Unchanged | CheckOutcome::Repaired => "start good",
-            CheckOutcome::Noticed => "start",
-            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start bad",
-        };
-        let position = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
-        let fooled = result.rates.map(|rates| {
-            let share = match rates.fooled {
-                Fraction::Exact(share) => share,
-                Fraction::Sampled(sample) => sample.value().up,
-            };
-            let length = (f64::from(right - left) * share) as i32;
+        let y = self.bit_centre(8 * at)[1] + 5;
+        let with_value = |x, byte: Option<u8>| {
+            let (class, value_class) = if byte == Some(sent) { ("", "soft") } else { ("red", "red") };
             html! {
                 <>
-                    { text("end", [right, y + names / 3], heads, strings::rate(rates.fooled)) }
-                    { rect("fooled", [left, y + self.bar - 1], [length, if self.is_wide() { 5 } else { 3 }]) }
+                    { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), strings::letter)) }
+                    { text(value_class, [x + VALUE_OFFSET, y], SMALL, byte.map(|byte| byte.to_string()).unwrap_or_default()) }
                 </>
             }
-        });
+        };
         html! {
-            <g key={at}>
-                { text("start", position(self.name), names, strings::code(result.code)) }
-                { text(class, position(self.verdict), verdicts, strings::verdict_with_symbol(result.outcome)) }
-                { self.card(result, y) }
-                <path class="track" d={format!("M{left} {}H{right}", y + self.bar)} />
-                { fooled.unwrap_or_default() }
+            <g>
+                { with_value(self.characters[0], Some(sent)) }
+                { for (8 * at..8 * at + 8).map(|bit| self.bit(config, bit, is_lost)) }
+                { with_value(self.characters[1], (!is_lost).then_some(arrived)) }
             </g>
         }
     }
 
-    /// Renders the message that the receiver accepts, or its request to resend.
-    fn card(&self, result: &CodeResult, y: i32) -> Html {
-        let [width, height] = self.card_size;
-        let (class, verdict) = match result.accepted {
-            None => ("asks", strings::ASKS.to_owned()),
-            Some(message) if result.outcome.is_silent_corruption() => ("wrong", strings::message(message)),
-            Some(message) => ("value", strings::message(message)),
+    fn bit(&self, config: &FlipsConfig, number: u32, is_lost: bool) -> Html {
+        let [is_one, is_flipped] = [config.arriving(), config.flips].map(|bits| bits & mask(number) != 0);
+        let digit = if is_one { "1" } else { "0" };
+        let (tone, digit) = match () {
+            () if is_lost => (Tone::Ghost, ""),
+            () if is_flipped => (Tone::Red, digit),
+            () if is_one => (Tone::Wash, digit),
+            () => (Tone::Paper, digit),
         };
-        let size = self.font_sizes[if result.accepted.is_some() { 1 } else { 0 }];
+        chip(self.bit_centre(number), self.bit_size(), tone, self.font_size + 1, digit)
+    }
+
+    /// Renders a ring around the bit that ECC memory flips, and its key.
+    fn ecc_mark(&self, number: u32, is_narrow: bool) -> Html {
+        let ring = |[x, y]: [i32; 2], [width, height]: [i32; 2]| {
+            html! { <g class="ecc-ring">{ rounded_rect([x - width / 2, y - height / 2], [width, height], 6, Tone::Ink) }</g> }
+        };
+        let [x, y] = if is_narrow { [self.columns[2] + 12, self.table[2] - 11] } else { [self.table[0] + 6, 308] };
         html! {
-            <g {class}>
-                { rect("", [self.card - width / 2, y - height / 2], [width, height]) }
-                { text("", [self.card, y + size / 3], size, verdict) }
+            <>
+                { ring(self.bit_centre(number), self.bit_size().map(|side| side + 6)) }
+                { ring([x, y], [12, 12]) }
+                { text("start soft", [x + 11, y + 4], SMALL, strings::ECC_KEY[usize::from(is_narrow)]) }
+            </>
+        }
+    }
+
+    /// Renders the two totals from which the checksum and the parity bit follow, as sent and as they arrive.
+    fn totals(&self, config: &FlipsConfig, is_asking: bool) -> Html {
+        let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
+        let [left, right] = self.characters.map(|x| x + VALUE_OFFSET);
+        let line = |name: &'static str, y: i32, total: fn(u64) -> u32| {
+            let (sent, arrived) = (total(config.message), arrived.map(total));
+            let class = if arrived.is_some_and(|arrived| arrived != sent) { "red" } else { "" };
+            html! {
+                <>
+                    { text("", [left, y], self.font_size, sent.to_string()) }
+                    { text("soft", [self.bits[0] + 4 * self.pitch[0], y], SMALL, name) }
+                    { text(class, [right, y], self.font_size, arrived.map_or_else(|| "?".to_owned(), |it| it.to_string())) }
+                </>
+            }
+        };
+        let rules = format!("M{} {y}h28M{} {y}h28", left - 14, right - 14, y = self.totals[0] - self.font_size - 1);
+        html! {
+            <>
+                { stroke("thin", rules, Tone::Ink) }
+                { line(strings::SUM, self.totals[0], byte_sum) }
+                { line(strings::ONES, self.totals[1], u64::count_ones) }
+            </>
+        }
+    }
+
+    /// Renders a code's check bits as sent and as recomputed, and what the bank concludes.
+    fn code_row(&self, result: &CodeResult, row: i32, is_asking: bool) -> Html {
+        let ([left, right, first], [sent_x, recomputed_x, verdict_x]) = (self.table, self.columns);
+        let (top, code) = (first + self.row_height * row, result.code);
+        let y = top + self.row_height / 2;
+        let (tone, sign, recomputed) = match result.recomputed_check {
+            _ if is_asking => (Tone::Ghost, "", "?".to_owned()),
+            None => (Tone::Ghost, "", strings::INCOMPLETE.to_owned()),
+            Some(check) if check == result.sent_check => (Tone::Wash, "=", strings::check_bits(code, check)),
+            Some(check) => (Tone::Lit, "≠", strings::check_bits(code, check)),
+        };
+        let (class, verdict, action) = match result.outcome {
+            _ if is_asking => ("start soft", "?".to_owned(), String::new()),
+            outcome => (verdict_class(outcome), strings::verdict_with_symbol(outcome), strings::action(result)),
+        };
+        let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };
+        html! {
+            <g>
+                { stroke("thin", format!("M{left} {top}H{right}"), Tone::Paper) }
+                { text("start", [left, y - 2], self.font_size, strings::code(code)) }
+                { text("start soft", [left, y + SMALL], SMALL, strings::recipe(code)) }
+                { chip([sent_x, y], [68, 24], Tone::Wash, font_size, &strings::check_bits(code, result.sent_check)) }
+                { text("", [(sent_x + recomputed_x) / 2, y + 5], 16, sign) }
+                { chip([recomputed_x, y], [68, 24], tone, if sign.is_empty() { SMALL } else { font_size }, &recomputed) }
+                { text(class, [verdict_x, y - 2], self.font_size, verdict) }
+                { text(class, [verdict_x, y + SMALL], SMALL, action) }
             </g>
         }
+    }
+}
+
+fn verdict_class(outcome: CheckOutcome) -> &'static str {
+    match outcome {
+        CheckOutcome::Unchanged | CheckOutcome::Repaired => "start pen",
+        CheckOutcome::Noticed => "start",
+        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start red",
     }
 }

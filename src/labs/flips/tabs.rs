@@ -7,14 +7,15 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::run::{CodeResult, ERROR_WEIGHTS, fingerprint, max_protected_lengths};
 use super::settings::FlipsConfig;
-use super::{report, strings};
+use super::{report, strings, theory};
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -26,9 +27,10 @@ pub struct FlipsTabProps {
 
 static TABS: TabSet<FlipsTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.results)),
         section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
-        section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.results)),
+        section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.session.config, &props.results)),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
@@ -42,7 +44,11 @@ pub fn render_tabs(props: &FlipsTabProps) -> Html {
 }
 
 /// Lists each code's outcome, and marks those that accept a corrupt message.
-fn guarantees_tab(all: &[CodeResult]) -> Html {
+fn guarantees_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
+    if config.is_long() {
+        let [heading, detected, missed] = strings::crc_captions(config.length);
+        return panel("guarantees", strings::GUARANTEES, vec![paragraph(format!("{heading}. {detected} {missed}"))]);
+    }
     let verdict = |result: &CodeResult| {
         let (class, sign) = if result.outcome.is_silent_corruption() { ("broken", "✗") } else { ("holds", "✓") };
         html! {
@@ -62,10 +68,14 @@ fn patterns_tab(all: &[CodeResult]) -> Html {
         row(strings::code(result.code), cells.collect())
     };
     let rows = all.iter().map(line).collect();
+    let has_rates = all.iter().any(|result| result.rates.is_some());
     panel(
         "ways",
         strings::PATTERNS,
-        vec![hint(strings::PATTERNS_HINT), table(strings::PATTERNS, &head(&strings::PATTERNS_HEAD), rows)],
+        vec![
+            hint(if has_rates { strings::PATTERNS_HINT } else { strings::NO_PATTERNS }),
+            table(strings::PATTERNS, &head(&strings::PATTERNS_HEAD), rows),
+        ],
     )
 }
 

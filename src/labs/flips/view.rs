@@ -28,15 +28,19 @@ pub fn FlipsLab() -> Html {
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let is_asking = layout.is_asking();
     let caption = if is_asking { question(config) } else { caption(config, &results) };
-    let shown = if is_asking { &[] } else { &results[..] };
+    let is_narrow = layout.viewport.is_narrow;
     let svg = if config.is_long() {
-        crc_view::render(config.length, layout.viewport.is_narrow, is_asking)
+        crc_view::render(config.length, is_narrow, is_asking)
     } else {
-        html! { <>{ render(config, shown, layout.viewport.is_narrow) }<Bits session={session.clone()} /></> }
+        html! {
+            <div class={classes!("with-bits", is_narrow.then_some("upright"))}>
+                { render(config, &results, is_narrow, is_asking) }<Bits session={session.clone()} />
+            </div>
+        }
     };
     let stage = html! {
         <>
-            <div class="squared"><div class="with-bits">{ svg }</div></div>
+            <div class="squared">{ svg }</div>
             <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
         </>
     };

@@ -9,11 +9,13 @@ test("the story drives the picture, and bits are flipped by pointer and by keybo
   const { picture } = lab;
   const firstBit = lab.button("Bit 1 of character 1, “P”");
   await expect(picture).toHaveAccessibleName(/“Pay \$900” arrives/);
+  await expect(picture).toContainText("255≠7");
   await lab.story.follow("Flip two bits");
   await expect(picture).toHaveAccessibleName(/“Pay \$010” arrives/);
-  await expect(picture).not.toContainText("missed");
+  await expect(picture).not.toContainText(/missed|=|≠/);
   await lab.story.follow("No");
   await expect(picture).toHaveAccessibleName(/Checksum: missed the error; the bank accepts “Pay \$010”/);
+  await expect(picture).toContainText("255=255");
   await lab.story.follow("Flip three bits");
   await expect(picture).toHaveAccessibleName(/ECC memory: miscorrected/);
   await lab.story.follow("Flip ten bits close together");

@@ -1,0 +1,69 @@
+//! The main idea of the error-codes lab, with a figure of one checksum on its way to the bank.
+
+use faultline_model::error_codes::Code;
+use yew::prelude::*;
+
+use super::settings::{FlipsConfig, mask};
+use super::strings;
+use crate::lab_kit::theory::{self, Chapter};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, straight};
+
+const TITLE: &str = "Compute it twice, and compare";
+const PARAGRAPHS: [&str; 3] = [
+    "The sender computes *check bits* from the message, and sends both. The receiver computes them again from what \
+     arrived. If the two differ, it has detected an error.",
+    "There are fewer check bits than message bits, so many messages share the same check bits. An error that turns one \
+     of these messages into another is missed.",
+    "A code’s *Hamming distance* d is the fewest flips that it can miss. The code detects up to d − 1 flips. Or it \
+     [corrects](term:error-correcting-code) fewer than d / 2, by choosing the nearest valid message.",
+];
+const NOTE: &str = "A parity bit and this checksum have d = 2. ECC memory has d = 4. Reed–Solomon has d = 5 here, counted in \
+    characters.";
+/// The bit whose flip turns $100 into $900.
+const FLIPPED_BIT: u32 = 44;
+
+pub fn main_idea(is_narrow: bool) -> Html {
+    let paragraphs = PARAGRAPHS.map(str::to_owned).to_vec();
+    theory::main_idea(Chapter { part: "", title: TITLE, paragraphs, figure: figure(is_narrow), note: html! { NOTE } })
+}
+
+fn figure(is_narrow: bool) -> Html {
+    let config = FlipsConfig { flips: mask(FLIPPED_BIT), ..FlipsConfig::default() };
+    let [sent, arrived] = [config.message, config.arriving()].map(strings::message);
+    let [sent_check, recomputed] = [config.message, config.arriving()].map(|it| Code::Sum.check(it).to_string());
+    let (width, font_size) = if is_narrow { (320, SMALL) } else { (520, 14) };
+    let [ana, bank] = [50, width - 66];
+    let compute = |x| {
+        html! {
+            <>
+                { arrow("", straight([x, 66], [x, 122]), Tone::Ink) }
+                { text("haloed soft", [x, 96], font_size, strings::recipe(Code::Sum)) }
+            </>
+        }
+    };
+    let content = html! {
+        <>
+            { text("", [ana, 18], 15, "Ana") }
+            { text("", [bank, 18], 15, "The bank") }
+            { chip([ana, 46], [88, 34], Tone::Ink, 15, &sent) }
+            { arrow("", straight([ana + 48, 46], [bank - 48, 46]), Tone::Bad) }
+            { text("red", [(ana + bank) / 2, 38], font_size, "one bit flips") }
+            { chip([bank, 46], [88, 34], Tone::Bad, 15, &arrived) }
+            { compute(ana) }
+            { compute(bank) }
+            { chip([ana, 140], [48, 30], Tone::Wash, 15, &sent_check) }
+            { arrow("", straight([ana + 28, 140], [bank - 98, 140]), Tone::Pen) }
+            { text("pen", [(ana + bank - 70) / 2, 132], font_size, "sent too") }
+            { chip([bank - 70, 140], [48, 30], Tone::Wash, 15, &sent_check) }
+            { text("", [bank - 35, 146], 17, "≠") }
+            { chip([bank, 140], [48, 30], Tone::Lit, 15, &recomputed) }
+            { text("", [bank - 35, 176], font_size, "They differ: error detected") }
+        </>
+    };
+    let description = format!(
+        "Ana sends “{sent}” with its checksum, {sent_check}. One bit flips, and “{arrived}” arrives. The bank computes \
+         {recomputed}, which differs, so it detects the error."
+    );
+    sketch::picture([width, 186], description, false, content)
+}

@@ -194,7 +194,7 @@ mod codes_reed_solomon {
 
 mod commit {
     use faultline_model::commit::{
-        CommitRun, DecisionStore, Fate, InDoubtPolicy, Keeper, Participant, Plan, Run, STEPS, Silence, Step, TxnState,
+        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan, Resolution, Run, STEPS, Silence, Step, TxnState, Verdict,
         run, table,
     };
 }
@@ -909,7 +909,7 @@ mod trace {
 
 mod two_phase_commit {
     use faultline_model::two_phase_commit::{
-        CommitRun, DecisionStore, Fate, InDoubtPolicy, Keeper, Participant, Plan, Run, STEPS, Silence, Step, TxnState,
+        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan, Resolution, Run, STEPS, Silence, Step, TxnState, Verdict,
         run, table,
     };
 }

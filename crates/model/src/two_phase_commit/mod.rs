@@ -14,9 +14,14 @@
 //! on a majority of several servers. Another of those servers then completes the transaction, as in Paxos Commit (Gray
 //! and Lamport, *Consensus on Transaction Commit*, 2006), at the cost of one more message delay.
 //!
-//! Not modelled: participant crashes, and coordinator recovery, in which the coordinator reads its log and sends the
-//! decision to blocked participants. For the number of transactions that a crash blocks, see
+//! An [`Execution`] has the messages of one run, and can go on to the coordinator's recovery.
+//!
+//! Not modelled: participant crashes and lost messages. For the number of transactions that a crash blocks, see
 //! [`maths::commit`](crate::maths::commit).
+
+mod execution;
+
+pub use execution::{CommitEvent, Decision, Execution, Resolution, Verdict};
 
 /// Storage for the votes and the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,6 +63,13 @@ pub struct Plan {
 pub enum Participant {
     A,
     B,
+}
+
+impl Participant {
+    /// Returns the other participant.
+    pub fn peer(self) -> Participant {
+        if self == A { B } else { A }
+    }
 }
 
 pub use crate::deprecated::in_two_phase_commit::*;

@@ -18,9 +18,12 @@ fn urls_open_the_state_that_they_name() {
         ("", "step=1&crash=off"),
         ("utm_source=moodle", "step=1&crash=off"),
         ("step=4", "step=4&silence=abort"),
-        ("step=99", "step=5&keeper=majority"),
-        ("step=summary", "step=summary&keeper=majority"),
-        ("step=3&guess=2", "step=3&guess=2&scene=default"),
+        ("step=99", "step=7&point=tell-a&keeper=majority&silence=ask"),
+        ("step=summary", "step=summary&point=tell-a&keeper=majority&silence=ask"),
+        ("step=2&guess=2", "step=2&guess=2&point=tell-a"),
+        // Links to the steps of an earlier story keep their runs.
+        ("step=3&guess=2&scene=default", "step=3&scene=default"),
+        ("step=5&keeper=majority", "step=5&keeper=majority"),
         // The scene of step 4, but no step is named.
         ("silence=abort", "silence=abort"),
         ("scene=default", "scene=default"),
@@ -41,7 +44,7 @@ fn urls_open_the_state_that_they_name() {
 #[test]
 fn a_wrong_name_is_reported_and_the_rest_is_used() {
     for (query, key) in
-        [("challenge=nope", "challenge"), ("step=0", "step"), ("mode=x", "mode"), ("step=3&guess=9", "guess")]
+        [("challenge=nope", "challenge"), ("step=0", "step"), ("mode=x", "mode"), ("step=2&guess=9", "guess")]
     {
         let state: Commit = open(query);
         assert_eq!(state.warnings.iter().map(|warning| warning.key.as_str()).collect::<Vec<_>>(), [key], "{query}");
@@ -59,7 +62,7 @@ fn a_lecturers_question_hides_its_outcome_until_it_is_shown() {
 
 #[test]
 fn a_step_is_advanced_taken_over_and_resumed_by_hand() {
-    let third: Commit = open("step=3");
+    let third: Commit = open("step=3&scene=default");
     assert_eq!(set(&third, "silence", "abort").to_query(), "step=4&silence=abort");
     let own = set(&third, "silence", "ask");
     assert!(matches!(own.mode(), Mode::Story { index: 2, phase: Phase::TakenOver, .. }));

@@ -5,7 +5,7 @@ use super::page::{Page, offered_values, open, press};
 use crate::content::{self, strip_terms};
 use crate::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, scene};
 use crate::lab_kit::setting::Config;
-use crate::labs::{availability, cap, quorum};
+use crate::labs::{availability, cap, commit, quorum};
 use crate::viz::cluster::actions::UserActionKind;
 use faultline_model::tick::Tick;
 
@@ -53,6 +53,7 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<quorum::Spec>();
     check::<cap::Spec>();
     check::<availability::Spec>();
+    check::<commit::Spec>();
 }
 
 fn slide(state: &PageState<quorum::Spec>, key: &'static str, value: &str) -> PageState<quorum::Spec> {

@@ -86,6 +86,22 @@ const CLAIMS: &[Claim] = &[
         lines: &["Data centre 2, write: 2 ms; with one leader: 103 ms"],
     },
     Claim {
+        statement: "banks that both abort on a timeout can contradict the coordinator's log",
+        lab: "commit",
+        query: "point=tell-a&silence=abort",
+        lines: &["The coordinator logs “commit”.", "Crash before tell A: neither", "Both banks follow the log: broken"],
+    },
+    Claim {
+        statement: "a restarted coordinator aborts unless it has logged commit, and the banks wait either way",
+        lab: "commit",
+        query: "keeper=restart",
+        lines: &[
+            "Crash before decide: neither, after waiting",
+            "Crash before tell B: both, after waiting",
+            "Nobody waits: broken",
+        ],
+    },
+    Claim {
         statement: "key ranges overload one server, hashing spreads the data, and random placement reads from all",
         lab: "placement",
         query: "",

@@ -194,8 +194,8 @@ mod codes_reed_solomon {
 
 mod commit {
     use faultline_model::commit::{
-        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan, Resolution, Run, STEPS, Silence, Step, TxnState, Verdict,
-        run, table,
+        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan,
+        Resolution, Run, STEPS, Silence, Step, TxnState, Verdict, run, table,
     };
 }
 
@@ -909,8 +909,8 @@ mod trace {
 
 mod two_phase_commit {
     use faultline_model::two_phase_commit::{
-        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan, Resolution, Run, STEPS, Silence, Step, TxnState, Verdict,
-        run, table,
+        CommitEvent, CommitRun, Decision, DecisionStore, Execution, Fate, InDoubtPolicy, Keeper, Participant, Plan,
+        Resolution, Run, STEPS, Silence, Step, TxnState, Verdict, run, table,
     };
 }
 

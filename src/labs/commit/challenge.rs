@@ -2,26 +2,29 @@
 
 use faultline_model::two_phase_commit::{CommitRun, DecisionStore, table};
 
-use super::settings::CommitConfig;
+use super::settings::{CRASH_POINTS, CommitConfig};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::parse_choice;
 
-/// Evaluates one challenge condition over all crash points. Returns `None` if its name is unknown or its value is
-/// invalid.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
+    // The table ignores a restart, which ends a wait but does not prevent it.
     let runs = table(&config.plan);
     let (label, is_met) = match name {
         "waiting_max" => {
             let max = value.parse().ok()?;
             (strings::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
         }
-        "crash" => (strings::GOAL_CRASH.to_owned(), config.has_crash),
+        "crash" => (strings::CRASH_LABEL.to_owned(), config.has_crash),
         "together" => (strings::ATOMICITY.to_owned(), runs.iter().all(CommitRun::is_atomic)),
-        "half" => (strings::goal_not_atomic(), !runs.iter().all(CommitRun::is_atomic)),
-        "alone" => {
-            let store = DecisionStore::Coordinator;
-            (strings::goal_decision_store(strings::decision_store(store)), config.plan.keeper == store)
+        "half" => (strings::GOAL_NOT_ATOMIC.to_owned(), !runs.iter().all(CommitRun::is_atomic)),
+        "half_here" => (strings::GOAL_NOT_ATOMIC_HERE.to_owned(), !config.execute(config.crash()).result().is_atomic()),
+        "crash_point" => {
+            let crash = parse_choice(value, CRASH_POINTS).ok()?;
+            (strings::crash_point(crash), config.crash() == crash)
         }
+        "alone" => (strings::GOAL_ALONE.to_owned(), config.plan.keeper == DecisionStore::Coordinator),
         _ => return None,
     };
     Some(Condition { text: label, is_met })

@@ -2,27 +2,31 @@
 //! shows that in-doubt participants block, that heuristic decisions break atomicity, and that replicating the decision
 //! avoids both.
 //!
-//! The lab uses no randomness. It tries a coordinator crash before each protocol step and shows one row per crash
-//! point. `settings` maps the configuration to the query string, `strings`, `caption` and `report` hold the text, and
-//! `challenge` checks goals. `svg`, `view` and the lazy-loaded `tabs` are Yew.
+//! The lab uses no randomness. It draws the run for one crash point as a space-time diagram, beside the verdicts of all
+//! of them. `settings` maps the configuration to the query string, `view_model` decides what is shown, `strings`,
+//! `caption` and `report` hold the text, and `challenge` checks goals. `diagram`, `svg`, `view` and the lazy-loaded `tabs`
+//! are Yew.
 
 mod caption;
 mod challenge;
+mod diagram;
 mod report;
 mod settings;
 mod strings;
 mod svg;
 mod tabs;
 mod view;
+mod view_model;
 
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::two_phase_commit::{CommitRun, table};
+use faultline_model::two_phase_commit::Execution;
 use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
 use settings::CommitConfig;
+use view_model::{PictureVm, Reveal};
 
 const LAB: Lab = content::rows::COMMIT;
 
@@ -31,6 +35,7 @@ pub(crate) type Spec = CommitConfig;
 impl LabSpec for CommitConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         ("beside", strings::CONTROLS),
+        ("happened", strings::EVENT_LOG),
         ("rules", strings::RULES),
         ("chances", strings::BLOCKING),
         labs::PREDICTIONS,
@@ -43,7 +48,7 @@ impl LabSpec for CommitConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        svg::render(&self.plan, &runs(self), props.viewport.is_narrow, false)
+        svg::render(&PictureVm::new(self, Reveal::Everything), props.viewport.is_narrow, None)
     }
 
     fn summary(&self) -> RunSummary {
@@ -52,9 +57,10 @@ impl LabSpec for CommitConfig {
     }
 }
 
-/// Returns one run per crash point, or only the crash-free run if crashes are disabled.
-fn runs(config: &CommitConfig) -> Vec<CommitRun> {
-    let mut runs = table(&config.plan);
+/// Returns the run without a crash and, unless crashes are disabled, one for each crash point.
+fn runs(config: &CommitConfig) -> Vec<Execution> {
+    let mut runs = config.execute_all();
+    runs.rotate_right(1);
     if !config.has_crash {
         runs.truncate(1);
     }
@@ -62,9 +68,9 @@ fn runs(config: &CommitConfig) -> Vec<CommitRun> {
 }
 
 /// Returns a short hash of both participants' final states in all runs.
-fn fingerprint(runs: &[CommitRun]) -> String {
+fn fingerprint(runs: &[Execution]) -> String {
     let mut hash = Fnv1a::default();
-    for state in runs.iter().flat_map(|run| run.fates) {
+    for state in runs.iter().flat_map(|run| run.result().fates) {
         hash.word(state as u64);
     }
     base32_id(hash.finalize())

@@ -1,16 +1,16 @@
 //! Plain-text report of the two-phase commit lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::two_phase_commit::{CommitRun, DecisionStore, STEPS, Step, TxnState};
+use faultline_model::two_phase_commit::{DecisionStore, Execution, STEPS, Step, TxnState};
 
 use super::settings::CommitConfig;
-use super::strings::{guarantees, in_doubt_closed_forms, letter};
+use super::strings::{event, guarantees, in_doubt_closed_forms, letter};
 
-const GUARANTEES: [&str; 2] = ["Both banks change, or neither", "Nobody waits"];
+const GUARANTEES: [&str; 3] = ["Both banks change, or neither", "Nobody waits", "Both banks follow the log"];
 const IN_DOUBT: &str = "Payments in doubt at a crash";
 const ANY_IN_DOUBT: &str = "Crashes with at least one in doubt";
 
 /// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
+pub fn report(config: &CommitConfig, runs: &[Execution]) -> String {
     let mut lines: Vec<String> = runs.iter().map(line).collect();
     lines.extend(GUARANTEES.into_iter().zip(guarantees(runs)).map(|(name, (_, violation))| {
         let verdict = if violation.is_none() { "kept" } else { "broken" };
@@ -22,12 +22,16 @@ pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
         lines.push(format!("{IN_DOUBT}: {mean}"));
         lines.push(format!("{ANY_IN_DOUBT}: {any}"));
     }
+    let shown = config.execute(config.crash());
+    lines.push(format!("{}, step by step:", crash_point(shown.crash())));
+    lines.extend(shown.events().iter().map(|it| event(*it)));
     lines.join("\n")
 }
 
 /// Formats one run: `Crash before decide: both wait`.
-fn line(run: &CommitRun) -> String {
-    format!("{}: {}", crash_point(run.crash), outcome(run))
+fn line(run: &Execution) -> String {
+    let has_waited = run.blocks() && !run.result().has_waiting();
+    format!("{}: {}{}", crash_point(run.crash()), outcome(run), if has_waited { ", after waiting" } else { "" })
 }
 
 fn crash_point(crash: Option<usize>) -> String {
@@ -44,8 +48,8 @@ fn step(step: Step) -> String {
 }
 
 /// Summarises the outcome of a transaction in a word or two.
-fn outcome(run: &CommitRun) -> &'static str {
-    match run.fates {
+fn outcome(run: &Execution) -> &'static str {
+    match run.result().fates {
         [TxnState::Waits, TxnState::Waits] => "both wait",
         [TxnState::Waits, _] => "A waits",
         [_, TxnState::Waits] => "B waits",

@@ -1,53 +1,62 @@
 //! UI strings of the two-phase commit lab.
 
 use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
-use faultline_model::two_phase_commit::{
-    CommitRun, DecisionStore, InDoubtPolicy, Participant, Plan, STEPS, Step, TxnState, table,
-};
+use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, InDoubtPolicy, Participant, Verdict};
 
-use super::settings::CommitConfig;
+use super::settings::{CommitConfig, Recovery};
 use crate::ui::format::{fixed, plain_percent};
 
-pub const VISUALISATION: &str = "Outcome at each crash point";
+pub const VISUALISATION: &str = "Messages, locks and the crash";
 pub const CONTROLS: &str = "Story and controls";
+pub const EVENT_LOG: &str = "Event log";
 pub const RULES: &str = "All policies";
-pub const RULES_HINT: &str =
-    "The outcome of the transaction for each crash point (rows) and each policy of an in-doubt participant (columns).";
+pub const RULES_HINT: &str = "The outcome for each crash point (rows). In the first four columns, the coordinator stays down and a \
+    bank in doubt follows the policy named. In the last two, the bank waits.";
 pub const BLOCKING: &str = "Blocked transactions";
-pub const BLOCKING_HINT: &str = "A transaction is in doubt for two message delays and one fsync. By Little’s law, a crash therefore \
-    blocks rate × that time transactions on average. The simulated figures are 95 % confidence intervals.";
+pub const BLOCKING_HINT: &str = "A transaction is in doubt for two message delays and one fsync. By Little’s law, the crash of a \
+    coordinator without replicas therefore blocks rate × that time transactions on average. The simulated figures are 95 % \
+    confidence intervals.";
 pub const BLOCKING_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const IN_DOUBT: &str = "Transactions in doubt per crash";
 pub const ANY_IN_DOUBT: &str = "Crashes that block at least one";
-pub const SETTINGS: &str = "Crashes and votes";
+pub const SETTINGS: &str = "The crash";
 pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start again";
 
+pub const MAIN_IDEA: &str = "A participant that has voted yes cannot decide alone";
+pub const MAIN_IDEA_TEXT: [&str; 2] = [
+    "In [two-phase commit](term:two-phase-commit), a yes vote is a promise to follow the coordinator’s decision. Until that \
+     decision arrives, the participant is *in doubt* and keeps its locks.",
+    "In both of these runs, bank B votes yes and then hears nothing. One run must abort and the other must commit, so either \
+     guess can be wrong. B has to wait: the protocol is *blocking*.",
+];
+pub const MAIN_IDEA_SOURCE: &str = "Only the coordinator crashes here, and no message is lost. Source: Bernstein, Hadzilacos and \
+    Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7.";
+
+pub const POINT_LABEL: &str = "The coordinator crashes";
 pub const CRASH_LABEL: &str = "The coordinator can crash";
-pub const DECISION_STORE_LABEL: &str = "The decision is stored on";
-pub const IN_DOUBT_POLICY_LABEL: &str = "After a timeout, a participant in doubt";
-pub const REFUSE_LABEL: &str = "Bank B votes no";
+pub const RECOVERY_LABEL: &str = "After a crash, the coordinator";
+pub const IN_DOUBT_POLICY_LABEL: &str = "A bank in doubt";
+pub const VOTE_LABEL: &str = "Bank B votes";
+pub const VIEW_LABEL: &str = "Show";
 pub const RATE_LABEL: &str = "Transactions per second";
 pub const LATENCY_LABEL: &str = "Message delay";
 pub const FORCE_LABEL: &str = "Time per fsync";
 
 pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
-pub const NON_BLOCKING: &str = "Non-blocking: no bank is left in doubt";
+pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
+pub const AGREEMENT: &str = "Agreement: no bank contradicts the decision in the coordinator’s log";
 
-/// Shown in place of the outcomes while the story asks for a prediction.
-pub const ASKING: &str = "Each row is the same transaction, with the coordinator crashing at a different point.";
-/// Headings of the coordinator's steps.
-pub const PHASES: [&str; 3] = ["prepare", "decide", "tell"];
-pub const COORDINATOR: &str = "Coordinator";
-pub const REPLICAS: &str = "Replicas";
-/// Legend of the three kinds of step.
-pub const LEGEND: [&str; 3] = ["Phase 1: prepare and vote", "Log the decision", "Phase 2: commit or abort"];
+/// The accessible names of the picture's controls.
+pub const HANDLE: &str = "Crash point";
+pub const REFUSE: &str = "Bank B votes no";
 
-/// Names the place where the commit decision is stored.
-pub fn decision_store(decision_store: DecisionStore) -> &'static str {
-    match decision_store {
-        DecisionStore::Coordinator => "the coordinator alone",
-        DecisionStore::Majority => "a majority of three servers",
+/// Says what follows the coordinator's crash.
+pub fn recovery(recovery: Recovery) -> &'static str {
+    match recovery {
+        Recovery::StaysDown => "stays down",
+        Recovery::Restarts => "restarts",
+        Recovery::Replicas => "is replaced by a replica",
     }
 }
 
@@ -55,10 +64,18 @@ pub fn decision_store(decision_store: DecisionStore) -> &'static str {
 pub fn in_doubt_policy(in_doubt_policy: InDoubtPolicy) -> &'static str {
     match in_doubt_policy {
         InDoubtPolicy::Wait => "waits (standard 2PC)",
-        InDoubtPolicy::Ask => "asks the other participant",
-        InDoubtPolicy::Abort => "aborts",
-        InDoubtPolicy::Commit => "commits",
+        InDoubtPolicy::Ask => "asks the other bank",
+        InDoubtPolicy::Abort => "aborts on a timeout",
+        InDoubtPolicy::Commit => "commits on a timeout",
     }
+}
+
+pub fn vote_of_b(has_refusal: bool) -> &'static str {
+    if has_refusal { "No" } else { "Yes" }
+}
+
+pub fn view(is_view_of_b: bool) -> &'static str {
+    if is_view_of_b { "What B sees" } else { "Everything" }
 }
 
 /// Returns a participant's letter.
@@ -69,62 +86,92 @@ pub fn letter(participant: Participant) -> &'static str {
     }
 }
 
-/// Names a protocol step: `preparing A`.
-pub fn step(step: Step) -> String {
-    match step {
-        Step::Ask(participant) => format!("preparing {}", letter(participant)),
-        Step::Decide => "the decision".to_owned(),
-        Step::Tell(participant) => format!("telling {}", letter(participant)),
+/// Returns a decision as a verb.
+pub fn verb(decision: Decision) -> &'static str {
+    match decision {
+        Decision::Commit => "commit",
+        Decision::Abort => "abort",
     }
 }
 
-/// Summarises the outcome of a transaction in a word or two.
-pub fn outcome(run: &CommitRun) -> &'static str {
-    match run.fates {
-        [TxnState::Waits, TxnState::Waits] => "both blocked",
-        [TxnState::Waits, _] => "A blocked",
-        [_, TxnState::Waits] => "B blocked",
-        [TxnState::Changed, TxnState::Changed] => "both commit",
-        [TxnState::Unchanged, TxnState::Unchanged] => "both abort",
-        _ => "not atomic",
+/// Returns the name of the message that carries a decision.
+pub fn message(decision: Decision) -> &'static str {
+    match decision {
+        Decision::Commit => "COMMIT",
+        Decision::Abort => "ABORT",
     }
 }
 
-/// Formats one run: `Crash before the decision: both blocked`.
-pub fn line(run: &CommitRun) -> String {
-    format!("{}: {}", crash_point(run.crash), outcome(run))
+/// Says when the coordinator crashes: `before preparing A`.
+pub fn crash_time(crash: Option<usize>) -> &'static str {
+    const BEFORE: [&str; 5] =
+        ["before preparing A", "before preparing B", "before deciding", "before telling A", "before telling B"];
+    crash.map_or("not at all", |at| BEFORE[at])
 }
 
-fn crash_point(crash: Option<usize>) -> String {
-    crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", step(STEPS[at])))
+/// Names a crash point: `Crash before deciding`.
+pub fn crash_point(crash: Option<usize>) -> String {
+    crash.map_or_else(|| "No crash".to_owned(), |_| format!("Crash {}", crash_time(crash)))
 }
 
-/// Describes the visualisation for screen readers.
-pub fn describe(runs: &[CommitRun]) -> String {
-    format!("Outcome at each crash point. {}.", runs.iter().map(line).collect::<Vec<_>>().join(". "))
+/// Names the banks that are still in doubt: `A`, `B` or `both`.
+pub fn blocked_banks(run: &Execution) -> &'static str {
+    match (run.outcome(Participant::A), run.outcome(Participant::B)) {
+        (None, None) => "both",
+        (None, _) => "A",
+        _ => "B",
+    }
 }
 
-/// Returns the two guarantees, atomicity and non-blocking, each with a run that violates it, if any.
-pub fn guarantees(runs: &[CommitRun]) -> [(&'static str, Option<String>); 2] {
-    let violation = |violates: fn(&CommitRun) -> bool| runs.iter().find(|run| violates(run)).map(line);
-    [(ATOMICITY, violation(|run| !run.is_atomic())), (NON_BLOCKING, violation(CommitRun::has_waiting))]
+/// Summarises the outcome of a transaction in a few words.
+pub fn outcome(run: &Execution) -> String {
+    match run.verdict() {
+        Verdict::Agreed(decision) if run.blocks() => format!("blocked until the restart, then both {}", verb(decision)),
+        Verdict::Agreed(decision) => format!("both {}", verb(decision)),
+        Verdict::AgainstLog(decision) => format!("both {}, against the log", verb(decision)),
+        Verdict::NotAtomic => "one commits, one aborts".to_owned(),
+        _ => format!("{} blocked", blocked_banks(run)),
+    }
 }
 
-/// Tabulates the outcome of every policy at every crash point. Returns the column names and one row per crash point.
-pub fn policy_table(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>)>) {
-    let rules = [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit];
-    let unreplicated =
-        rules.map(|rule| (in_doubt_policy(rule), Plan { silence: rule, keeper: DecisionStore::Coordinator, ..*plan }));
-    let all: Vec<(&str, Plan)> = unreplicated
-        .into_iter()
-        .chain([("replicated decision", Plan { keeper: DecisionStore::Majority, ..*plan })])
-        .collect();
-    let tables: Vec<Vec<CommitRun>> = all.iter().map(|(_, plan)| table(plan)).collect();
-    let row = |at: usize| {
-        let outcomes = tables.iter().map(|runs| outcome(&runs[at]).to_owned());
-        (crash_point(at.checked_sub(1)), outcomes.collect())
-    };
-    (all.into_iter().map(|(name, _)| name).collect(), (0..=STEPS.len()).map(row).collect())
+/// Formats one run: `Crash before deciding: both blocked`.
+pub fn line(run: &Execution) -> String {
+    format!("{}: {}", crash_point(run.crash()), outcome(run))
+}
+
+/// Describes an event in one sentence. The report has these too.
+pub fn event(event: CommitEvent) -> String {
+    match event {
+        CommitEvent::Prepare(to) => format!("The coordinator sends PREPARE to {}.", letter(to)),
+        CommitEvent::Vote { from, is_yes: true } => format!("{} locks the account and votes YES.", letter(from)),
+        CommitEvent::Vote { from, is_yes: false } => format!("{} votes NO and aborts.", letter(from)),
+        CommitEvent::Log(decision) => format!("The coordinator logs “{}”.", verb(decision)),
+        CommitEvent::Tell(to, decision) => format!("The coordinator sends {} to {}.", message(decision), letter(to)),
+        CommitEvent::Crash => "The coordinator crashes.".to_owned(),
+        CommitEvent::TakeOver(decision) => format!("A replica takes over, and will {}.", verb(decision)),
+        CommitEvent::Timeout(bank, decision) => format!("{} times out and {}s.", letter(bank), verb(decision)),
+        CommitEvent::AskPeer { from, answer } => {
+            let answer = answer.map_or("is in doubt too".to_owned(), |it| format!("answers {}", message(it)));
+            format!("{} asks {}, which {answer}.", letter(from), letter(from.peer()))
+        }
+        CommitEvent::Restart(decision) => {
+            format!("The coordinator restarts, reads its log, and will {}.", verb(decision))
+        }
+        CommitEvent::Resolve(to, decision) => {
+            format!("{} receives {} and unlocks the account.", letter(to), message(decision))
+        }
+        _ => String::new(),
+    }
+}
+
+/// Returns the guarantees, each with a run that violates it, if any.
+pub fn guarantees(runs: &[Execution]) -> [(&'static str, Option<String>); 3] {
+    let violation = |violates: fn(&Execution) -> bool| runs.iter().find(|run| violates(run)).map(line);
+    [
+        (ATOMICITY, violation(|run| run.verdict() == Verdict::NotAtomic)),
+        (NON_BLOCKING, violation(Execution::blocks)),
+        (AGREEMENT, violation(Execution::contradicts_log)),
+    ]
 }
 
 /// Formats the closed forms for a crash: the mean number of in-doubt transactions, and the probability of at least one.
@@ -133,20 +180,14 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
     [fixed(in_doubt(config.rate, span), 2), plain_percent(any_in_doubt(config.rate, span), 1)]
 }
 
-pub const GOAL_CRASH: &str = "The coordinator can crash";
+pub const GOAL_ALONE: &str = "The coordinator has no replicas";
+pub const GOAL_NOT_ATOMIC: &str = "At some crash point, one bank commits and the other aborts";
+pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
 
 /// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
     match n {
-        0 => "No bank is blocked, wherever the coordinator may crash".to_owned(),
-        n => format!("Of the points where the coordinator may crash, at most {n} block a bank"),
+        0 => "No bank has to wait, wherever the coordinator crashes".to_owned(),
+        n => format!("A bank has to wait at no more than {n} crash points"),
     }
-}
-
-pub fn goal_not_atomic() -> String {
-    "At some crash point, one bank commits and the other aborts".to_owned()
-}
-
-pub fn goal_decision_store(name: &str) -> String {
-    format!("{DECISION_STORE_LABEL} {name}")
 }

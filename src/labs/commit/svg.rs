@@ -1,244 +1,113 @@
-//! SVG table of two-phase commit runs: one row per crash point, showing the coordinator's steps and each participant's
-//! final state.
-//!
-//! A solid card is committed, an empty one is aborted, and a dashed one with a question mark is blocked, so no state is
-//! conveyed by colour alone.
+//! The lab's picture: the diagram of one run, the crash to drag, and the verdict of each crash point.
 
-use faultline_model::two_phase_commit::{CommitRun, DecisionStore, Plan, STEPS, Step, TxnState};
 use yew::prelude::*;
 
-use super::caption::focus;
+use super::diagram::{Diagram, Frame, button};
+use super::settings::CRASH_POINTS;
 use super::strings;
-use crate::viz::primitives::{crash_mark, server_box, text};
+use super::view_model::{Mark, PictureVm, PointVm, Reveal};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, Handle, SMALL, Tone, arrow, chip, disc, draggable, grips, lines, straight, stroke};
 
-/// Dimensions of one layout, in SVG units.
-struct Geometry {
-    width: i32,
-    height: i32,
-    /// Height of the header. `pitch` is the distance between rows.
-    head: i32,
-    pitch: i32,
-    /// X coordinates of the centres of the coordinator and both banks, and of the start of the outcome label.
-    columns: [i32; 4],
-    /// Width and height of the coordinator's box. `bank` is the same for a bank.
-    coordinator: [i32; 2],
-    bank: [i32; 2],
-    /// Distance between steps. `mark` is the size of a step's symbol.
-    step: i32,
-    mark: i32,
-    /// Font sizes of headings, step symbols and outcomes.
-    font_sizes: [i32; 3],
-    /// X coordinate of the centre of the coordinator's replicas.
-    replicas: i32,
-    /// Headings of the two banks.
-    banks: [&'static str; 2],
+/// The attribute of the parts at which a drag of the crash can begin.
+pub const HANDLE: &str = "data-handle";
+
+/// The handlers of the picture's controls. A setting that an embed has locked has none.
+pub struct Controls {
+    pub on_point: Option<Callback<Option<usize>>>,
+    pub on_vote: Option<Callback<()>>,
 }
 
-const WIDE: Geometry = Geometry {
-    width: 900,
-    height: 560,
-    head: 56,
-    pitch: 84,
-    columns: [172, 480, 640, 730],
-    coordinator: [290, 56],
-    bank: [120, 56],
-    replicas: 364,
-    step: 55,
-    mark: 38,
-    font_sizes: [17, 17, 22],
-    banks: ["Ana’s bank A", "Shop’s bank B"],
-};
-const NARROW: Geometry = Geometry {
-    width: 390,
-    height: 346,
-    head: 36,
-    pitch: 51,
-    columns: [76, 212, 274, 306],
-    coordinator: [138, 34],
-    bank: [48, 34],
-    replicas: 166,
-    step: 26,
-    mark: 22,
-    font_sizes: [13, 13, 13],
-    banks: ["Bank A", "Bank B"],
-};
+/// Renders the picture, as a plain image if there are no `controls`.
+pub fn render(vm: &PictureVm, is_narrow: bool, controls: Option<&Controls>) -> Html {
+    let frame = Frame { is_upright: is_narrow };
+    let diagram = Diagram { frame, run: &vm.run, reveal: vm.reveal, is_view_of_b: vm.is_view_of_b };
+    let on_point = controls.and_then(|controls| controls.on_point.as_ref());
+    let chosen = vm.points.iter().position(|point| point.crash == vm.run.crash());
+    let chosen = chosen.filter(|_| vm.reveal != Reveal::ProtocolOnly);
+    let crash = |at: usize| match on_point {
+        Some(_) => handle(&diagram, at, &vm.points[at]),
+        None => diagram.crash_mark(),
+    };
+    let point = |(at, point)| crash_point(frame, point, chosen == Some(at), on_point);
+    let content = html! {
+        <>
+            <g>{ for chosen.map(|at| pointer(frame, &vm.points[at])) }</g>
+            { diagram.render(controls.and_then(|controls| controls.on_vote.as_ref())) }
+            { headings(frame) }
+            <g data-setting={on_point.map(|_| "point")}>
+                <g>{ for vm.points.iter().enumerate().map(point) }</g>
+                <g>{ for chosen.map(crash) }</g>
+            </g>
+        </>
+    };
+    sketch::picture(sketch::size(is_narrow), vm.description(), controls.is_some(), content)
+}
 
-/// Renders the table of runs. The outcomes are left out if `is_asking`.
-pub fn render(plan: &Plan, runs: &[CommitRun], is_narrow: bool, is_asking: bool) -> Html {
-    let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let focus = focus(plan, runs).filter(|_| !is_asking);
-    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(runs) };
-    let row = |(at, run)| geometry.row(plan, run, at, focus == Some(at), is_asking);
+/// Returns the crash point that is nearest to a position in the picture.
+pub fn nearest_point(is_narrow: bool, position: [i32; 2]) -> Option<usize> {
+    let (frame, axis) = (Frame { is_upright: is_narrow }, usize::from(is_narrow));
+    let distance = |crash: &Option<usize>| frame.crash_point(*crash, 0)[axis].abs_diff(position[axis]);
+    CRASH_POINTS.iter().map(|(_, crash)| *crash).min_by_key(distance).flatten()
+}
+
+fn verdict_position(frame: Frame, point: &PointVm) -> [i32; 2] {
+    let [x, y] = frame.crash_point(point.crash, 0);
+    frame.pick([x, 295], [326, y])
+}
+
+/// Renders the dotted line from the crash to its verdict.
+fn pointer(frame: Frame, point: &PointVm) -> Html {
+    let ([x0, y0], [x1, y1]) = (frame.crash_point(point.crash, 0), verdict_position(frame, point));
+    stroke("thin dotted", format!("M{x0} {y0}L{x1} {y1}"), Tone::Ink)
+}
+
+fn headings(frame: Frame) -> Html {
+    if frame.is_upright {
+        return lines("soft", [326, 14], SMALL, "If it fails\nhere:");
+    }
     html! {
-        <svg class="people-picture crash-picture" role="img" aria-label={description}
-            viewBox={format!("0 0 {} {}", geometry.width, geometry.height)}>
-            { geometry.headings(plan) }
-            { for runs.iter().enumerate().map(row) }
-            { if runs.len() == 1 { geometry.legend() } else { Html::default() } }
-        </svg>
+        <>
+            { lines("soft", [38, 295], SMALL, "If it\nfails here:") }
+            { text("end soft", [622, 307], SMALL, "time") }
+            { arrow("thin", straight([628, 303], [678, 303]), Tone::Plain) }
+        </>
     }
 }
 
-impl Geometry {
-    fn headings(&self, plan: &Plan) -> Html {
-        let ([x, a, b, _], size) = (self.columns, self.font_sizes[0]);
-        let (upper, lower) = (self.head - size - 7, self.head - 5);
-        let phases = strings::PHASES.into_iter().zip([x - self.step * 15 / 8, x, x + self.step * 3 / 2]);
-        let replicas = if plan.keeper == DecisionStore::Majority { strings::REPLICAS } else { "" };
-        html! {
-            <g>
-                { text("", [x, upper], size, strings::COORDINATOR) }
-                { text("", [self.replicas, upper], size, replicas) }
-                { for phases.map(|(name, x)| text("soft", [x, lower], size, name)) }
-                { for self.banks.into_iter().zip([a, b]).map(|(name, x)| text("", [x, lower], size, name)) }
-            </g>
-        }
+/// Renders a crash point's dot on the coordinator's lifeline, and its verdict.
+fn crash_point(frame: Frame, point: &PointVm, is_chosen: bool, on_point: Option<&Callback<Option<usize>>>) -> Html {
+    let tone = match point.mark {
+        Mark::Safe => Tone::Good,
+        Mark::Blocked => Tone::Glow,
+        Mark::Violated => Tone::Bad,
+        Mark::LookAlike => Tone::Wash,
+        Mark::Unknown => Tone::Ghost,
+    };
+    let ([x, y], [dot_x, dot_y]) = (verdict_position(frame, point), frame.crash_point(point.crash, 0));
+    let outline = is_chosen.then(|| sketch::rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
+    let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], tone, SMALL, &point.label) }</> };
+    let dot = disc([dot_x, dot_y], 4, Tone::Plain);
+    let Some(on_point) = on_point else { return html! { <g>{ dot }{ verdict }</g> } };
+    let crash = point.crash;
+    html! {
+        <g>
+            { dot }
+            <circle class="touch-target crash-dot" data-handle="0" cx={dot_x.to_string()} cy={dot_y.to_string()} r="12" />
+            { button(point.name.clone(), is_chosen, on_point.reform(move |()| crash), verdict) }
+        </g>
     }
+}
 
-    fn row(&self, plan: &Plan, run: &CommitRun, at: usize, is_focus: bool, is_asking: bool) -> Html {
-        let y = self.head + self.pitch * at as i32 + self.pitch / 2;
-        let [coordinator, a, b, outcome_x] = self.columns;
-        let class = if run.is_atomic() && !run.has_waiting() { "start good" } else { "start bad" };
-        let baseline = y + self.font_sizes[2] / 3;
-        let has_refused = plan.has_refusal && run.crash.is_none_or(|at| at > 1);
-        let is_replicated = plan.keeper == DecisionStore::Majority;
-        let takes_over = is_replicated && run.crash.is_some() && !is_asking;
-        html! {
-            <g key={at} class={format!("row{at}")}>
-                if is_focus {
-                    <rect class="focus" x="2" y={(y - self.pitch / 2).to_string()} width={(self.width - 4).to_string()}
-                        height={(self.pitch - 2).to_string()} rx="6" />
-                }
-                { self.links(y, takes_over) }
-                if is_replicated {
-                    { self.replicas(y, takes_over) }
-                }
-                { self.coordinator(run, [coordinator, y]) }
-                if is_asking {
-                    <g class="server">{ server_box([a, y], self.bank) }{ server_box([b, y], self.bank) }</g>
-                } else {
-                    <g class="later">
-                        { self.bank(run.fates[0], ["−80", ""], [a, y]) }
-                        { self.bank(run.fates[1], ["+80", if has_refused { "no" } else { "" }], [b, y]) }
-                        { text(class, [outcome_x, baseline], self.font_sizes[2], strings::outcome(run)) }
-                    </g>
-                }
-            </g>
-        }
-    }
-
-    /// Renders one link to each bank, from the coordinator or from the replica that has taken over.
-    fn links(&self, y: i32, takes_over: bool) -> Html {
-        let ([coordinator, a, b, _], [width, height]) = (self.columns, self.coordinator);
-        let (x, from_y) = match takes_over {
-            true => (self.replicas, y - self.replica_offset()),
-            false => (coordinator + width / 2 - self.step / 3, y),
-        };
-        let above = y - height / 2 - height / 6;
-        let d = format!("M{x} {from_y}H{a}M{x} {from_y}V{above}H{b}V{y}");
-        html! { <path class="cable" {d} /> }
-    }
-
-    /// Returns the vertical distance of each replica from the middle of its row.
-    fn replica_offset(&self) -> i32 {
-        self.coordinator[1] / 4 + 2
-    }
-
-    /// Renders the coordinator's two replicas. The one that takes over is solid.
-    fn replicas(&self, y: i32, takes_over: bool) -> Html {
-        let (width, height) = (self.mark, self.coordinator[1] / 2 - 1);
-        let replica = |name: &'static str, y: i32, is_active: bool| {
-            let [left, top, width, height] =
-                [self.replicas - width / 2, y - height / 2, width, height].map(|n| n.to_string());
-            html! {
-                <g class={if is_active { "value" } else { "standby" }}>
-                    <path class="cable" d={format!("M{} {y}H{left}", self.columns[0])} />
-                    <rect x={left} y={top} {width} {height} rx="3" />
-                    { text("", [self.replicas, y + self.font_sizes[1] / 3], self.font_sizes[1], name) }
-                </g>
-            }
-        };
-        let offset = self.replica_offset();
-        html! { <>{ replica("2", y - offset, takes_over) }{ replica("3", y + offset, false) }</> }
-    }
-
-    /// Renders the coordinator's completed steps and its crash point.
-    fn coordinator(&self, run: &CommitRun, [x, y]: [i32; 2]) -> Html {
-        let [width, height] = self.coordinator;
-        let n_done = run.crash.unwrap_or(STEPS.len());
-        let position = |at: usize| x - 2 * self.step + at as i32 * self.step;
-        let mark = |(at, step): (usize, Step)| self.mark(step, [position(at), y], self.mark, at < n_done);
-        let crash_mark = run.crash.map(|at| crash_mark([position(at) - self.step / 2, y], [x + width / 2, height]));
-        html! {
-            <g class="server">
-                { server_box([x, y], self.coordinator) }
-                { for STEPS.into_iter().enumerate().map(mark) }
-                { crash_mark.unwrap_or_default() }
-            </g>
-        }
-    }
-
-    /// Renders a step's symbol: a circle for prepare, a written card for logging the decision, and a solid card for
-    /// announcing it.
-    fn mark(&self, step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
-        let font_size = self.font_sizes[1] * size / self.mark;
-        let card = |class: &'static str| {
-            let [at, corner] = [-size / 2, if matches!(step, Step::Ask(_)) { size / 2 } else { 3 }];
-            let [at, size, corner] = [at, size, corner].map(|n| n.to_string());
-            html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx={corner} /> }
-        };
-        let (class, symbol) = match step {
-            _ if !is_done => ("", card("free")),
-            Step::Ask(participant) => {
-                let question = format!("{}?", strings::letter(participant));
-                ("word", html! { <>{ card("asked") }{ text("", [0, font_size / 3], font_size, question) }</> })
-            }
-            Step::Decide => {
-                let (x, y) = (size * 26 / 100, size / 5);
-                let lines = format!("M{} {}H{x}M{} 0H{x}M{} {y}H{}", -x, -y, -x, -x, size / 12);
-                ("value", html! { <>{ card("") }<path class="written" d={lines} /></> })
-            }
-            Step::Tell(participant) => (
-                "value",
-                html! { <>{ card("") }{ text("", [0, font_size / 3], font_size, strings::letter(participant)) }</> },
-            ),
-        };
-        html! { <g {class} transform={format!("translate({x} {y})")}>{ symbol }</g> }
-    }
-
-    /// Renders a participant, labelled `changed` if it committed and `unchanged` if it aborted.
-    fn bank(&self, state: TxnState, [changed, unchanged]: [&'static str; 2], [x, y]: [i32; 2]) -> Html {
-        let (class, balance) = match state {
-            TxnState::Changed => ("value", changed),
-            TxnState::Unchanged => ("", unchanged),
-            TxnState::Waits => ("value old", "?"),
-        };
-        let (width, height) = (self.mark * 7 / 5, self.mark);
-        html! {
-            <g class="server">
-                { server_box([x, y], self.bank) }
-                <g {class} transform={format!("translate({x} {y})")}>
-                    <rect class={if state == TxnState::Unchanged { "free" } else { "" }} x={(-width / 2).to_string()}
-                        y={(-height / 2).to_string()} width={width.to_string()} height={height.to_string()} rx="3" />
-                    { text("", [0, self.font_sizes[1] / 3 + 1], self.font_sizes[1] + 2, balance) }
-                </g>
-            </g>
-        }
-    }
-
-    /// Renders the legend of the step symbols, which is shown when there is only one row.
-    fn legend(&self) -> Html {
-        let is_wide = self.width > 600;
-        let entry = |(at, (step, label)): (usize, (Step, &'static str))| {
-            let (at, size) = (at as i32, self.mark * 2);
-            let (position, below, class) = match is_wide {
-                true => ([170 + 280 * at, 310], [170 + 280 * at, 310 + size], ""),
-                false => ([62, 140 + 70 * at], [100, 145 + 70 * at], "start"),
-            };
-            let mark = self.mark(step, position, size, true);
-            html! { <g key={at}>{ mark }{ text(class, below, self.font_sizes[2], label) }</g> }
-        };
-        let entries = [STEPS[0], STEPS[2], STEPS[3]].into_iter().zip(strings::LEGEND);
-        html! { <g class="meaning">{ for entries.enumerate().map(entry) }</g> }
-    }
+fn handle(diagram: &Diagram, index: usize, point: &PointVm) -> Html {
+    let at = diagram.frame.crash_point(point.crash, 0);
+    let handle = Handle {
+        index: 0,
+        label: strings::HANDLE.to_owned(),
+        range: 1..=CRASH_POINTS.len() as i32,
+        value: index as i32 + 1,
+        value_text: point.name.clone(),
+        at,
+    };
+    draggable(handle, html! { <>{ diagram.crash_mark() }{ grips(at, 15, diagram.frame.pick(0, 90)) }</> })
 }

@@ -1,20 +1,25 @@
 //! Lazy-loaded chunk of the two-phase commit lab: the tabs below the visualisation.
 
 use faultline_model::maths::commit::{sample, span};
+use faultline_model::two_phase_commit::{InDoubtPolicy, Plan};
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::settings::CommitConfig;
+use super::diagram::{Diagram, Frame};
+use super::settings::{CRASH_POINTS, CommitConfig, IN_DOUBT_POLICIES, Recovery};
+use super::view_model::Reveal;
 use super::{fingerprint, report, runs, strings};
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
 use crate::ui::format::{fixed, percent_number, plain_percent};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, panel, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 use crate::viz::primitives::guarantee_list;
+use crate::viz::sketch;
 
 /// Number of crashes in the Monte Carlo estimate.
 const N_CRASHES: u32 = 20_000;
@@ -30,14 +35,16 @@ pub struct CommitTabProps {
 
 static TABS: TabSet<CommitTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |_| main_idea_tab()),
         section(Tab::Theory, strings::RULES, |props| policies_tab(&props.session.config)),
         section(Tab::Theory, strings::BLOCKING, |props| {
             blocking_tab(&props.session, props.layout.is_open(Tab::Theory))
         }),
         section(Tab::Run, strings::GUARANTEES, |props| {
-            let list = guarantee_list(strings::guarantees(&runs(&props.session.config)));
+            let list = guarantee_list(strings::guarantees(&props.session.config.execute_all()));
             panel("guarantees", strings::GUARANTEES, vec![list])
         }),
+        section(Tab::Run, strings::EVENT_LOG, |props| event_log_tab(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
@@ -50,12 +57,54 @@ pub fn render_tabs(props: &CommitTabProps) -> Html {
     })
 }
 
-/// Renders the outcome of every policy at every crash point.
+/// Renders two runs that look the same to bank B until the coordinator restarts, and have opposite outcomes.
+fn main_idea_tab() -> Html {
+    let config = CommitConfig { restarts: true, ..CommitConfig::default() };
+    let draw = |crash| {
+        let run = config.execute(Some(crash));
+        let diagram = Diagram { frame: Frame::UPRIGHT, run: &run, reveal: Reveal::Everything, is_view_of_b: false };
+        let content = html! { <>{ diagram.render(None) }{ diagram.crash_mark() }</> };
+        html! {
+            <div>
+                <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>
+                { sketch::picture(Frame::UPRIGHT_SIZE, strings::line(&run), false, content) }
+            </div>
+        }
+    };
+    main_idea(Chapter {
+        part: "",
+        title: strings::MAIN_IDEA,
+        paragraphs: strings::MAIN_IDEA_TEXT.map(str::to_owned).into(),
+        figure: html! { <div class="look-alikes">{ draw(2) }{ draw(4) }</div> },
+        note: dynamic_text(strings::MAIN_IDEA_SOURCE),
+    })
+}
+
+/// Renders the outcome of every policy and every kind of recovery at every crash point.
 fn policies_tab(config: &CommitConfig) -> Html {
-    let (names, rows) = strings::policy_table(&config.plan);
+    let variant = |silence, recovery| {
+        let mut variant = CommitConfig { plan: Plan { silence, ..config.plan }, ..config.clone() };
+        variant.set_recovery(recovery);
+        variant
+    };
+    let policies = IN_DOUBT_POLICIES
+        .iter()
+        .map(|(_, policy)| (strings::in_doubt_policy(*policy), variant(*policy, Recovery::StaysDown)));
+    let recoveries = [("coordinator restarts", Recovery::Restarts), ("replica takes over", Recovery::Replicas)]
+        .map(|(name, recovery)| (name, variant(InDoubtPolicy::Wait, recovery)));
+    let (names, variants): (Vec<&str>, Vec<CommitConfig>) = policies.chain(recoveries).unzip();
     let columns: Vec<&str> = std::iter::once("Crash point").chain(names).collect();
-    let rows = rows.into_iter().map(|(crash_point, outcomes)| row(crash_point, outcomes)).collect();
+    let outcomes = |crash| variants.iter().map(|variant| strings::outcome(&variant.execute(crash))).collect();
+    let rows = CRASH_POINTS.iter().map(|(_, crash)| row(strings::crash_point(*crash), outcomes(*crash))).collect();
     panel("rules", strings::RULES, vec![hint(strings::RULES_HINT), table(strings::RULES, &head(&columns), rows)])
+}
+
+/// Renders the events of the run in the picture.
+fn event_log_tab(config: &CommitConfig) -> Html {
+    let run = config.execute(config.crash());
+    let events = run.events().iter().map(|event| html! { <li>{ dynamic_text(strings::event(*event)) }</li> });
+    let summary = paragraph(format!("{}.", strings::line(&run)));
+    panel("happened", strings::EVENT_LOG, vec![summary, html! { <ol>{ for events }</ol> }])
 }
 
 /// Renders the number of transactions that a crash leaves in doubt. The simulation takes several milliseconds, so it
@@ -93,5 +142,5 @@ fn in_doubt_table(config: &CommitConfig) -> Html {
 
 fn settings_tab(session: &Session<CommitConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["refuse"]), tools])
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "inline", &["point", "crash"]), tools])
 }

@@ -33,7 +33,7 @@ test("Continue opens the step where the student stopped, whatever was presented 
 });
 
 test("a link opens a step whose run has the lab's default settings", async ({ page }) => {
-  const lab = await openLab(page, "commit", "step=3");
+  const lab = await openLab(page, "commit", "step=3&scene=default");
   await expect(lab.story.currentStep).toHaveAccessibleName("Step 3");
   await expect(lab.linkWarnings).toHaveCount(0);
 });

@@ -4,34 +4,62 @@ import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-test("the story and the settings drive the picture, the caption and the tables", async ({ page }) => {
+/** Drags the crash along the coordinator's line until it is level with the verdict that has this name. */
+async function dragCrash(lab, verdict) {
+  const { mouse } = lab.page;
+  const [from, to] = await Promise.all([lab.slider("Crash point").boundingBox(), lab.button(verdict).boundingBox()]);
+  await mouse.move(from.x + from.width / 2, from.y + from.height / 2);
+  await mouse.down();
+  await mouse.move(to.x + to.width / 2, from.y + from.height / 2, { steps: 8 });
+  await mouse.up();
+}
+
+test("the story hides its answer, and keeps a step while the crash is moved as it asks", async ({ page }) => {
   const lab = await openLab(page, "commit");
   const { story, picture, caption } = lab;
-  const policy = lab.setting("After a timeout, a participant in doubt");
+  const policy = lab.setting("A bank in doubt");
 
-  await test.step("the question shows the crashes, but neither their outcomes nor the policy", async () => {
-    await story.follow("Crash the coordinator");
-    await expect(picture).toHaveAccessibleName(/crashing at a different point/);
-    await expect(picture).not.toContainText("blocked");
-    await expect(policy).toBeHidden();
-  });
+  await story.follow("Crash the coordinator");
+  await expect(picture).toHaveAccessibleName(/The coordinator crashes\. The outcome of a crash is hidden/);
+  await expect(picture).not.toContainText("blocked");
+  await expect(policy).toBeHidden();
+  await expect(lab.slider("Crash point")).toHaveCount(0);
 
   await story.follow("They wait");
-  await expect(picture).toHaveAccessibleName(/Crash before the decision: both blocked/);
-  await story.follow("Abort after a timeout");
-  await expect(caption).toContainText("bank B times out and aborts");
-  await policy.selectOption({ label: "commits" });
-  await expect(picture).toHaveAccessibleName(/Crash before preparing B: not atomic/);
-  await story.follow("Back to the story", "Replicate the decision");
-  await expect(picture).toContainText("Replicas");
-  await expect(caption).toContainText("No bank is blocked");
-  await lab.expectParameter("keeper", "majority");
+  await expect(lab.button("Crash before telling A: both blocked")).toHaveAttribute("aria-pressed", "true");
+  await story.follow("Show what B sees");
+  await dragCrash(lab, "Crash before telling B: same for B");
+  await expect(story.caption).toContainText("Nothing changes for B");
+  await expect(caption).toContainText("It cannot tell that A has committed");
 
-  await lab.reopen("silence=ask");
+  await policy.selectOption({ label: "aborts on a timeout" });
+  await expect(story.currentStep).toHaveText("4");
+  await story.follow("Ask the other bank");
+  await lab.slider("Crash point").press("ArrowLeft");
+  await expect(story.caption).toContainText("both banks are still blocked");
+  await expect(lab.slider("Crash point")).toBeFocused();
+  await story.follow("Restart the coordinator", "Give it replicas");
+  await expect(caption).toContainText("a replica takes over and commits");
+});
+
+test("the picture's controls reach the URL and the tabs, and a drag is one undo step", async ({ page }) => {
+  const lab = await openLab(page, "commit", "silence=abort");
+  await lab.button("Crash before telling A: both abort, against the log").click();
+  await expect(lab.caption).toContainText("although the coordinator has logged commit");
+  await dragCrash(lab, "Crash before preparing A");
+  await lab.expectParameter("point", "ask-a");
+  await lab.slider("Crash point").press("Control+z");
+  await lab.expectParameter("point", "tell-a");
+
+  await lab.tabs.open("This run");
+  await expect(lab.verdicts.violated("Agreement")).toHaveCount(1);
+  await lab.button("Bank B votes no").click();
+  await lab.expectParameter("refuse", "on");
+  await expect(lab.eventLog).toContainText("B votes NO and aborts.");
+
   await lab.tabs.open("Theory");
+  await expect(lab.tabs.chapters.getByRole("img")).toHaveCount(2);
   const inDoubt = page.getByRole("row").filter({ hasText: "Transactions in doubt per crash" }).getByRole("cell");
   await expect(inDoubt.first()).toHaveText("0.70");
   await expect(inDoubt.last()).toHaveText(/^0\.\d\d to 0\.\d\d$/);
-  await lab.tabs.open("This run");
-  await expect(lab.verdicts.violated("Non-blocking")).toHaveCount(1);
 });

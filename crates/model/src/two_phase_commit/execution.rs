@@ -40,6 +40,20 @@ pub enum CommitEvent {
     Resolve(Participant, Decision),
 }
 
+impl CommitEvent {
+    /// Returns whether a participant sends or receives this message, or takes this decision.
+    pub fn involves(self, participant: Participant) -> bool {
+        use CommitEvent::{AskPeer, Crash, Log, Prepare, Resolve, Restart, TakeOver, Tell, Timeout, Vote};
+        match self {
+            Prepare(own) | Vote { from: own, .. } | Tell(own, _) | Timeout(own, _) | Resolve(own, _) => {
+                own == participant
+            }
+            AskPeer { .. } => true,
+            Log(_) | Crash | TakeOver(_) | Restart(_) => false,
+        }
+    }
+}
+
 /// The reason for a participant's final state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -162,23 +176,17 @@ impl Execution {
         self.outcomes.iter().any(|outcome| outcome.is_none_or(|(_, why)| has_restarted && why == Resolution::Recovered))
     }
 
-    /// Returns the messages that a participant has exchanged with the coordinator before any crash. It cannot tell
-    /// apart two executions in which these are equal, until it hears from someone else.
+    /// Returns the events that a participant takes part in. It cannot tell apart two executions in which these are equal.
     pub fn seen_by(&self, participant: Participant) -> Vec<CommitEvent> {
-        let is_own = |event: &CommitEvent| match *event {
-            CommitEvent::Prepare(own) | CommitEvent::Vote { from: own, .. } | CommitEvent::Tell(own, _) => {
-                own == participant
-            }
-            _ => false,
-        };
-        self.events.iter().copied().filter(is_own).collect()
+        self.events.iter().copied().filter(|event| event.involves(participant)).collect()
     }
 
     fn perform(&mut self, plan: &Plan, step: Step) {
         match step {
             Step::Ask(participant) => {
                 let is_yes = !(plan.has_refusal && participant == B);
-                self.events.extend([CommitEvent::Prepare(participant), CommitEvent::Vote { from: participant, is_yes }]);
+                self.events
+                    .extend([CommitEvent::Prepare(participant), CommitEvent::Vote { from: participant, is_yes }]);
                 self.is_prepared[participant as usize] = is_yes;
                 if !is_yes {
                     self.settle(participant, Decision::Abort, Resolution::VotedNo);

@@ -1,0 +1,346 @@
+//! The space-time diagram of one run: three lifelines, the messages between them, and each bank's lock.
+//!
+//! Time is not to scale. Each kind of event has a fixed place, so that moving the crash moves nothing else.
+
+use faultline_model::two_phase_commit::Participant::{A, B};
+use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, Participant, STEPS, Step, Verdict};
+use yew::prelude::*;
+
+use super::strings;
+use super::view_model::{Reveal, shown_events};
+use crate::ui::icon;
+use crate::viz::avatar::{Expression, avatar};
+use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, pressable, rounded_rect, straight, stroke};
+
+// Times, as x coordinates of the wide picture. Pairs are for A and B.
+const START: i32 = 88;
+/// The crash points: one before each step, and one after the last.
+const CRASHES: [i32; 6] = [104, 178, 252, 340, 400, 460];
+const PREPARED: [i32; 2] = [141, 215];
+const LOGGED: i32 = 296;
+const TOLD: [i32; 2] = [386, 446];
+const TIMEOUT: i32 = 506;
+const ANSWERED: i32 = 520;
+const RECOVERY: i32 = 554;
+const RESOLVED: i32 = 568;
+const END: i32 = 580;
+
+/// The number of coins that stand for the payments that wait for a lock.
+const N_COINS: i32 = 5;
+
+/// The direction of time: to the right, or downwards on a phone.
+#[derive(Clone, Copy)]
+pub struct Frame {
+    pub is_upright: bool,
+}
+
+impl Frame {
+    pub const UPRIGHT: Frame = Frame { is_upright: true };
+    /// The size of an upright diagram without the verdicts beside it.
+    pub const UPRIGHT_SIZE: [i32; 2] = [300, 430];
+
+    /// Returns the position of a time on a lane: -100 for bank A, 0 for the coordinator and 100 for bank B.
+    pub fn at(self, time: i32, lane: i32) -> [i32; 2] {
+        match self.is_upright {
+            true => [150 + lane * 106 / 100, 48 + (time - CRASHES[0]) * 68 / 100],
+            false => [time, 138 + lane * 88 / 100],
+        }
+    }
+
+    /// Returns the position of a crash point, on the coordinator's lane or level with it on another.
+    pub fn crash_point(self, crash: Option<usize>, lane: i32) -> [i32; 2] {
+        self.at(time_of(crash), lane)
+    }
+
+    /// Returns the first value in a wide picture, and the second in an upright one.
+    pub fn pick<T>(self, wide: T, upright: T) -> T {
+        if self.is_upright { upright } else { wide }
+    }
+
+    fn line(self, class: &'static str, [from, to]: [i32; 2], lane: i32, tone: Tone) -> Html {
+        let ([x0, y0], [x1, y1]) = (self.at(from, lane), self.at(to, lane));
+        stroke(class, format!("M{x0} {y0}L{x1} {y1}"), tone)
+    }
+}
+
+fn time_of(crash: Option<usize>) -> i32 {
+    CRASHES[crash.unwrap_or(STEPS.len())]
+}
+
+fn lane(bank: Participant) -> i32 {
+    if bank == A { -100 } else { 100 }
+}
+
+/// The times and lanes at which a message is sent and received.
+#[derive(Clone, Copy)]
+struct Route {
+    times: [i32; 2],
+    lanes: [i32; 2],
+}
+
+impl Route {
+    fn prepare(bank: Participant) -> Route {
+        Route { times: [-30, -5].map(|by| PREPARED[bank as usize] + by), lanes: [0, lane(bank)] }
+    }
+
+    fn vote(bank: Participant) -> Route {
+        Route { times: [5, 30].map(|by| PREPARED[bank as usize] + by), lanes: [lane(bank), 0] }
+    }
+
+    fn tell(bank: Participant) -> Route {
+        Route { times: [-30, 0].map(|by| TOLD[bank as usize] + by), lanes: [0, lane(bank)] }
+    }
+
+    /// Returns the position that is `percent` of the way from sender to receiver.
+    fn along(self, frame: Frame, percent: i32) -> [i32; 2] {
+        let between = |[from, to]: [i32; 2]| from + (to - from) * percent / 100;
+        frame.at(between(self.times), between(self.lanes))
+    }
+
+    fn arrow(self, frame: Frame, class: &'static str, tone: Tone) -> Html {
+        // The arrow stops short of the symbol on the receiver's lane.
+        let gap = 1_300 / (self.lanes[1] - self.lanes[0]).abs();
+        arrow(class, straight(self.along(frame, gap / 2), self.along(frame, 100 - gap)), tone)
+    }
+}
+
+/// Renders a message's name.
+fn pill([x, y]: [i32; 2], tone: Tone, label: &str) -> Html {
+    let width = label.len() as i32 * 7 + 9;
+    html! {
+        <g class={tone.class()}>
+            { rounded_rect([x - width / 2, y - 9], [width, 18], 9, tone) }
+            { lines("toned", [x, y], SMALL, label) }
+        </g>
+    }
+}
+
+/// One run, and how much of it to draw.
+pub struct Diagram<'a> {
+    pub frame: Frame,
+    pub run: &'a Execution,
+    pub reveal: Reveal,
+    pub is_view_of_b: bool,
+}
+
+impl Diagram<'_> {
+    /// Renders everything but the crash. With `on_vote`, bank B's vote is a button.
+    pub fn render(&self, on_vote: Option<&Callback<()>>) -> Html {
+        let events = |is_seen_by_b: bool| {
+            let events = self.events().iter().filter(move |event| event.involves(B) == is_seen_by_b);
+            // Latest first, so that a recovery covers the start of its messages.
+            events.rev().map(|event| self.event(*event, on_vote)).collect::<Html>()
+        };
+        let unseen = self.is_view_of_b.then_some("faded");
+        html! {
+            <>
+                { self.names() }
+                <g class={unseen}>{ self.coordinator() }{ self.bank(A) }</g>
+                { self.bank(B) }
+                <g>{ events(true) }</g>
+                <g class={unseen}><g>{ events(false) }</g>{ self.ending(A) }{ self.ana() }</g>
+                { self.ending(B) }
+            </>
+        }
+    }
+
+    /// Renders the crash. After the last step it harms nothing, and is not red.
+    pub fn crash_mark(&self) -> Html {
+        let at = self.frame.crash_point(self.run.crash(), 0);
+        let tone = if self.run.crash().is_some() { Tone::Red } else { Tone::Ink };
+        html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
+    }
+
+    fn events(&self) -> &[CommitEvent] {
+        shown_events(self.run, self.reveal)
+    }
+
+    fn names(&self) -> Html {
+        let name = |(name, lane): (&str, i32)| {
+            let at = self.frame.pick(self.frame.at(44, lane), [self.frame.at(0, lane)[0], 17]);
+            html! { <g class="server">{ server_box_with_overshoot(at, [76, 24], 2) }{ lines("", at, 13, name) }</g> }
+        };
+        [("Bank A", lane(A)), ("Coordinator", 0), ("Bank B", lane(B))].into_iter().map(name).collect()
+    }
+
+    /// Renders the coordinator's lifeline, and in dashes the steps that the crash has prevented.
+    fn coordinator(&self) -> Html {
+        let (frame, crash) = (self.frame, self.run.crash());
+        let down_from = crash.map_or(END, |_| time_of(crash));
+        let prevented = |step: &Step| match *step {
+            Step::Ask(bank) => Route::prepare(bank).arrow(frame, "dashed thin unsent", Tone::Ghost),
+            Step::Decide => self.log_record(Tone::Ghost, "empty"),
+            Step::Tell(bank) => Route::tell(bank).arrow(frame, "dashed thin unsent", Tone::Ghost),
+        };
+        html! {
+            <g>
+                { frame.line("", [START, down_from], 0, Tone::Ink) }
+                { frame.line("dashed thin", [down_from, END], 0, Tone::Ghost) }
+                <g>{ for STEPS[crash.unwrap_or(STEPS.len())..].iter().map(prevented) }</g>
+            </g>
+        }
+    }
+
+    fn log_record(&self, tone: Tone, record: &str) -> Html {
+        let (size, gap) = self.frame.pick(([46, 32], '\n'), ([80, 20], ' '));
+        chip(self.frame.at(LOGGED, 0), size, tone, SMALL, &format!("log:{gap}{record}"))
+    }
+
+    /// Returns when a bank decides alone. If its peer then asks it, that must be earlier than the question.
+    fn timeout(&self) -> i32 {
+        let is_asked = self.events().iter().any(|event| matches!(event, CommitEvent::AskPeer { .. }));
+        if is_asked { TOLD[1] } else { TIMEOUT }
+    }
+
+    /// Returns when and how a bank settles the transaction, among the events that are shown.
+    fn settlement(&self, bank: Participant) -> Option<(i32, Decision)> {
+        self.events().iter().find_map(|event| match *event {
+            CommitEvent::Vote { from, is_yes: false } if from == bank => {
+                Some((PREPARED[bank as usize], Decision::Abort))
+            }
+            CommitEvent::Tell(to, decision) if to == bank => Some((TOLD[bank as usize], decision)),
+            CommitEvent::Timeout(own, decision) if own == bank => Some((self.timeout(), decision)),
+            CommitEvent::AskPeer { from, answer } if from == bank => Some((ANSWERED, answer?)),
+            CommitEvent::Resolve(to, decision) if to == bank => Some((RESOLVED, decision)),
+            _ => None,
+        })
+    }
+
+    /// Renders a bank's lifeline, with the time for which it is in doubt.
+    fn bank(&self, bank: Participant) -> Html {
+        let lifeline = self.frame.line("", [START, END], lane(bank), Tone::Ink);
+        if !self.events().contains(&CommitEvent::Vote { from: bank, is_yes: true }) {
+            return html! { <g>{ lifeline }</g> };
+        }
+        let (frame, from) = (self.frame, PREPARED[bank as usize]);
+        let last_shown = if self.reveal == Reveal::Everything { END - 6 } else { time_of(self.run.crash()) };
+        let until = self.settlement(bank).map_or(last_shown, |(time, _)| time);
+        let ([x, y], [side_x, side_y]) = (frame.at(from, lane(bank)), self.beside(from, bank));
+        let note = match frame.is_upright {
+            true => html! {
+                <g transform={format!("translate({} {}) rotate(90)", side_x - 4, side_y + 16)}>
+                    { text("start doubt haloed", [0, 0], SMALL, "in doubt: locked") }
+                </g>
+            },
+            false => text("start doubt haloed", [side_x - 12, side_y + 4], SMALL, "in doubt: account locked"),
+        };
+        html! {
+            <g>
+                { frame.line("locked", [from, until], lane(bank), Tone::Lit) }
+                { lifeline }
+                { disc([x, y], 12, Tone::Lit) }
+                <path class="shackle" d={format!("M{} {}v-3a4 4 0 0 1 8 0v3", x - 4, y - 2)} />
+                <path class="padlock" d={format!("M{} {}h12v9h-12z", x - 6, y - 2)} />
+                { note }
+            </g>
+        }
+    }
+
+    /// Returns a position on the outer side of a bank's lane.
+    fn beside(&self, time: i32, bank: Participant) -> [i32; 2] {
+        self.frame.at(time, lane(bank) * self.frame.pick(127, 120) / 100)
+    }
+
+    fn event(&self, event: CommitEvent, on_vote: Option<&Callback<()>>) -> Html {
+        let recovery = |label: &str| chip(self.frame.at(RECOVERY, 0), [64, 32], Tone::Ink, SMALL, label);
+        let has_logged = || self.events().iter().any(|event| matches!(event, CommitEvent::Log(_)));
+        match event {
+            CommitEvent::Prepare(to) => self.message(Route::prepare(to), 42, "PREPARE"),
+            CommitEvent::Vote { from, is_yes } => self.vote(from, is_yes, on_vote.filter(|_| from == B)),
+            CommitEvent::Log(decision) => self.log_record(Tone::Pen, strings::verb(decision)),
+            CommitEvent::Tell(to, decision) => self.message(Route::tell(to), 46, strings::message(decision)),
+            CommitEvent::AskPeer { from, answer } => {
+                let question = Route { times: [472, 490], lanes: [lane(from), lane(from.peer())] };
+                let reply = Route { times: [502, ANSWERED], lanes: [lane(from.peer()), lane(from)] };
+                let answer = answer.map_or("IN DOUBT", strings::message);
+                html! { <>{ self.message(question, 17, "ASK") }{ self.message(reply, 66, answer) }</> }
+            }
+            CommitEvent::TakeOver(_) => recovery("a replica\ntakes over"),
+            CommitEvent::Restart(_) if has_logged() => recovery("restarts,\nreads log"),
+            CommitEvent::Restart(decision) => recovery(&format!("restarts,\nlogs {}", strings::verb(decision))),
+            CommitEvent::Resolve(to, decision) => {
+                let route = Route { times: [RECOVERY, RESOLVED], lanes: [0, lane(to)] };
+                self.message(route, 56, strings::message(decision))
+            }
+            _ => Html::default(),
+        }
+    }
+
+    /// Renders a message with its name `percent` of the way along. The coordinator's messages are blue.
+    fn message(&self, route: Route, percent: i32, name: &str) -> Html {
+        let (line, label) = if route.lanes[0] == 0 { (Tone::Pen, Tone::Wash) } else { (Tone::Grey, Tone::Plain) };
+        html! { <g>{ route.arrow(self.frame, "", line) }{ pill(route.along(self.frame, percent), label, name) }</g> }
+    }
+
+    fn vote(&self, from: Participant, is_yes: bool, on_press: Option<&Callback<()>>) -> Html {
+        let (route, name) = (Route::vote(from), if is_yes { "YES" } else { "NO" });
+        let Some(on_press) = on_press else { return self.message(route, 30, name) };
+        let [x, y] = route.along(self.frame, 30);
+        let label = html! {
+            <><circle class="touch-target" cx={x.to_string()} cy={y.to_string()} r="16" />{ pill([x, y], Tone::Ink, name) }</>
+        };
+        let vote = button(strings::REFUSE.to_owned(), !is_yes, on_press.clone(), label);
+        html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
+    }
+
+    /// Renders how a bank's run ends: the moment at which it settles or the payments that wait, and its final state.
+    fn ending(&self, bank: Participant) -> Html {
+        let has_timed_out = |decision| self.events().contains(&CommitEvent::Timeout(bank, decision));
+        let moment = match self.settlement(bank).map(|(time, decision)| (self.frame.at(time, lane(bank)), decision)) {
+            Some((at, decision)) if has_timed_out(decision) => {
+                chip(at, [58, 32], Tone::Ink, SMALL, &format!("timeout:\n{}", strings::verb(decision)))
+            }
+            Some((at, Decision::Commit)) => {
+                html! { <>{ disc(at, 10, Tone::Wash) }{ glyph(icon::TICK, at, Tone::Pen) }</> }
+            }
+            Some((at, Decision::Abort)) => {
+                html! { <>{ disc(at, 10, Tone::Ink) }{ glyph(icon::CROSS, at, Tone::Ink) }</> }
+            }
+            None if self.reveal == Reveal::Everything => self.waiting_payments(bank),
+            None => Html::default(),
+        };
+        let unless_violated = |tone| if self.is_violated() { Tone::Bad } else { tone };
+        let (state, tone) = match self.run.outcome(bank) {
+            _ if self.reveal != Reveal::Everything => ("?", Tone::Ghost),
+            None => ("blocked\nstill locked", Tone::Lit),
+            Some((Decision::Abort, _)) => ("aborted\nno change", unless_violated(Tone::Ink)),
+            Some(_) if bank == A => ("committed\nAna −£80", unless_violated(Tone::Pen)),
+            Some(_) => ("committed\nShop +£80", unless_violated(Tone::Pen)),
+        };
+        let [x, y] = self.frame.at(636, lane(bank));
+        let (at, size) = self.frame.pick(([x, y], [88, 40]), ([x, 404], [80, 40]));
+        html! { <g><g>{ moment }</g>{ chip(at, size, tone, 13, state) }</g> }
+    }
+
+    fn waiting_payments(&self, bank: Participant) -> Html {
+        let coin = |nth: i32| {
+            let at = self.beside(END - 10 - nth * self.frame.pick(19, 27), bank);
+            html! { <>{ disc(at, 8, Tone::Ink) }{ lines("", at, SMALL, "£") }</> }
+        };
+        let [x, y] = self.beside(END - 4 - N_COINS * 19, bank);
+        let note = (!self.frame.is_upright).then(|| text("end soft haloed", [x, y + 4], SMALL, "payments wait"));
+        (0..N_COINS).map(coin).chain(note).collect()
+    }
+
+    fn is_violated(&self) -> bool {
+        matches!(self.run.verdict(), Verdict::NotAtomic | Verdict::AgainstLog(_))
+    }
+
+    fn ana(&self) -> Html {
+        let expression = match self.run.verdict() {
+            _ if self.reveal != Reveal::Everything => Expression::Calm,
+            _ if self.is_violated() => Expression::Bad,
+            Verdict::Agreed(Decision::Commit) => Expression::Good,
+            _ => Expression::Calm,
+        };
+        let (at, scale, name_at) = self.frame.pick(([636, 130], ".6", [636, 172]), ([150, 395], ".42", [150, 427]));
+        html! { <>{ avatar(0, at, scale, expression) }{ text("", name_at, SMALL, "Ana") }</> }
+    }
+}
+
+/// Renders a toggle button on a drag surface. The surface would capture its pointer, and with it the click.
+pub fn button(name: String, is_pressed: bool, on_press: Callback<()>, content: Html) -> Html {
+    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+    html! { <g {onpointerdown}>{ pressable(name, Some(is_pressed), on_press, content) }</g> }
+}

@@ -615,10 +615,10 @@ mod placement_own {
 
 mod placement_rebalance {
     use faultline_model::placement::rebalance::{
-        ARCS_MAX, CHANGES_MAX, Change, ChangeError, Comparison, Cost, Dynamic, Evenness, FACTOR_TENTHS_MAX, FLOWS_MAX,
-        FOLLOWED_MAX, Fault, FaultKind, Flow, Followed, KEYS_MAX, Load, Meanwhile, MigrationSource, Outcome, Placement,
-        Plan, PlanError, PlanErrorKind, RebalanceOutcome, SCHEMES, SHARDS_MAX, Scheme, SchemeError, Setup, Stage,
-        State, TrackedKey, compare, nodes_after, parse_changes, plan, write_changes,
+        ARCS_MAX, CHANGES_MAX, Change, ChangeError, Comparison, Cost, Dynamic, Evenness, Example, ExampleError,
+        FACTOR_TENTHS_MAX, FLOWS_MAX, FOLLOWED_MAX, Fault, FaultKind, Flow, Followed, KEYS_MAX, Load, Meanwhile,
+        MigrationSource, Outcome, Placement, Plan, PlanError, PlanErrorKind, RebalanceOutcome, SCHEMES, SHARDS_MAX,
+        Scheme, SchemeError, Setup, Stage, State, TrackedKey, compare, nodes_after, parse_changes, plan, write_changes,
     };
 }
 

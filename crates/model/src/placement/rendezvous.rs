@@ -50,6 +50,11 @@ impl Rendezvous {
         self.nodes[winner]
     }
 
+    /// Returns a node's best score for a key hash, or `None` if there is no such node.
+    pub fn score_of(&self, node: u16, hash: u64) -> Option<u64> {
+        self.seeds.iter().zip(&self.nodes).filter(|(_, id)| **id == node).map(|(seed, _)| score(hash, *seed)).max()
+    }
+
     /// Returns the number of scores that a lookup computes.
     pub fn n_scores(&self) -> usize {
         self.seeds.len()

@@ -3,7 +3,7 @@
 //! A [`Scheme`] maps keys to nodes and a [`Change`] is an event in the cluster. [`plan()`] applies changes in order,
 //! and reports for each which keys moved between which nodes, the balance before and after, and the duration. The keys
 //! are `user-00000000`, `user-00000001` …, all of the same size. When the data shrinks, the newest keys are deleted
-//! first.
+//! first. An [`Example`] has chosen hashes and tokens instead.
 //!
 //! Only each key's primary copy is tracked. During a move the old owner keeps serving it, until the new owner has all
 //! the data. A failed node serves and sends nothing; each of its keys is then served and sent by a replica, chosen
@@ -14,6 +14,7 @@
 mod change;
 mod comparison;
 mod dynamic;
+mod example;
 mod outcome;
 mod per_node;
 mod placement;
@@ -25,6 +26,7 @@ pub use crate::deprecated::in_placement_rebalance::*;
 pub use change::{CHANGES_MAX, Change, ChangeError, FACTOR_TENTHS_MAX, parse_changes, write_changes};
 pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;
+pub use example::{Example, ExampleError};
 pub use outcome::{
     ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State,
     TrackedKey,

@@ -8,7 +8,7 @@ use crate::job::Job;
 use crate::placement::hash;
 use crate::placement::rebalance::outcome::{ARCS_MAX, Evenness, FOLLOWED_MAX, State, TrackedKey};
 use crate::placement::rebalance::tally::Tally;
-use crate::placement::rebalance::{CHANGES_MAX, Change, Placement, RebalanceOutcome, Scheme};
+use crate::placement::rebalance::{CHANGES_MAX, Change, Example, ExampleError, Placement, RebalanceOutcome, Scheme};
 use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, node_label};
 
 /// Maximum number of keys in a plan.
@@ -80,6 +80,8 @@ pub struct Plan {
     /// The initial epoch, then one per change.
     epochs: Vec<Epoch>,
     placement: Placement,
+    /// The ring of each epoch, if an [`Example`] has chosen the tokens.
+    chosen_rings: Vec<Ring>,
     hashes: Vec<u64>,
     /// The owner of each key placed so far.
     owners: Vec<u16>,
@@ -146,6 +148,7 @@ pub fn plan(setup: &Setup) -> Result<Plan, PlanError> {
     let filled = (0..epochs.len()).map(|at| key_delta(setup.scheme, &epochs, at).0.len() as u64);
     Ok(Plan {
         placement: Placement::new(setup.scheme, &epochs[0].nodes, setup.split_keys(), setup.seed),
+        chosen_rings: Vec::new(),
         hashes: Vec::with_capacity(n_hashes as usize),
         owners: Vec::with_capacity(n_hashes as usize),
         ring: None,
@@ -312,6 +315,18 @@ impl Job for Plan {
 }
 
 impl Plan {
+    /// Replaces the generated hashes and tokens of a plan that has not started.
+    pub(super) fn with_example(mut self, example: &Example) -> Result<Plan, ExampleError> {
+        let scheme = self.setup.scheme;
+        self.hashes = example.key_hashes(self.keys.len(), scheme)?;
+        (self.n_done, self.keys) = (self.hashes.len() as u64, 0..0);
+        if matches!(scheme, Scheme::Ring { .. }) {
+            let rings = self.epochs.iter().map(|epoch| example.ring(&epoch.nodes, scheme));
+            self.chosen_rings = rings.collect::<Result<_, _>>()?;
+        }
+        Ok(self)
+    }
+
     fn fill(&mut self, keys: Range<u32>) {
         let (_, is_growing) = self.key_delta();
         if let Placement::Dynamic(shards) = &mut self.placement {
@@ -378,9 +393,10 @@ impl Plan {
     }
 
     fn change_nodes(&mut self) {
-        let Some(before) = self.epoch.checked_sub(1) else { return };
         let after = &self.epochs[self.epoch];
-        if self.epochs[before].nodes != after.nodes {
+        if let Some(ring) = self.chosen_rings.get(self.epoch) {
+            self.placement = Placement::Ring(ring.clone());
+        } else if self.epoch.checked_sub(1).is_some_and(|before| self.epochs[before].nodes != after.nodes) {
             self.placement.on_nodes(self.setup.scheme, &after.nodes, self.setup.seed);
         }
         self.owners.truncate(after.n_keys as usize);

@@ -277,7 +277,7 @@ pub fn save_prerendered_svgs() {
 
 /// Selector of the prerendered SVG in labs whose first run is slow to compute.
 #[cfg(target_arch = "wasm32")]
-const PRERENDERED_VIEW_SELECTOR: &str = ":is(.queues, .cache, .rebalancing) #picture svg[role=img]";
+const PRERENDERED_VIEW_SELECTOR: &str = ":is(.queues, .cache) #picture svg[role=img]";
 
 /// Takes the lab's prerendered SVG. Later calls return `None`.
 pub fn take_prerendered_view() -> Option<Node> {

@@ -18,7 +18,6 @@ pub mod playback;
 pub mod primitives;
 pub mod queue;
 pub mod replica_table;
-pub mod shard_grid;
 pub mod sketch;
 pub mod space_time;
 pub mod strings;

@@ -47,6 +47,30 @@ const CLAIMS: &[Claim] = &[
         ],
     },
     Claim {
+        statement: "a lookup under hash mod N gives the division and its remainder",
+        lab: "rebalancing",
+        query: "scheme=mod&n=4&key=photo-6&do=",
+        lines: &["hash mod 4 = 3, so it is on D."],
+    },
+    Claim {
+        statement: "the ideal of the goal “An even ring” is within its limit of 10 %",
+        lab: "rebalancing",
+        query: "n=11&v=4&do=add",
+        lines: &["even spread 8.33 %"],
+    },
+    Claim {
+        statement: "a dynamically sharded database starts on one server, and splits as it grows",
+        lab: "rebalancing",
+        query: "scheme=dynamic&n=5&gb=5&split=10&do=grow 10",
+        lines: &["A: 10,000 keys before", "B: 0 keys before", "Dynamic shards: 8 shards in the end"],
+    },
+    Claim {
+        statement: "with virtual nodes, several servers share the photos of one that leaves",
+        lab: "rebalancing",
+        query: "data=photos&v=4&do=remove n1",
+        lines: &["5 of 20 keys move, to A, C and D."],
+    },
+    Claim {
         statement: "a leader that hides unacknowledged writes can be behind its follower",
         lab: "single_leader",
         query: "visible=acked&acks=2&failover=off&lag=0ms&do=0 write c0 r0 x=7;10 crash r2;11 write c0 r0 x=8;\

@@ -1,15 +1,71 @@
 //! The caption of the rebalancing lab: how many keys the selected change moves, and why.
 
 use faultline_model::placement::rebalance::{Change, State};
+use faultline_model::placement::ring::node_label;
 
+use super::rule::Rule;
 use super::run::{SchemeResult, min_moved_ppm};
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::ui::format::fixed;
-use crate::ui::format::nonzero_percent;
+use super::view_model::{Photo, ViewModel};
+use crate::ui::format::{fixed, join_words, nonzero_percent};
 
 /// Explains the selected change, or describes the cluster if it has not changed.
-pub fn caption(config: &RebalancingConfig, result: &SchemeResult) -> String {
+pub fn caption(config: &RebalancingConfig, result: &SchemeResult, vm: &ViewModel) -> String {
+    match () {
+        () if vm.is_hidden() => strings::ASKING.to_owned(),
+        () if vm.has_photos() => photo_caption(vm),
+        () => generated_caption(config, result),
+    }
+}
+
+/// Explains the change to the photos in one line, or the selected photo's lookup if nothing changes.
+pub fn photo_caption(vm: &ViewModel) -> String {
+    let Some(changed) = vm.servers.iter().find(|server| server.has_joined() || server.has_left()) else {
+        return photo_lookup(vm);
+    };
+    let (name, tally) = (node_label(changed.node.id), strings::picture::speech(vm));
+    let [from, to] = [0, 1].map(|when| {
+        let ids = vm.servers.iter().map(|server| server.node.id);
+        let ids = ids.filter(|id| vm.moved_photos().any(|photo| photo.owners[when] == *id));
+        join_words(&ids.map(node_label).collect::<Vec<_>>(), "and")
+    });
+    match &vm.rule {
+        Some(Rule::Remainders(_)) => {
+            let is_needless = |photo: &&Photo| !photo.owners.contains(&changed.node.id);
+            let n_needless = vm.moved_photos().filter(is_needless).count();
+            format!("N changes, so most remainders change: {tally}, {n_needless} of them needlessly.")
+        }
+        Some(Rule::ShardTable(owners)) => {
+            let n_moved = owners.iter().filter(|[from, to]| from != to).count();
+            let verb = if changed.has_joined() { "takes" } else { "hands over" };
+            format!("Only whole shards change server: {name} {verb} {n_moved} of the {}, so {tally}.", owners.len())
+        }
+        _ if changed.has_left() => format!("{name}’s keys go to the next server clockwise: {tally}, to {to}."),
+        _ if from.is_empty() => format!("No key lies on an arc that ends at {name}, so nothing moves."),
+        Some(Rule::Ring(ring)) if ring.n_tokens > vm.servers.len() => {
+            let n = ring.n_tokens / vm.servers.len();
+            format!("With {n} virtual nodes, {name} takes {n} arcs: {tally}, from {from}.")
+        }
+        _ => format!("{name} takes only the arc that ends at {name}: {tally}, from {from}."),
+    }
+}
+
+fn photo_lookup(vm: &ViewModel) -> String {
+    let (hash, [n, _]) = (vm.lookup.hash, vm.n_servers());
+    let owner = vm.lookup.owners.map(|[owner, _]| node_label(owner)).unwrap_or_default();
+    match &vm.rule {
+        Some(Rule::Remainders(_)) => {
+            format!("The remainder picks the server: {hash} mod {n} = {}, so this key is on {owner}.", hash % n as u64)
+        }
+        Some(Rule::ShardTable(owners)) => {
+            format!("The hash picks one of {} shards, and a table gives each shard a server.", owners.len())
+        }
+        _ => format!("A key belongs to the next server clockwise: from {hash}, that is {owner}."),
+    }
+}
+
+fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> String {
     let Some((before, stage, after)) = result.stage(config.at) else {
         return match result.end() {
             Some(state) => format!("{} {}", rule(result.kind), balance(state)),
@@ -70,11 +126,16 @@ mod tests {
         for (query, expected) in [
             ("scheme=mod&n=4&do=add", "keys move. N has changed"),
             ("n=4&v=1&seed=7&do=add", "18.5\u{a0}% of 10,000 keys move. A new server takes keys only from its"),
+            ("data=photos&scheme=mod&do=remove+n1", "of them needlessly"),
+            ("data=photos&pos=6", "No key lies on an arc that ends at E"),
+            ("data=photos&pos=7", "1 of 20 keys moves, from B."),
+            ("data=photos&scheme=fixed&do=remove+n3", "D hands over 3 of the 12, so 5 of 20 keys move."),
             ("n=4&do=", "Each server owns the arc"),
             ("scheme=jump&do=remove+n1", "Jump hashing cannot do this"),
         ] {
             let config = RebalancingConfig::from_query(query).0;
-            let text = caption(&config, RebalancingRun::compute(&config).result(config.kind));
+            let run = RebalancingRun::compute(&config);
+            let text = caption(&config, run.result(config.kind), &ViewModel::new(&config, &run, false));
             assert!(text.contains(expected), "{query}: {text}");
         }
     }

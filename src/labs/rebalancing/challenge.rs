@@ -9,7 +9,7 @@ use super::run::RebalancingRun;
 use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
-use crate::platform::query_values::choice_name;
+use crate::platform::query_values::parse_choice;
 use crate::ui::format::{duration_against, fixed_against, format_thousands};
 
 /// Evaluates one challenge condition for the selected scheme. Returns `None` if its name is unknown or its value is
@@ -20,7 +20,18 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
     let is_done = result.outcome.is_ok() && !stages.is_empty();
     let max_of = |metric: fn(&Stage) -> u64| stages.iter().map(metric).max().unwrap_or_default();
     let (label, is_met) = match name {
-        "scheme" => (strings::goal_scheme(value), choice_name(config.kind, KINDS) == value),
+        "scheme" => {
+            let kind = parse_choice(value, KINDS).ok()?;
+            (strings::goal_scheme(kind), config.kind == kind)
+        }
+        "keys_max" => {
+            let most = end.and_then(|state| state.nodes.iter().map(|(_, n)| *n).max()).unwrap_or_default();
+            (strings::goal_keys(value, most), is_done && most <= value.parse().ok()?)
+        }
+        "moved_keys_max" => {
+            let moved = max_of(|stage| stage.n_moved.into());
+            (strings::goal_moved_keys(value, moved), is_done && moved <= value.parse().ok()?)
+        }
         "nodes_min" => {
             let n = end.map_or(0, |state| state.nodes.len());
             (strings::goal_nodes(value, n), n >= value.parse().ok()?)

@@ -2,22 +2,78 @@
 
 use std::rc::Rc;
 
-use faultline_model::placement::rebalance::Change;
+use faultline_model::placement::rebalance::{Change, write_changes};
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::settings::{N_KEYS_MAX, RebalancingConfig, SchemeKind};
+use super::photos;
+use super::settings::{KINDS, KeySet, N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::lab_kit::controls::{field, session_tools};
+use crate::lab_kit::controls::{field, session_tools, wrapper_classes};
+use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::session::Session;
 use crate::platform::number::Quantity;
-use crate::platform::query_values::parse_integer;
+use crate::platform::query_values::{choice_name, parse_integer};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{select, tool_button};
+use crate::ui::widgets::{button, hint, select, tool_button};
 
 type RebalancingSession = Session<RebalancingConfig>;
 
-/// Renders the main controls: the scheme and its parameters.
+/// Renders the controls for the photos: the scheme, the change and the number of virtual nodes.
+pub fn photo_controls(session: &RebalancingSession) -> Html {
+    let config = &session.config;
+    let schemes =
+        photos::SCHEMES.map(|kind| (strings::scheme_short(kind).to_owned(), choice_name(kind, KINDS).to_owned()));
+    // A similar run would give a prediction's answer away. A lecturer's own question can be adjusted.
+    let is_frozen = session.mode().is_asking() && session.mode().own_prompt().is_none();
+    let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
+    let changes = [&[][..], &[photos::JOIN], &[Change::Remove(leaving)]].map(write_changes);
+    let changes = strings::photo_changes(leaving).into_iter().zip(changes).collect();
+    html! {
+        <div class="photo-controls">
+            <fieldset class="fields" disabled={is_frozen}>
+                { option_switch(session, ["scheme", strings::SCHEME], schemes.to_vec(), choice_name(config.kind, KINDS)) }
+                <div class="deeds">{ option_switch(session, ["do", strings::SERVERS], changes, &write_changes(&config.changes)) }</div>
+                <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset>
+            </fieldset>
+            <div class="tools">{ session_tools(session, strings::RESET) }</div>
+        </div>
+    }
+}
+
+/// Renders a row of buttons for the setting `key`. Each option is a name and a value in its URL form.
+fn option_switch(
+    session: &RebalancingSession,
+    [key, label]: [&'static str; 2],
+    options: Vec<(String, String)>,
+    current: &str,
+) -> Html {
+    let (names, values): (Vec<String>, Vec<String>) = options.into_iter().unzip();
+    let (names, current) =
+        (names.iter().map(String::as_str).collect::<Vec<_>>(), values.iter().position(|it| it == current));
+    let class = wrapper_classes(session, key);
+    let session = session.clone();
+    let on_choose =
+        Callback::from(move |nth: usize| session.set(key, InputValue { text: values[nth].clone(), is_gesture: false }));
+    html! {
+        <div {class} data-setting={key} data-key={key}>
+            <div class="switch-field"><span aria-hidden="true">{ label }</span>{ switch(label, &names, current, Some(on_choose)) }</div>
+        </div>
+    }
+}
+
+/// Renders the button that switches between the photos and generated keys.
+pub fn key_set_button(session: &RebalancingSession) -> Html {
+    let (name, key_set) = match session.config.key_set {
+        KeySet::Photos => (strings::USE_GENERATED, KeySet::Generated),
+        KeySet::Generated => (strings::USE_PHOTOS, KeySet::Photos),
+    };
+    let session = session.clone();
+    let onclick = Callback::from(move |_| session.change(false, move |config| *config = config.with_keys(key_set)));
+    html! { <div class="key-set" data-key="data">{ button(name, onclick) }</div> }
+}
+
+/// Renders the main controls for generated keys: the scheme and its parameters.
 pub fn settings(session: &RebalancingSession) -> Html {
     html! {
         <div class="fields">
@@ -41,10 +97,22 @@ fn scheme_parameter(session: &RebalancingSession) -> Html {
     }
 }
 
-/// Renders the remaining settings: key count, data volume, bandwidth, node weights and seed.
+/// Renders the remaining settings: the keys, the changes, data volume, bandwidth, node weights and seed.
 pub fn more(session: &RebalancingSession) -> Html {
+    if session.config.has_photos() {
+        return html! {
+            <div class="fields">
+                { field(session, "data") }
+                <div key="hint">{ hint(strings::PHOTOS_HINT) }</div>
+                { field(session, "do") }
+                { for session.config.has_newcomer().then(|| field(session, "pos")) }
+            </div>
+        };
+    }
     html! {
         <div class="fields">
+            { field(session, "data") }
+            { field(session, "do") }
             { field(session, "keys") }
             { keys_text(session) }
             { field(session, "gb") }

@@ -2,25 +2,30 @@
 //! schemes on the same keys, including hash mod N, fixed and dynamic partitions, and consistent hashing with virtual
 //! nodes.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs all schemes as one job. `view_model` computes
-//! what is drawn of a change and `strings` holds the UI strings; both are pure. `challenge` checks goals. The rest is
-//! Yew: `key_moves` shows individual keys for the story, `view` has the visualisation and the comparison, and
-//! `controls` has the inputs. The lazy-loaded `tabs` show the `panels`, the `curves` that `sampling` computes, and
+//! The story uses the small example in `photos`. Generated keys allow all seven schemes and large clusters.
+//!
+//! `settings` maps the configuration to the query string, and `run` runs all schemes as one job. `view_model` and
+//! `rule` compute what is drawn of a change, and `caption` and `strings` word it; all are pure. `challenge` checks
+//! goals. The rest is Yew: `picture` draws, `interaction` handles presses and drags, `controls` has the inputs and
+//! `view` the page. The lazy-loaded `tabs` show the `theory`, the `panels`, the `curves` that `sampling` computes, and
 //! `overload`, which has a separate simulation.
 
 mod caption;
 mod challenge;
 mod controls;
 mod curves;
-mod figure;
-mod key_moves;
+mod interaction;
 mod overload;
 mod panels;
+mod photos;
+mod picture;
+mod rule;
 mod run;
 mod sampling;
 mod settings;
 mod strings;
 mod tabs;
+mod theory;
 mod view;
 mod view_model;
 
@@ -59,8 +64,8 @@ impl LabSpec for RebalancingConfig {
         html! { <view::RebalancingLab /> }
     }
 
-    fn picture(&self, _: &StaticViewProps) -> Html {
-        view::static_view(self)
+    fn picture(&self, props: &StaticViewProps) -> Html {
+        view::static_view(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {

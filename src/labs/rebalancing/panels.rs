@@ -4,7 +4,7 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
-use super::settings::{KINDS, RebalancingConfig, SchemeKind};
+use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
 use crate::ui::format::nonzero_percent;
 use crate::ui::format::{fixed, format_thousands};
@@ -13,8 +13,8 @@ use crate::ui::widgets::{hint, panel, status};
 
 /// Renders the metrics of all schemes, with their closed forms and lookup costs.
 pub fn metrics(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
-    let scheme_row = |(_, kind): &(&str, SchemeKind)| {
-        let result = run.result(*kind);
+    let scheme_row = |result: &SchemeResult| {
+        let kind = &result.kind;
         let closed_form = run::closed_form(config, result, config.at);
         let none = || strings::NONE.to_owned();
         let moved = closed_form
@@ -27,7 +27,7 @@ pub fn metrics(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
         let cells = vec![strings::moved_short(result, config.at), moved, between, cv, closed_cv, lookup_cost];
         Row { class: if *kind == config.kind { "here" } else { "" }, ..row(strings::scheme(*kind), cells) }
     };
-    let rows = KINDS.iter().map(scheme_row).collect();
+    let rows = run.results.iter().map(scheme_row).collect();
     panel(
         "figures whole",
         strings::METRICS,
@@ -90,9 +90,10 @@ pub fn loads(result: &SchemeResult, at: usize) -> Html {
 
 /// Renders the comparison of all schemes. Each scheme has a bar and a button that selects it.
 pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &Callback<SchemeKind>) -> Html {
-    let at = config.at;
-    let scheme_row = |(_, kind): &(&str, SchemeKind)| {
-        let (result, kind) = (run.result(*kind), *kind);
+    // The photos have no size.
+    let (at, has_time) = (config.at, !config.has_photos());
+    let scheme_row = |result: &SchemeResult| {
+        let kind = result.kind;
         let onclick = {
             let on_select = on_select.clone();
             Callback::from(move |_: MouseEvent| on_select.emit(kind))
@@ -102,12 +103,13 @@ pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &
             <button type="button" {onclick} aria-pressed={is_selected}>{ strings::scheme_short(kind) }</button>
         };
         let moved = html! { <>{ moved_bar(result, at) }{ strings::moved_short(result, at) }</> };
-        let cells =
-            vec![moved, text(strings::fullest_short(&run.config, result, at)), text(strings::time_short(result, at))];
+        let mut cells = vec![moved, text(strings::fullest_short(&run.config, result, at))];
+        cells.extend(has_time.then(|| text(strings::time_short(result, at))));
         Row { class: "", name, cells }
     };
-    let columns = head(&[strings::SCHEME_COLUMN, strings::MOVED, strings::FULLEST, strings::TIME]);
-    let table = table(strings::COMPARED, &columns, KINDS.iter().map(scheme_row).collect());
+    let columns =
+        head(&[strings::SCHEME_COLUMN, strings::MOVED, strings::FULLEST, strings::TIME][..3 + usize::from(has_time)]);
+    let table = table(strings::COMPARED, &columns, run.results.iter().map(scheme_row).collect());
     let fewer_keys = strings::fewer_keys(&run.config, run).map(hint).unwrap_or_default();
     panel("compared", strings::COMPARED, vec![table, hint(strings::BAR_HINT), fewer_keys])
 }

@@ -10,6 +10,7 @@ use faultline_model::placement::ring::Node;
 use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::tick::Tick;
 
+use super::photos;
 use super::settings::{KINDS, RebalancingConfig, SchemeKind};
 
 /// Cap on the number of scores that rendezvous hashing computes, one per key and node. Above it, only some of the keys
@@ -20,7 +21,7 @@ const SCORED_KEYS_MIN: u32 = 2_000;
 /// Names of the ten example clients.
 pub const CLIENTS: [&str; 10] = ["ann", "bob", "cat", "dan", "eve", "fay", "gil", "hal", "ida", "jon"];
 
-/// Results of all schemes, in the order of [`KINDS`].
+/// Results of all schemes, in the order of [`RebalancingConfig::kinds`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalancingRun {
     /// The configuration that produced this run.
@@ -69,7 +70,8 @@ impl RebalancingRun {
     pub fn display_config(&self, current_config: &RebalancingConfig) -> RebalancingConfig {
         let at = self.config.changes.len().saturating_sub(1).min(current_config.at);
         RebalancingConfig {
-            kind: current_config.kind,
+            kind: self.result(current_config.kind).kind,
+            photo: current_config.photo,
             at,
             key: current_config.key.clone(),
             node: current_config.node,
@@ -78,10 +80,9 @@ impl RebalancingRun {
         }
     }
 
-    /// Returns the result of one scheme.
+    /// Returns the result of one scheme, or of the first if the run does not have it.
     pub fn result(&self, kind: SchemeKind) -> &SchemeResult {
-        let at = KINDS.iter().position(|(_, other)| *other == kind).unwrap_or_default();
-        &self.results[at]
+        self.results.iter().find(|result| result.kind == kind).unwrap_or(&self.results[0])
     }
 
     /// Returns a short hash of the key movements under all schemes.
@@ -102,6 +103,13 @@ impl SchemeResult {
         Some((outcome.states.get(at)?, outcome.stages.get(at)?, outcome.states.get(at + 1)?))
     }
 
+    /// Returns the states before and after the change at index `at`, or the initial state twice if nothing changes.
+    pub fn states(&self, at: usize) -> Option<[&State; 2]> {
+        let states = &self.outcome.as_ref().ok()?.states;
+        let before = states.get(at)?;
+        Some([before, states.get(at + 1).unwrap_or(before)])
+    }
+
     /// Returns the final state.
     pub fn end(&self) -> Option<&State> {
         self.outcome.as_ref().ok()?.states.last()
@@ -115,10 +123,9 @@ impl SchemeResult {
 
 impl ComparisonJob {
     pub fn new(config: &RebalancingConfig) -> ComparisonJob {
-        let kinds: Vec<SchemeKind> = KINDS.iter().map(|(_, kind)| *kind).collect();
         ComparisonJob {
             config: config.scenario(),
-            todo: kinds.into_iter(),
+            todo: config.kinds().into_iter(),
             current: None,
             results: Vec::with_capacity(KINDS.len()),
         }
@@ -148,7 +155,7 @@ impl Job for ComparisonJob {
             return Some(RebalancingRun { config: self.config.clone(), results: std::mem::take(&mut self.results) });
         };
         let scaled = setup(&self.config, kind);
-        match plan(&scaled.setup) {
+        match plan_for(&self.config, &scaled.setup) {
             Ok(plan) => self.current = Some((scaled, kind, plan)),
             Err(error) => self.finish(kind, &scaled, Err(error)),
         }
@@ -161,6 +168,14 @@ impl Job for ComparisonJob {
     }
 }
 
+/// Creates the planning job for a setup, with the photos' hashes and tokens if the configuration has them.
+fn plan_for(config: &RebalancingConfig, setup: &Setup) -> Result<Plan, PlanError> {
+    if !config.has_photos() {
+        return plan(setup);
+    }
+    Ok(photos::example(config).and_then(|example| example.plan(setup)).expect("the settings admit only valid examples"))
+}
+
 /// A setup whose key size is divided by `scale`, because a few keys holding a lot of data would overflow its `u32`
 /// size.
 pub struct ScaledSetup {
@@ -168,7 +183,7 @@ pub struct ScaledSetup {
     scale: u64,
 }
 
-/// Returns the setups of all schemes, which can run independently.
+/// Returns the setups of all schemes for generated keys. They can run independently.
 pub fn setups(config: &RebalancingConfig) -> Vec<Setup> {
     KINDS.iter().map(|(_, kind)| setup(config, *kind).setup).collect()
 }
@@ -204,9 +219,11 @@ pub fn setup(config: &RebalancingConfig, kind: SchemeKind) -> ScaledSetup {
 }
 
 /// Returns the placements before and after a change, for looking up keys that the run did not track. Returns `None` if
-/// the scheme rejected the scenario, or for dynamic partitioning, whose shards depend on the data.
+/// the scheme rejected the scenario, for dynamic partitioning, whose shards depend on the data, and for the photos'
+/// ring, whose tokens do not come from the seed.
 pub fn placements(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> Option<[Placement; 2]> {
-    let outcome = result.outcome.as_ref().ok().filter(|_| result.kind != SchemeKind::Dynamic)?;
+    let is_chosen = config.has_photos() && result.kind == SchemeKind::Ring;
+    let outcome = result.outcome.as_ref().ok().filter(|_| result.kind != SchemeKind::Dynamic && !is_chosen)?;
     let scheme = config.scheme(result.kind);
     let is_stateless = !matches!(scheme, Scheme::Fixed { .. } | Scheme::PerNode { .. });
     let from = if is_stateless { at } else { 0 };
@@ -227,7 +244,7 @@ pub fn owners_of(key: &str, result: &SchemeResult, at: usize, placements: Option
     if let Some(placements) = placements {
         return Some([placements[0].owner(hash), placements[1].owner(hash)]);
     }
-    let (before, _, after) = result.stage(at)?;
+    let [before, after] = result.states(at)?;
     Some([before.owner(hash)?, after.owner(hash)?])
 }
 

@@ -8,14 +8,15 @@ use faultline_model::placement::rebalance::{
 };
 use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 
+use super::photos::{self, PHOTOS};
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue, SliderSetting,
-    TextSetting, fingerprint_field, lens, row,
+    TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
-use crate::platform::query_values::Choices;
+use crate::platform::query_values::{Choices, parse_integer};
 
 /// Maximum initial number of nodes.
 const N_NODES_MAX: u32 = 1_000;
@@ -41,6 +42,8 @@ pub const KINDS: Choices<SchemeKind> = &[
     ("rendezvous", SchemeKind::Rendezvous),
     ("jump", SchemeKind::Jump),
 ];
+/// Sets of keys with their names in the query string.
+const KEY_SETS: Choices<KeySet> = &[("photos", KeySet::Photos), ("generated", KeySet::Generated)];
 /// Incidents in the overload panel.
 const INCIDENTS: Choices<Incident> = &[("hot", Incident::Hot), ("surge", Incident::Surge), ("crash", Incident::Crash)];
 /// The operator's responses to a slow node in the overload panel.
@@ -67,6 +70,9 @@ const AFTERS_MIN: &[u32] = &[0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40];
 
 /// Lens for the number of nodes. Removing a node also removes its weight.
 const N: Lens<RebalancingConfig, u16> = Lens { get: |config| config.n, set: RebalancingConfig::set_n };
+/// Lens for the set of keys, which also changes the settings that depend on it.
+const KEY_SET: Lens<RebalancingConfig, KeySet> =
+    Lens { get: |config| config.key_set, set: RebalancingConfig::set_key_set };
 /// Lens for the selected change, which URLs number from 1.
 const AT: Lens<RebalancingConfig, u8> =
     Lens { get: |config| config.at as u8 + 1, set: |config, nth| config.at = usize::from(nth) - 1 };
@@ -83,8 +89,18 @@ pub enum SchemeKind {
     Jump,
 }
 
+/// The keys that a run places.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum KeySet {
+    /// The example of [`photos`], which supports only some values of the other settings.
+    Photos,
+    /// Any number of keys with real hashes, and random tokens.
+    Generated,
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalancingConfig {
+    pub key_set: KeySet,
     /// The scheme shown in the visualisation. All schemes are compared.
     pub kind: SchemeKind,
     /// Initial number of nodes, from 1 to [`N_NODES_MAX`].
@@ -106,10 +122,14 @@ pub struct RebalancingConfig {
     /// Bandwidth of a node in each direction, in MB/s.
     pub mbs: u32,
     pub changes: Vec<Change>,
+    /// The ring positions of the server that joins the photos' cluster. It uses one for each virtual node.
+    pub positions: [u16; photos::VNODES_MAX],
     pub seed: u64,
+    /// Index of the photo whose lookup is shown.
+    pub photo: usize,
     /// Index of the change shown in the visualisation. It does not affect the runs.
     pub at: usize,
-    /// The key whose owner is shown.
+    /// The generated key whose lookup is shown.
     pub key: String,
     /// The node that the buttons remove or fail.
     pub node: u16,
@@ -122,6 +142,7 @@ pub struct RebalancingConfig {
 impl Default for RebalancingConfig {
     fn default() -> Self {
         RebalancingConfig {
+            key_set: KeySet::Generated,
             kind: SchemeKind::Ring,
             n: 5,
             weights: Vec::new(),
@@ -133,7 +154,9 @@ impl Default for RebalancingConfig {
             gb: 100,
             mbs: 100,
             changes: vec![Change::Add { n: 1, weight: 1 }],
+            positions: photos::NEWCOMER_POSITIONS,
             seed: 1,
+            photo: 3,
             at: 0,
             key: "ann".to_owned(),
             node: 0,
@@ -144,6 +167,38 @@ impl Default for RebalancingConfig {
 }
 
 impl RebalancingConfig {
+    pub fn has_photos(&self) -> bool {
+        self.key_set == KeySet::Photos
+    }
+
+    /// Returns whether server E joins the photos' cluster, so that the user can choose its positions.
+    pub fn has_newcomer(&self) -> bool {
+        self.has_photos() && self.changes == [photos::JOIN]
+    }
+
+    /// Returns the schemes that are run and compared.
+    pub fn kinds(&self) -> Vec<SchemeKind> {
+        if self.has_photos() { photos::SCHEMES.to_vec() } else { KINDS.iter().map(|(_, kind)| *kind).collect() }
+    }
+
+    /// Returns the most similar configuration with these keys.
+    pub fn with_keys(&self, key_set: KeySet) -> Self {
+        let mut config = self.clone();
+        config.set_key_set(key_set);
+        config
+    }
+
+    fn set_key_set(&mut self, key_set: KeySet) {
+        if std::mem::replace(&mut self.key_set, key_set) == key_set {
+            return;
+        }
+        let default = RebalancingConfig::default();
+        (self.n_keys, self.positions) = (default.n_keys, default.positions);
+        if self.has_photos() {
+            photos::adapt(self);
+        }
+    }
+
     /// Returns the initial nodes.
     pub fn nodes(&self) -> Vec<Node> {
         let weight = |id| self.weights.iter().find(|node| node.id == id).map_or(1, |node| node.weight);
@@ -168,6 +223,7 @@ impl RebalancingConfig {
         let overload = Overload::DEFAULT;
         RebalancingConfig {
             kind: SchemeKind::Ring,
+            photo: 0,
             at: 0,
             key: String::new(),
             node: 0,
@@ -212,15 +268,24 @@ impl RebalancingConfig {
 impl Config for RebalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("scheme", strings::SCHEME, &ChoiceSetting { lens: lens!(kind), choices: KINDS, name: strings::scheme }),
-        row("n", strings::NODES, &IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES }),
-        row("w", strings::WEIGHTS, &Weights).hint(strings::WEIGHTS_HINT),
+        row("data", strings::KEY_SET, &ChoiceSetting { lens: KEY_SET, choices: KEY_SETS, name: strings::key_set }),
+        row(
+            "scheme",
+            strings::SCHEME,
+            &Limited(&ChoiceSetting { lens: lens!(kind), choices: KINDS, name: strings::scheme }),
+        ),
+        row("n", strings::NODES, &Limited(&IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES })),
+        row("w", strings::WEIGHTS, &Limited(&Weights)).hint(strings::WEIGHTS_HINT),
         row(
             "v",
             strings::VNODES,
-            &IntegerSetting { lens: lens!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES },
+            &Limited(&IntegerSetting { lens: lens!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
         ),
-        row("shards", strings::SHARDS, &IntegerSetting { lens: lens!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
+        row(
+            "shards",
+            strings::SHARDS,
+            &Limited(&IntegerSetting { lens: lens!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
+        ),
         row("split", strings::SPLIT, &IntegerSetting { lens: lens!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
             .hint(strings::SPLIT_HINT),
         row(
@@ -228,17 +293,26 @@ impl Config for RebalancingConfig {
             strings::PER_NODE,
             &IntegerSetting { lens: lens!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES },
         ),
-        row("keys", strings::KEYS, &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row(
+            "keys",
+            strings::KEYS,
+            &Limited(&IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        ),
         row("gb", strings::GB, &IntegerSetting { lens: lens!(gb), min: 1, max: GB_MAX, stops: &[] }),
         row("mbs", strings::MBS, &IntegerSetting { lens: lens!(mbs), min: 1, max: MBS_MAX, stops: &[] })
             .hint(strings::MBS_HINT),
-        row("do", strings::CHANGES, &Changes).hint(strings::CHANGES_HINT),
+        row("do", strings::CHANGES, &Limited(&Changes)).hint(strings::CHANGES_HINT),
+        row("pos", strings::POSITIONS, &Limited(&Positions)).hint(strings::POSITIONS_HINT),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
         row("at", strings::CHANGES_LIST, &SliderSetting { lens: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
         row(
             "key",
             strings::KEY,
             &TextSetting { lens: lens!(key), parse: parse_key, format: String::clone, control: KEY_FIELD },
+        ),
+        state_row(
+            "photo",
+            &TextSetting { lens: lens!(photo), parse: parse_photo, format: format_photo, control: Control::Hidden },
         ),
         row(
             "node",
@@ -307,6 +381,94 @@ impl Config for RebalancingConfig {
     ];
 
     fingerprint_field!(trace);
+}
+
+/// A setting that has fewer valid values with the photos than with generated keys.
+struct Limited(&'static dyn SettingValue<RebalancingConfig>);
+
+impl SettingValue<RebalancingConfig> for Limited {
+    fn read(&self, config: &mut RebalancingConfig, text: &str) -> Result<(), String> {
+        let mut next = config.clone();
+        self.0.read(&mut next, text)?;
+        if next.has_photos() {
+            // The other servers' new virtual nodes could land on positions that the user has chosen.
+            if next.vnodes != config.vnodes || !next.has_newcomer() {
+                next.positions = photos::NEWCOMER_POSITIONS;
+            }
+            photos::check(&next)?;
+        }
+        *config = next;
+        Ok(())
+    }
+
+    fn write(&self, config: &RebalancingConfig) -> String {
+        self.0.write(config)
+    }
+
+    /// Offers only the valid values.
+    fn control(&self, config: &RebalancingConfig) -> Control {
+        let is_valid = |text: &str| self.read(&mut config.clone(), text).is_ok();
+        match self.0.control(config) {
+            Control::Choice(all) if config.has_photos() => {
+                Control::Choice(all.into_iter().filter(|(text, _)| is_valid(text)).collect())
+            }
+            Control::Stops(all) if config.has_photos() => {
+                let is_valid = |stop: &&u32| is_valid(&stop.to_string());
+                let first = all.iter().take_while(|stop| !is_valid(stop)).count();
+                Control::Stops(&all[first..first + all[first..].iter().take_while(is_valid).count()])
+            }
+            control => control,
+        }
+    }
+
+    fn read_lenient(&self, config: &mut RebalancingConfig, text: &str, warn: &mut dyn FnMut(String)) {
+        if !config.has_photos() {
+            self.0.read_lenient(config, text, warn);
+        } else if let Err(error) = self.read(config, text) {
+            warn(format!("{error}; ignored"));
+        }
+    }
+}
+
+/// Codec for the ring positions of server E: `17 47`.
+struct Positions;
+
+impl SettingValue<RebalancingConfig> for Positions {
+    fn read(&self, config: &mut RebalancingConfig, text: &str) -> Result<(), String> {
+        if !config.has_newcomer() {
+            return Err(
+                "positions can be chosen only for a server that joins Ana’s photos; use `data=photos`, with `do=add`"
+                    .to_owned(),
+            );
+        }
+        let parse = |part| parse_integer(part, 0, u32::from(photos::N_POSITIONS) - 1).map(|position| position as u16);
+        let positions: Vec<u16> =
+            text.split([' ', ',']).filter(|part| !part.is_empty()).map(parse).collect::<Result<_, _>>()?;
+        if positions.len() != usize::from(config.vnodes) {
+            return Err(format!("expected one position for each virtual node, such as {}", self.write(config)));
+        }
+        config.positions[..positions.len()].copy_from_slice(&positions);
+        Ok(())
+    }
+
+    fn write(&self, config: &RebalancingConfig) -> String {
+        let n = if config.has_newcomer() { config.vnodes.into() } else { 0 };
+        config.positions.iter().take(n).map(u16::to_string).collect::<Vec<_>>().join(" ")
+    }
+
+    fn control(&self, _: &RebalancingConfig) -> Control {
+        Control::Text { chars_max: 20 }
+    }
+}
+
+/// Parses a photo's name, such as `cat`, to its index.
+fn parse_photo(text: &str) -> Result<usize, String> {
+    let index = PHOTOS.iter().position(|(name, _)| *name == text);
+    index.ok_or_else(|| format!("expected one of Ana’s photos, such as cat or boat, not `{}`", truncate(text)))
+}
+
+fn format_photo(index: &usize) -> String {
+    PHOTOS[*index].0.to_owned()
 }
 
 /// Codec for the cluster changes, separated by semicolons. Reading them selects the last one.
@@ -458,7 +620,52 @@ mod tests {
                 do: `explode`: expected a change such as `add`, `remove n2`, `fail n0`, `grow 10` or `shrink 2`, not `explode`; left out
                 at: expected a number from 1 to 2, not `7`; used 2 instead
                 node: expected a server such as n2, not `x`; used n0 instead
-                colour: this page has no such setting and ignored it; it knows scheme, n, w, v, shards, split, per, keys, gb, mbs, do, seed, at, key, node, o, on, ol, ox, om, ot, oh, os, oa, oo, trace"#]],
+                colour: this page has no such setting and ignored it; it knows data, scheme, n, w, v, shards, split, per, keys, gb, mbs, do, pos, seed, at, key, photo, node, o, on, ol, ox, om, ot, oh, os, oa, oo, trace"#]],
+        );
+    }
+
+    #[test]
+    fn photos_bring_their_own_defaults_and_keep_dragged_positions() {
+        testing::check::<RebalancingConfig>(
+            "pos=3,47&v=2&n=4&keys=20&photo=boat&data=photos",
+            expect![[r#"
+            data=photos&v=2&pos=3+47&photo=boat
+        "#]],
+        );
+    }
+
+    #[test]
+    fn photos_reject_what_they_cannot_draw() {
+        testing::check::<RebalancingConfig>(
+            "data=photos&scheme=jump&n=5&v=5&shards=6&keys=21&do=add;add&pos=29&photo=me",
+            expect![[r#"
+                data=photos
+                scheme: with Ana’s photos, the scheme is mod, ring or fixed; choose generated keys for anything else; ignored
+                n: with Ana’s photos, the cluster starts with 4 equal servers; choose generated keys for anything else; ignored
+                v: with Ana’s photos, a server has at most 4 virtual nodes; choose generated keys for anything else; ignored
+                shards: with Ana’s photos, there are 12 shards; choose generated keys for anything else; ignored
+                keys: with Ana’s photos, there are 20 keys; choose generated keys for anything else; ignored
+                do: with Ana’s photos, there is at most one change: `add`, or `remove n0` to `remove n3`; choose generated keys for anything else; ignored
+                pos: position 29 is taken; choose a free one; ignored
+                photo: expected one of Ana’s photos, such as cat or boat, not `me`; used cat instead"#]],
+        );
+        testing::check::<RebalancingConfig>(
+            "data=photos&pos=60",
+            expect![[r#"
+            data=photos
+            pos: expected a whole number from 0 to 59, not `60`; ignored"#]],
+        );
+        testing::check::<RebalancingConfig>(
+            "data=photos&pos=1 2",
+            expect![[r#"
+            data=photos
+            pos: expected one position for each virtual node, such as 17; ignored"#]],
+        );
+        testing::check::<RebalancingConfig>(
+            "pos=1",
+            expect![[r#"
+
+            pos: positions can be chosen only for a server that joins Ana’s photos; use `data=photos`, with `do=add`; ignored"#]],
         );
     }
 

@@ -7,22 +7,21 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::controls::more;
 use super::curves::{balance_chart, moved_chart, tokens_table};
-use super::figure::{ChangeView, shape};
 use super::overload::{OverloadRuns, overload_panel};
 use super::panels::{clients, comparison, loads, metrics};
 use super::run::{RebalancingRun, setups};
 use super::sampling::Curves;
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
-use super::view_model::Shape;
-use crate::lab_kit::controls::field;
+use super::theory::main_idea;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Offload;
 use crate::ui::memo::Memo;
-use crate::ui::widgets::{client_only, hint, panel, placeholder};
+use crate::ui::widgets::{client_only, panel};
 
 type RebalancingSession = Session<RebalancingConfig>;
 
@@ -43,17 +42,18 @@ pub struct RebalancingTabProps {
 static TABS: TabSet<RebalancingTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "All schemes", comparison_tab),
-        section(Tab::Run, strings::MAP, map_tab),
         section(Tab::Run, "Servers", |RebalancingTabProps { displayed, run, .. }| {
-            html! { <div class="panels">{ loads(run.result(displayed.kind), displayed.at) }{ clients(displayed, run) }</div> }
+            let clients = (!displayed.has_photos()).then(|| clients(displayed, run));
+            html! { <div class="panels">{ loads(run.result(displayed.kind), displayed.at) }{ for clients }</div> }
         }),
+        section(Tab::Theory, MAIN_IDEA, |props| main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, "Formulae", |props| metrics(&props.displayed, &props.run)),
         section(Tab::Theory, "Virtual nodes", balance_tab),
         section(Tab::Theory, "Automation", |props| {
             client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
         }),
         section(Tab::Settings, "Keys · Data · Weights", |props| {
-            client_only(|| panel("more", strings::MORE, vec![field(&props.session, "do"), more(&props.session)]))
+            client_only(|| panel("more", strings::MORE, vec![more(&props.session)]))
         }),
     ],
     condition: |props, name, value| condition(name, value, &props.displayed, &props.run),
@@ -62,9 +62,10 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
 
 pub fn render_tabs(props: &RebalancingTabProps) -> Html {
     let (config, config_for_join) = (props.session.config.clone(), props.session.config.clone());
-    props
-        .offload
-        .parallel(move |_| setups(&config), move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes));
+    if !config.has_photos() {
+        let join = move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes);
+        props.offload.parallel(move |_| setups(&config), join);
+    }
     // Addresses can identify the results, since two results that are alive at once never share one.
     let curves = props.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
     let memo_key = format!("{} {curves} {}", props.displayed.to_query(), Rc::as_ptr(&props.run) as usize);
@@ -77,13 +78,6 @@ fn comparison_tab(RebalancingTabProps { session, displayed, run, .. }: &Rebalanc
     let session = session.clone();
     let on_select = Callback::from(move |kind: SchemeKind| session.update_view_state(move |config| config.kind = kind));
     comparison(displayed, run, &on_select)
-}
-
-/// Renders the grid of shards or keys with its legend. A ring is already in the main picture, so it gets only the legend.
-fn map_tab(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
-    let Some(vm) = ChangeView::new(displayed, run).view_model else { return placeholder() };
-    let grid = matches!(vm.shape, Shape::Cells(_)).then(|| shape(displayed, run, &vm, None));
-    panel("drawn", strings::MAP, grid.into_iter().chain([hint(strings::caption(vm.detail))]).collect())
 }
 
 fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &RebalancingTabProps) -> Html {

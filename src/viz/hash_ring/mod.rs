@@ -1,84 +1,143 @@
-//! Renders a consistent-hashing ring: arc ownership before and after a change, the ranges that move, and sample keys.
+//! The picture of a hash ring: tokens, keys, the arcs that change owner, and one key's walk clockwise.
 //!
-//! Nodes are distinguished by letter, pattern and colour.
+//! It knows no placement rule. The caller chooses each token's tone and where the walk ends.
 
-pub mod layout;
+mod layout;
 
-use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingLayout, node_style};
+pub use self::layout::{RingGeometry, is_near};
+use super::primitives::text;
+use super::sketch::{self, Handle, SMALL, Tone, disc, lines, stroke};
+use crate::ui::widgets::by_key;
 
-/// A ring's layout with its labels and selection.
-#[derive(Debug, Clone, PartialEq)]
-pub struct RingView<'a> {
-    pub vm: &'a RingLayout,
-    /// The text alternative.
-    pub label: String,
-    /// Text in the centre: a number, and lines below it.
-    pub middle: &'a [String],
-    /// The keys' names, in the order given to the layout.
-    pub keys: &'a [String],
-    /// Index of the selected key.
-    pub selected: Option<usize>,
+/// Radius of the disc in the centre, which names the selected key.
+const HUB: i32 = 40;
+/// Length of the line from a key's dot to its label outside the ring.
+const STEM: i32 = 18;
+/// Distance from a token's centre to the number of its position.
+const NUMBER_INSET: i32 = 26;
+
+/// Everything that is drawn on a ring.
+pub struct HashRing {
+    pub geometry: RingGeometry,
+    /// Later tokens stay on the ring if there is not room for all.
+    pub tokens: Vec<Token>,
+    pub token_diameter: i32,
+    /// Whether position 0 and the tokens' positions are written inside the ring.
+    pub is_numbered: bool,
+    /// Positions of further tokens, which are too many to name.
+    pub ticks: Vec<u64>,
+    /// Like `ticks`, for the tokens of nodes that join or leave.
+    pub changed_ticks: Vec<u64>,
+    /// Positions of the keys. The caller labels them outside the ring.
+    pub keys: Vec<u64>,
+    /// The arcs that change owner, each from its start clockwise to its end.
+    pub moved: Vec<[u64; 2]>,
+    pub walk: Walk,
 }
 
-/// Renders the ring. `on_select` receives the index of a clicked key.
-pub fn ring(ring: &RingView, on_select: Option<&Callback<usize>>) -> Html {
-    let vm = ring.vm;
-    let band = |(at, band): (usize, &Band)| {
-        html! { <path key={at} class={format!("arc look-{}", band.style)} d={band.path.clone()} /> }
-    };
-    let label = |(at, label): (usize, &Label)| {
-        let class = format!("node-name look-{}", node_style(label.node));
-        html! { <text key={at} {class} x={label.x.clone()} y={label.y.clone()}>{ node_label(label.node) }</text> }
-    };
-    let marker = |(at, Label { node, x, y }): (usize, &Label)| {
+/// One of a node's positions.
+pub struct Token {
+    pub position: u64,
+    pub name: String,
+    pub tone: Tone,
+    /// If the token can be dragged, its [`Handle::index`] and accessible name.
+    pub handle: Option<(usize, String)>,
+}
+
+/// The selected key's way to the last token that it needs.
+pub struct Walk {
+    pub from: u64,
+    pub to: u64,
+    /// The key's name and a second line, for the centre.
+    pub label: [String; 2],
+}
+
+impl HashRing {
+    pub fn view(&self) -> Html {
+        let geometry @ RingGeometry { centre: [x, y], radius, .. } = self.geometry;
+        let arcs = |end: &str| self.moved.iter().map(|arc| geometry.arc(*arc) + end).collect::<String>();
+        let spokes = |all: &[u64], radii| all.iter().map(|at| geometry.spoke(*at, radii)).collect::<String>();
+        let Walk { from, to, .. } = self.walk;
+        let dot = |at: &u64| disc(geometry.point(*at, radius), if *at == from { 4 } else { 2 }, Tone::Solid);
         html! {
-            <g key={at} class={format!("marker look-{}", node_style(*node))}>
-                <circle cx={x.clone()} cy={y.clone()} r="18" />
-                <text x={x.clone()} y={y.clone()}>{ node_label(*node) }</text>
+            <g class="hash-ring">
+                <path class="wedge" d={arcs(&format!("L{x} {y}Z"))} />
+                { stroke("thin", geometry.arc([0, 0]), Tone::Plain) }
+                { stroke("thin faded", spokes(&self.ticks, [radius - 4, radius + 4]), Tone::Grey) }
+                { stroke("walk", if from == to { String::new() } else { geometry.arc([from, to]) }, Tone::Lit) }
+                { stroke("thin", spokes(&self.changed_ticks, [radius - 7, radius + 7]), Tone::Pen) }
+                { stroke("moved", arcs(""), Tone::Pen) }
+                { stroke("thin", spokes(&self.keys, [radius, radius + STEM]), Tone::Plain) }
+                <g>{ for self.keys.iter().map(dot) }</g>
+                { self.hub() }
+                { self.tokens() }
             </g>
         }
-    };
-    html! {
-        <svg class="ring" role="img" aria-label={ring.label.clone()} viewBox={format!("0 0 {EDGE} {EDGE}")}>
-            <g class="lap before">{ for vm.before.iter().enumerate().map(band) }</g>
-            <path class="moved" d={vm.moved.clone()} />
-            <g class="lap after">{ for vm.after.iter().enumerate().map(band) }</g>
-            <path class="ticks" d={vm.ticks.clone()} />
-            <g class="node-names">{ for vm.labels.iter().enumerate().map(label) }</g>
-            <g>{ for vm.markers.iter().enumerate().map(marker) }</g>
-            <g class="keys">{ for vm.keys.iter().map(|key| dot(ring, key, on_select)) }</g>
-            <g class="middle">{ for ring.middle.iter().enumerate().map(middle_line) }</g>
-        </svg>
     }
-}
 
-fn middle_line((at, line): (usize, &String)) -> Html {
-    let middle = EDGE / 2;
-    let y = match at {
-        0 => middle,
-        at => middle + 6 + 18 * at as i32,
-    };
-    let class = if at == 0 { "figure" } else { "said" };
-    html! { <text key={at} {class} x={middle.to_string()} y={y.to_string()}>{ line }</text> }
-}
+    /// Renders the selected key's name, with a hand that points at its position and an arrow that points clockwise.
+    fn hub(&self) -> Html {
+        let (geometry, Walk { from, label: [name, detail], .. }) = (self.geometry, &self.walk);
+        let [x, y] = geometry.centre;
+        let clockwise = [(0, 10), (14, 11), (28, 11), (42, 10)];
+        let clockwise = clockwise.map(|(degrees, gap)| geometry.point_ahead(*from, degrees, HUB + gap));
+        html! {
+            <g>
+                { sketch::arrow("thin", clockwise, Tone::Grey) }
+                { stroke("", geometry.spoke(*from, [HUB, geometry.radius]), Tone::Ink) }
+                { disc([x, y], HUB, Tone::Ink) }
+                { text("", [x, y - 1], if name.chars().count() > 8 { SMALL } else { 15 }, name.clone()) }
+                { text("soft", [x, y + 16], SMALL, detail.clone()) }
+            </g>
+        }
+    }
 
-fn dot(ring: &RingView, key: &KeyVm, on_select: Option<&Callback<usize>>) -> Html {
-    let is_selected = ring.selected == Some(key.at);
-    let class = classes!("key", key.is_moved.then_some("is-moved"), is_selected.then_some("selected"));
-    let onclick = on_select.map(|on_select| {
-        let (on_select, at) = (on_select.clone(), key.at);
-        Callback::from(move |_: MouseEvent| on_select.emit(at))
-    });
-    let (x, y) = (key.x.clone(), key.y.clone());
-    html! {
-        <g key={key.at} {class} {onclick}>
-            <path class="walk" d={key.walk.clone()} />
-            <circle class="reach" cx={x.clone()} cy={y.clone()} r="11" />
-            <circle class="dot" cx={x} cy={y} r={if is_selected { "6" } else { "4" }} />
-            <title>{ ring.keys.get(key.at).cloned().unwrap_or_default() }</title>
-        </g>
+    fn tokens(&self) -> Html {
+        let geometry = self.geometry;
+        let positions: Vec<u64> = self.tokens.iter().map(|token| token.position).collect();
+        let radii = geometry.token_radii(&positions, self.token_diameter);
+        let placed = || self.tokens.iter().zip(&radii).filter_map(|(token, radius)| Some((token, (*radius)?)));
+        let stem = |(position, radius): (&u64, &Option<i32>)| {
+            geometry.spoke(*position, [radius.unwrap_or(geometry.radius - 4), geometry.radius + 4])
+        };
+        let disc = |(nth, (token, radius))| html! { <g key={nth} class="token">{ self.token(token, radius) }</g> };
+        html! {
+            <>
+                { stroke("thin", positions.iter().zip(&radii).map(stem).collect(), Tone::Grey) }
+                <g>{ for self.is_numbered.then(|| self.numbers(placed().map(|(token, radius)| (token.position, radius)).collect())) }</g>
+                { by_key(placed().enumerate().map(disc)) }
+            </>
+        }
+    }
+
+    /// Writes each token's position, and 0, wherever there is room. `placed` has the tokens' positions and radii.
+    fn numbers(&self, placed: Vec<(u64, i32)>) -> Html {
+        let geometry = self.geometry;
+        let discs =
+            placed.iter().map(|(position, radius)| (geometry.point(*position, *radius), self.token_diameter / 2 + 8));
+        let mut taken: Vec<([i32; 2], i32)> = discs.chain([(geometry.centre, HUB + 8)]).collect();
+        let number = |(position, radius): (u64, i32)| {
+            let is_free = |at: &[i32; 2]| taken.iter().all(|(other, distance)| !is_near(*at, *other, *distance));
+            let at = Some(geometry.point(position, radius)).filter(is_free)?;
+            taken.push((at, 18));
+            Some(lines("soft haloed", at, SMALL, &position.to_string()))
+        };
+        let wanted = placed.iter().rev().map(|(position, radius)| (*position, radius - NUMBER_INSET));
+        let numbers: Html = wanted.chain([(0, geometry.radius - 14)]).filter_map(number).collect();
+        html! { <>{ stroke("thin", geometry.spoke(0, [geometry.radius - 5, geometry.radius + 4]), Tone::Plain) }{ numbers }</> }
+    }
+
+    fn token(&self, Token { position, name, tone, handle }: &Token, radius: i32) -> Html {
+        let (at, half) = (self.geometry.point(*position, radius), self.token_diameter / 2);
+        let font_size = if half > 11 && name.len() == 1 { 16 } else { SMALL };
+        let marker =
+            html! { <g class={tone.class()}>{ disc(at, half, *tone) }{ lines("toned", at, font_size, name) }</g> };
+        let Some((index, label)) = handle.clone() else { return marker };
+        let (range, value) = (0..=(self.geometry.n_positions - 1) as i32, *position as i32);
+        let grips = self.is_numbered.then(|| sketch::grips(at, half + 4, self.geometry.degrees(*position)));
+        let handle = Handle { index, label, range, value, value_text: value.to_string(), at };
+        sketch::draggable(handle, html! { <>{ marker }{ for grips }</> })
     }
 }

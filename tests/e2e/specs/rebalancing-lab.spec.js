@@ -18,19 +18,54 @@ async function openRebalancingLab(page, query) {
   };
 }
 
-test("the story keeps the same photos and draws the ring in the main picture", async ({ page }) => {
+/** Returns the centre of an element on the screen. */
+async function centre(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return [x + width / 2, y + height / 2];
+}
+
+test("the story is followed in the picture, by pointer and by keyboard", async ({ page }) => {
   const lab = await openLab(page, "rebalancing");
-  const markers = lab.stage.locator(".ring .marker");
-  await expect(lab.picture).toContainText("My 60 photos");
-  await lab.story.follow("Add a server");
-  await expect(lab.picture).toContainText("how many move?");
-  await lab.story.follow("4 in 5");
-  await expect(lab.picture).toContainText("48 of 60 photos");
-  await lab.story.follow("Start again with a ring");
-  await expect(markers).toHaveCount(4);
-  await lab.story.follow("Add a server");
-  await expect(markers).toHaveCount(5);
-  await expect(lab.caption).toContainText("18.5 % of 10,000 keys move");
+  const { stage, story, caption } = lab;
+  const photo = (hash) => stage.locator(".rule-keys .photo").filter({ hasText: new RegExp(`^${hash}$`) });
+  const newcomer = stage.getByRole("slider", { name: "Position 1 of E" });
+  await page.mouse.click(...(await centre(photo(43))));
+  await expect(caption).toContainText("43 mod 4 = 3, so this key is on D");
+  await page.mouse.click(...(await centre(stage.getByRole("button", { name: "Add server E" }))));
+  await expect(lab.picture).toContainText("? of 20 keys move");
+  await story.follow("16");
+  await expect(lab.picture).toContainText("16 of 20 keys move");
+  await story.follow("Start again with a ring");
+  await stage.getByRole("slider", { name: "Key to look up" }).press("ArrowLeft");
+  await expect(caption).toContainText("from 7, that is B");
+  await stage.getByRole("button", { name: "Add server E" }).press("Enter");
+  await expect(caption).toContainText("4 of 20 keys move, from B");
+
+  await test.step("dragging E keeps the step, and is one undo step", async () => {
+    await page.mouse.move(...(await centre(newcomer)));
+    await page.mouse.down();
+    await page.mouse.move(...(await centre(photo(37))), { steps: 4 });
+    await page.mouse.up();
+    await expect(caption).toContainText("4 of 20 keys move, from C");
+    await lab.expectParameter("pos", "37");
+    await expect(story.caption).toContainText("Drag E round the ring");
+    await lab.undo.click();
+    await expect(newcomer).toHaveAttribute("aria-valuenow", "17");
+  });
+
+  await test.step("the arrow keys move E, and a switch opens the next step", async () => {
+    await newcomer.press("ArrowRight");
+    await expect(caption).toContainText("5 of 20 keys move");
+    await expect(newcomer).toBeFocused();
+    await lab.button("B leaves").click();
+    await expect(story.currentStep).toHaveText("5");
+  });
+
+  await test.step("Play leads on to generated keys", async () => {
+    await lab.modes.open("Play");
+    await lab.button("Try it with 10,000 keys").click();
+    await expect(caption).toContainText("of 10,000 keys move");
+  });
 });
 
 test("the scheme and the link drive the summary, the tables and the charts", async ({ page }) => {
@@ -108,15 +143,14 @@ test("the cluster is changed by pointer, as text and by keyboard", async ({ page
     await expect(summary).toContainText("The data grows to 2 times its size");
   });
 
-  await test.step("a key is looked up by name or by a click on the ring", async () => {
+  await test.step("a key is looked up by name", async () => {
     await lab.reopen("seed=1");
     const lookup = page.locator(".asked");
     await expect(lookup).toContainText(/ann \(hash [0-9a-f]{8} …\)/);
     await enter(lab.setting("Find a key"), "bob");
-    await expect(lookup).toContainText(/bob \(hash [0-9a-f]{8} …\) .*the next one clockwise/);
+    await expect(lookup).toContainText(/bob \(hash [0-9a-f]{8} …\): the next server clockwise/);
     await lab.expectParameter("key", "bob");
-    await stage.locator(".ring .key").nth(3).click();
-    await expect(lookup).toContainText(/user-\d{8} \(hash/);
+    await expect(stage.locator(".hash-ring")).toContainText("bob");
   });
 
   await test.step("the keyboard changes the scheme and the number of servers", async () => {
@@ -140,7 +174,7 @@ test("a million keys on a thousand servers keep the page responsive, and can be 
   test.slow();
   const { stage, summary, slider } = await openRebalancingLab(page, "n=1000&v=100&keys=1000");
   await expect(stage.getByRole("img", { name: /keys move/ })).toBeVisible();
-  expect(await stage.locator(".ring path").count()).toBeLessThan(120);
+  expect(await stage.locator("svg *").count()).toBeLessThan(200);
   await slider("Keys").press("End");
   await expect(stage.getByRole("progressbar")).toBeVisible();
   await stage.getByRole("button", { name: "Stop" }).click();

@@ -1,19 +1,29 @@
 //! UI strings and text report of the rebalancing lab.
 
+pub mod picture;
+
 use faultline_model::maths::placement::ClosedForm;
-use faultline_model::placement::hash;
 use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
 use faultline_model::placement::ring::node_label;
 
+use super::caption::photo_caption;
 use super::overload::OverloadRuns;
+use super::rule::Rule;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
-use super::settings::{RebalancingConfig, SchemeKind};
-use super::view_model::Detail;
+use super::settings::{KeySet, RebalancingConfig, SchemeKind};
+use super::view_model::ViewModel;
 use crate::ui::format::{fixed, format_thousands, nonzero_percent, two_unit_duration};
-use crate::viz::shard_grid::GridCaption;
 
 pub const VISUALISATION: &str = "The keys that move";
 pub const SETTINGS: &str = "Story and controls";
+pub const KEY_SET: &str = "Keys to place";
+pub const POSITIONS: &str = "Ring positions of server E";
+pub const POSITIONS_HINT: &str = "One free position from 0 to 59 for each virtual node. You can also drag E.";
+pub const PHOTOS_HINT: &str = "The photos’ hashes and the ring positions were chosen for this example. Generated keys \
+    have real hashes and random positions, on up to 1,000 servers and under seven schemes.";
+pub const USE_GENERATED: &str = "Try it with 10,000 keys";
+pub const USE_PHOTOS: &str = "Go to the 20 photos";
+pub const SERVERS: &str = "Servers";
 pub const SCHEME: &str = "Scheme";
 pub const NODES: &str = "Servers at the start";
 pub const VNODES: &str = "Virtual nodes per server";
@@ -41,10 +51,9 @@ pub const FAIL: &str = "Crash";
 pub const GROW: &str = "Double the data";
 pub const RESET: &str = "Start again";
 pub const CHANGES: &str = "The changes as text";
-pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2";
+pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2. Ana’s photos allow one add or one remove.";
 pub const KEY: &str = "Find a key";
-pub const MAP: &str = "Map of the keys";
-pub const ASKING: &str = "The keys stay where they are until you have made your prediction.";
+pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 pub const CHANGES_LIST: &str = "Change to show";
 
 pub const COMPARED: &str = "The same change under every scheme";
@@ -82,9 +91,9 @@ pub const NONE: &str = "–";
 pub const BACKUP: &str = "a backup";
 pub const SCHEME_COLUMN: &str = "Scheme";
 pub const METRICS_HINT: &str = "A formula gives the mean over all possible ring positions and keys. This \
-    cluster is one random sample, so it differs slightly. The formula is exact for hash mod N, for ⌊S/N⌋ shards, \
-    and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) \
-    if each key is placed independently.";
+    cluster is only one case, so it can differ, especially with few keys. The coefficient of variation \
+    measures how uneven the servers are. With N servers, it is √((N − 1)/(NV + 1)) on a ring with V virtual nodes \
+    each, and √((N − 1)/keys) if each key is placed independently.";
 
 pub const SAMPLING: &str =
     "This appears shortly after you change the settings. It needs at least one change to the cluster.";
@@ -112,7 +121,8 @@ pub const TOKENS_HEAD: [&str; 5] = [
     "Coefficient of variation",
     "Senders to receivers",
 ];
-pub const TOKENS_HINT: &str = "With one position (token) per server, chance decides how much of the ring \
+pub const TOKENS_HINT: &str = "These rings have random positions and up to 10,000 generated keys. With one position \
+    (token) per server, chance decides how much of the ring \
     each server gets. A new server takes keys only from its successor, and a failed server leaves all its keys \
     to its successor. That is why databases give each server many virtual nodes, or use a table of shards.";
 
@@ -140,6 +150,18 @@ pub fn senders_and_receivers(stage: &Stage) -> String {
         0 => "none".to_owned(),
         _ => format!("{from} to {to}"),
     }
+}
+
+pub fn key_set(key_set: KeySet) -> &'static str {
+    match key_set {
+        KeySet::Photos => "Ana’s 20 photos",
+        KeySet::Generated => "Generated keys",
+    }
+}
+
+/// Returns the names of the photos' changes: none, E joins, and `leaving` leaves.
+pub fn photo_changes(leaving: u16) -> [String; 3] {
+    ["A to D".to_owned(), "E joins".to_owned(), format!("{} leaves", node_label(leaving))]
 }
 
 /// Returns the name of a partitioning scheme.
@@ -237,93 +259,6 @@ pub fn between_old(result: &SchemeResult, at: usize) -> String {
     result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| nonzero_percent(share(stage) as u32, 1))
 }
 
-/// Returns the caption that explains the visualisation.
-pub fn caption(detail: Detail) -> String {
-    match detail {
-        Detail::Arcs => {
-            "The inner ring shows the owners before the change, and the outer ring after it. The marks between them are the arcs that move. Each dot is a key, which belongs to the next server clockwise."
-                .to_owned()
-        }
-        Detail::Segments { n, total } => format!(
-            "The inner ring shows the owners before the change, and the outer ring after it. {} virtual nodes are too many to draw, so each of {n} segments shows the server that owns most of it.",
-            format_thousands(total.into())
-        ),
-        Detail::Shards => {
-            "Each cell is a shard, in the row of the server that has it now. A shard with a frame has moved. Its pattern and letter show the server it came from."
-                .to_owned()
-        }
-        Detail::SomeShards { n, total } => format!(
-            "Each cell is a shard, in the row of the server that has it now. The picture shows {n} of {} shards. A shard with a frame has moved. Its pattern and letter show the server it came from.",
-            format_thousands(total.into())
-        ),
-        Detail::Keys { n, total } => format!(
-            "Each cell is a key, in the row of the server that has it now. The picture shows the first {n} of {} keys. A key with a frame has moved. Its pattern and letter show the server it came from.",
-            format_thousands(total.into())
-        ),
-    }
-}
-
-/// Returns the lines in the centre of the ring: the share of keys that move, and the minimum.
-pub fn ring_centre(result: &SchemeResult, at: usize) -> Vec<String> {
-    let Some((before, _, after)) = result.stage(at) else {
-        let n = result.end().map(|state| state.nodes.len());
-        return n.map(|n| vec![servers(n as u64), "on the ring".to_owned()]).unwrap_or_default();
-    };
-    let minimum = nonzero_percent(run::min_moved_ppm(before, after), 1);
-    vec![moved_short(result, at), "of the keys move".to_owned(), format!("ideal: {minimum}")]
-}
-
-/// Returns the caption below the cell grid, for static renderings that have no other explanation.
-pub fn grid_caption(result: &SchemeResult, at: usize, detail: Detail) -> Option<GridCaption> {
-    let (before, stage, after) = result.stage(at)?;
-    let minimum = nonzero_percent(run::min_moved_ppm(before, after), 1);
-    let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(result, at) };
-    let unit = if matches!(detail, Detail::Keys { .. }) { "key" } else { "shard" };
-    Some(GridCaption {
-        total: format!("{moved} of the keys move. The ideal is {minimum}."),
-        from_a: format!("a {unit} that was on server A before"),
-        moved: format!("a {unit} that has moved"),
-    })
-}
-
-/// Says how many of the sample photos a change moves.
-pub fn photos(kind: SchemeKind, n_moved: usize, n: usize) -> String {
-    format!("{}: {n_moved} of {n} photos must move.", scheme(kind))
-}
-
-/// Returns the same figure as the two lines of a speech bubble, or asks for it if it is hidden.
-pub fn must_move(n_moved: Option<usize>, n: usize) -> [String; 2] {
-    match n_moved {
-        None => [format!("{n} photos:"), "how many move?".to_owned()],
-        Some(0) => [format!("My {n} photos"), "are in place".to_owned()],
-        Some(n_moved) => [format!("{n_moved} of {n} photos"), "must move".to_owned()],
-    }
-}
-
-/// Says in a few words how a scheme assigns a photo to a server.
-pub fn assignment(kind: SchemeKind) -> &'static str {
-    match kind {
-        SchemeKind::ModN => "hash mod N",
-        SchemeKind::Ring => "consistent hashing",
-        kind => scheme(kind),
-    }
-}
-
-/// Returns the heading of the worked example.
-pub fn where_is(photo: u64) -> String {
-    format!("A photo with hash {photo}")
-}
-
-/// Formats a number of servers.
-pub fn servers(n: u64) -> String {
-    if n == 1 { "1 server".to_owned() } else { format!("{n} servers") }
-}
-
-/// Formats the modulo calculation of the worked example.
-pub fn modulo(photo: u64, n: u64) -> String {
-    format!("{photo} mod {n} = {}", photo % n.max(1))
-}
-
 /// Formats a change as a numbered heading: `2. Server D fails`.
 pub fn change_heading(at: usize, change: Change) -> String {
     format!("{}. {}", at + 1, describe_change(change))
@@ -372,31 +307,21 @@ pub fn migration_source(source: MigrationSource) -> String {
     }
 }
 
-/// Explains which node owns a key, and why.
-pub fn explain_owner(kind: SchemeKind, key: &str, owners: Option<[u16; 2]>) -> String {
-    explain_owner_with(kind, key, owners, "that server is the next one clockwise")
-}
-
-/// Like [`explain_owner`], with the given reason for a key on a ring.
-fn explain_owner_with(kind: SchemeKind, key: &str, owners: Option<[u16; 2]>, on_ring: &str) -> String {
-    let Some([before, after]) = owners else { return String::new() };
-    let reason = match kind {
-        SchemeKind::ModN => "that is the remainder of hash ÷ N",
-        SchemeKind::Fixed => "the table gives its shard to that server",
-        SchemeKind::Dynamic | SchemeKind::PerNode => "its hash lies in a shard of that server",
-        SchemeKind::Ring => on_ring,
-        SchemeKind::Rendezvous => "that server has the highest score",
-        SchemeKind::Jump => "its hash jumps to that server",
-    };
-    let hash = hash::hash_key(key.as_bytes()) >> 32;
-    let is_same = before == after;
-    let [before, after] = [before, after].map(node_label);
-    match is_same {
-        true => format!("{key} (hash {hash:08x} …) stays on server {after}, because {reason}."),
-        false => {
-            format!("{key} (hash {hash:08x} …) moves from server {before} to server {after}, because {reason} now.")
+/// Explains which server owns the selected generated key, and why.
+pub fn explain_owner(vm: &ViewModel) -> String {
+    let (name, hash) = (&vm.lookup.name, vm.lookup.hash);
+    let Some([before, after]) = vm.lookup.owners.map(|owners| owners.map(node_label)) else { return String::new() };
+    let reason = match (vm.kind, &vm.rule) {
+        (SchemeKind::ModN, Some(Rule::Slots(slots))) => {
+            format!("hash mod {} = {}", slots.len(), hash % slots.len() as u64)
         }
-    }
+        (SchemeKind::Ring, _) => format!("the next server clockwise is {after}"),
+        (SchemeKind::Rendezvous, _) => format!("server {after} has the highest score"),
+        (SchemeKind::Jump, _) => format!("the hash jumps to {after}’s bucket"),
+        _ => format!("its shard belongs to {after}"),
+    };
+    let result = if before == after { format!("is on {after}") } else { format!("moves from {before} to {after}") };
+    format!("{name} (hash {:08x} …): {reason}, so it {result}.", hash >> 32)
 }
 
 /// Returns the hint above the list of nodes, which says whether the list is truncated.
@@ -480,10 +405,14 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
             )
         }));
     }
-    let placements = run::placements(config, result, at);
-    let owners = run::owners_of(&config.key, result, at, placements.as_ref());
-    lines.push(explain_owner_with(config.kind, &config.key, owners, "that server has the next token clockwise"));
-    lines.extend(client_lines(config, run));
+    let vm = ViewModel::new(config, run, false);
+    if config.has_photos() {
+        lines.push(format!("Photos: {}", picture::description(&vm)));
+        lines.push(format!("Caption: {}", photo_caption(&vm)));
+    } else {
+        lines.push(explain_owner(&vm));
+        lines.extend(client_lines(config, run));
+    }
     lines.extend(overload::lines(&OverloadRuns::compute(&config.overload())));
     // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
@@ -583,8 +512,16 @@ fn report_clients(n_moved: [usize; 2]) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_scheme(word: &str) -> String {
-    format!("Scheme: {word}")
+pub fn goal_scheme(kind: SchemeKind) -> String {
+    format!("Scheme: {}", scheme(kind))
+}
+
+pub fn goal_keys(max: &str, now: u32) -> String {
+    format!("No server holds more than {max} keys (now {})", format_thousands(now.into()))
+}
+
+pub fn goal_moved_keys(max: &str, now: u64) -> String {
+    format!("At most {max} keys move (now {})", format_thousands(now))
 }
 
 pub fn goal_nodes(n: &str, now: usize) -> String {

@@ -1,0 +1,75 @@
+//! The picture's two layouts: the servers stand beside the rule, or below it on a phone.
+
+use crate::viz::hash_ring::RingGeometry;
+use crate::viz::sketch;
+
+/// The smallest row that fits a line of text.
+const PITCH_MIN: i32 = 15;
+
+/// The dimensions of one layout, in SVG units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Frame {
+    pub(super) is_upright: bool,
+    /// Size of the rule's panel, which starts at the origin.
+    pub(super) panel: [i32; 2],
+    /// Top left corner and size of the servers' area.
+    pub(super) servers: [[i32; 2]; 2],
+}
+
+/// Equal rows, one for each server.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Rows {
+    top: i32,
+    pub pitch: i32,
+}
+
+impl Frame {
+    pub fn new(is_upright: bool) -> Frame {
+        match is_upright {
+            true => Frame { is_upright, panel: [358, 274], servers: [[8, 278], [342, 150]] },
+            false => Frame { is_upright, panel: [340, 320], servers: [[356, 64], [322, 235]] },
+        }
+    }
+
+    pub fn size(&self) -> [i32; 2] {
+        sketch::size(self.is_upright)
+    }
+
+    pub(super) fn ring(&self, n_positions: u128) -> RingGeometry {
+        let radius = if self.is_upright { 100 } else { 118 };
+        RingGeometry { centre: self.panel.map(|length| length / 2), radius, n_positions }
+    }
+
+    /// Returns the rows of `n` servers. Up to five have the same height.
+    pub(super) fn rows(&self, n: usize) -> Rows {
+        let [[_, top], [_, height]] = self.servers;
+        Rows { top, pitch: height / n.max(5) as i32 }
+    }
+
+    /// Returns the rule's lanes for `n` servers. Beside the servers, they are level with their rows.
+    pub(super) fn lanes(&self, n: usize) -> Rows {
+        if self.is_upright { Rows { top: 48, pitch: 220 / n.max(5) as i32 } } else { self.rows(n) }
+    }
+
+    /// Returns the x coordinate and width of a lane's contents. An upright lane begins with its server's name.
+    pub(super) fn lane_span(&self) -> [i32; 2] {
+        let left = if self.is_upright { 26 } else { 8 };
+        [left, self.panel[0] - left - 8]
+    }
+}
+
+impl Rows {
+    /// Returns the y coordinate of a row's centre.
+    pub fn y(&self, nth: usize) -> i32 {
+        self.top + self.pitch * nth as i32 + self.pitch / 2
+    }
+
+    /// Returns the height of a server's box.
+    pub fn box_height(&self) -> i32 {
+        (self.pitch * 5 / 6).min(34)
+    }
+
+    pub fn are_legible(&self) -> bool {
+        self.pitch >= PITCH_MIN
+    }
+}

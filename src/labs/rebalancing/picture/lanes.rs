@@ -1,0 +1,168 @@
+//! The rules without a ring. Each server has a lane with what leads to it: remainders, shards or its score.
+
+use faultline_model::placement::ring::node_label;
+use yew::prelude::*;
+
+use super::frame::Rows;
+use super::{CHIP, Frame, Spot, strings};
+use crate::labs::rebalancing::photos::N_POSITIONS;
+use crate::labs::rebalancing::rule::{Rule, SHARD_WIDTH};
+use crate::labs::rebalancing::view_model::{Load, Photo, Server, Tally, ViewModel};
+use crate::ui::widgets::by_key;
+use crate::viz::primitives::text;
+use crate::viz::sketch::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight};
+
+/// Maximum number of boxes in a lane. With more shards, a box stands for several.
+const BOXES_MAX: u32 = 40;
+const SHARD_HEIGHT: i32 = 31;
+
+pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &Frame) -> Html {
+    let lanes = frame.lanes(vm.servers.len());
+    let per_box = if let Some(Rule::Shards(loads)) = rule { shards_per_box(loads) } else { 1 };
+    let content = match rule {
+        _ if !lanes.are_legible() => moved_share(vm, frame),
+        Some(Rule::Remainders(slots)) => remainders(vm, slots, frame),
+        Some(Rule::ShardTable(owners)) => shard_table(owners, frame),
+        Some(Rule::Shards(loads)) => shard_boxes(loads, per_box, frame),
+        Some(Rule::Slots(slots)) => labelled(vm, frame, |nth| strings::slots(vm.kind, slots, vm.servers[nth].node.id)),
+        Some(Rule::Scores(scores)) => labelled(vm, frame, |nth| scores[nth].map(strings::score).unwrap_or_default()),
+        Some(Rule::Ring(_)) | None => labelled(vm, frame, |_| strings::unknown(vm).to_owned()),
+    };
+    let (x, [first, second]) = (frame.panel[0] / 2, if frame.is_upright { [17, 37] } else { [24, 47] });
+    let drawn = vm.servers.iter().enumerate().filter(|(_, server)| lanes.are_legible() && vm.holds_keys(server));
+    html! {
+        <>
+            { text("soft", [x, first], 13, strings::rule(vm, if lanes.are_legible() { per_box } else { 1 })) }
+            { text("", [x, second], 14, strings::working(vm)) }
+            <g>{ for drawn.map(|(nth, server)| lane(server, lanes, nth, frame)) }</g>
+            <g>{ content }</g>
+        </>
+    }
+}
+
+/// Renders an empty lane, with its server's name or an arrow to its server.
+fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
+    let (y, width, height) = (lanes.y(nth), frame.panel[0], lanes.pitch * 9 / 10);
+    let pointer = match frame.is_upright {
+        true => lines("", [15, y], 13, &node_label(server.node.id)),
+        false => arrow("thin", straight([width - 4, y], [width + 14, y]), Tone::Plain),
+    };
+    html! { <g>{ rect([4, y - height / 2], [width - 8, height], Tone::Paper) }{ pointer }</g> }
+}
+
+// --- The photos
+
+/// Returns a hash's place when all hashes are dealt to the servers in turn.
+pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
+    let ([left, width], n) = (frame.lane_span(), slots.len() as i32);
+    let (hash, n_columns) = (i32::from(hash), i32::from(N_POSITIONS) / n);
+    let y = frame.lanes(5).y(slots[(hash % n) as usize].into());
+    Spot { at: [left + width * (hash / n * 2 + 1) / (n_columns * 2), y], width: CHIP[0].min(width / n_columns - 1) }
+}
+
+/// Renders the hashes that no photo has, and arrows that show the order of dealing.
+fn remainders(vm: &ViewModel, slots: &[u16], frame: &Frame) -> Html {
+    let at = |hash: u16| remainder_spot(hash, slots, frame).at;
+    let turn = |hash: u16| {
+        let ([x, from], [_, to]) = (at(hash - 1), at(hash));
+        arrow("thin", straight([x, from + 13], [x, to - 12]), Tone::Plain)
+    };
+    let unused = (0..N_POSITIONS).filter(|hash| vm.photos.iter().all(|photo| photo.hash != *hash));
+    let number = |hash: u16| gliding(hash, at(hash), lines("soft", [0, 0], SMALL, &hash.to_string()));
+    html! { <><g>{ for (1..slots.len() as u16).map(turn) }</g>{ by_key(unused.map(number)) }</> }
+}
+
+/// Returns a shard's place before (`when` is 0) or after the change. Shards that arrive follow a server's own.
+fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &Frame) -> Spot {
+    let row = |id: u16| {
+        let own = (0..owners.len()).filter(move |other| owners[*other][0] == id);
+        own.chain((0..owners.len()).filter(move |other| owners[*other][0] != id && owners[*other][1] == id))
+    };
+    let n_columns = owners.iter().flatten().map(|id| row(*id).count()).max().unwrap_or(1) as i32;
+    let ([left, width], id) = (frame.lane_span(), owners[shard][when]);
+    let (pitch, column) = (width / n_columns, row(id).position(|other| other == shard).unwrap_or_default() as i32);
+    Spot { at: [left + pitch * column + pitch / 2, frame.lanes(5).y(id.into())], width: pitch - 4 }
+}
+
+/// Returns a photo's place in its shard, which has room for two.
+pub fn shard_spot(vm: &ViewModel, photo: &Photo, owners: &[[u16; 2]], frame: &Frame) -> Spot {
+    let shard = photo.hash / SHARD_WIDTH;
+    let Spot { at: [x, y], width: box_width } = shard_box(shard.into(), 1, owners, frame);
+    let is_second = vm.photos.iter().any(|other| other.hash / SHARD_WIDTH == shard && other.hash < photo.hash);
+    let width = CHIP[0].min((box_width - 44) / 2);
+    Spot { at: [x + box_width / 2 - 4 - width / 2 - if is_second { 0 } else { width + 2 }, y], width }
+}
+
+fn shard_table(owners: &[[u16; 2]], frame: &Frame) -> Html {
+    let is_moved = |shard: &usize| owners[*shard][0] != owners[*shard][1];
+    let outline = |shard: usize| {
+        let Spot { at, width } = shard_box(shard, 0, owners, frame);
+        chip(at, [width, SHARD_HEIGHT], Tone::Ghost, SMALL, &strings::shard_range(shard as u16))
+    };
+    let shard = |shard: usize| {
+        let Spot { at, width } = shard_box(shard, 1, owners, frame);
+        let tone = if is_moved(&shard) { Tone::Wash } else { Tone::Plain };
+        let range = text("start soft", [3 - width / 2, 4], SMALL, strings::shard_range(shard as u16));
+        let outline = rect([-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT], tone);
+        gliding(shard, at, html! { <g class="shard">{ outline }{ range }</g> })
+    };
+    html! { <><g>{ for (0..owners.len()).filter(is_moved).map(outline) }</g>{ by_key((0..owners.len()).map(shard)) }</> }
+}
+
+// --- Generated keys
+
+fn shards_per_box(loads: &[Load]) -> u32 {
+    let most = loads.iter().map(|load| load.n_drawn()).max().unwrap_or_default();
+    let round_numbers = [1, 10, 100, 1_000].into_iter().flat_map(|power| [power, 2 * power, 5 * power]);
+    round_numbers.into_iter().find(|per_box| most <= per_box * BOXES_MAX).unwrap_or(most)
+}
+
+/// Renders each server's shards as boxes.
+fn shard_boxes(loads: &[Load], per_box: u32, frame: &Frame) -> Html {
+    let tones = |load: &Load| {
+        let parts = [(load.n_stayed, Tone::Grey), (load.n_arrived, Tone::Pen), (load.n_left, Tone::Ghost)];
+        parts.into_iter().flat_map(|(n, tone)| std::iter::repeat_n(tone, n.div_ceil(per_box) as usize)).collect()
+    };
+    let rows: Vec<Vec<Tone>> = loads.iter().map(tones).collect();
+    let (lanes, [left, width]) = (frame.lanes(loads.len()), frame.lane_span());
+    let pitch = (width / rows.iter().map(Vec::len).max().unwrap_or_default().max(1) as i32).min(34);
+    let size = [pitch - 3, lanes.pitch * 3 / 5];
+    let row = |(nth, tones): (usize, &Vec<Tone>)| {
+        let shard =
+            |(column, tone): (i32, &Tone)| rect([left + column * pitch, lanes.y(nth) - size[1] / 2], size, *tone);
+        html! { <g class="shards">{ for (0..).zip(tones).map(shard) }</g> }
+    };
+    rows.iter().enumerate().map(row).collect()
+}
+
+/// Renders a label in each server's lane, and the selected key in the lanes of its old and new server.
+fn labelled(vm: &ViewModel, frame: &Frame, label: impl Fn(usize) -> String) -> Html {
+    let (lanes, [left, width]) = (frame.lanes(vm.servers.len()), frame.lane_span());
+    let labels = (0..vm.servers.len()).filter(|nth| vm.holds_keys(&vm.servers[*nth]));
+    let labels = labels.map(|nth| lines("start soft", [left + 6, lanes.y(nth)], 13, &label(nth)));
+    let key = |(id, tone): (u16, Tone)| {
+        let at = [left + width - 56, lanes.y(vm.index_of(id)?)];
+        Some(chip(at, [96, CHIP[1].min(lanes.pitch - 1)], tone, SMALL, &strings::short_name(vm)))
+    };
+    let owners = vm
+        .lookup
+        .owners
+        .into_iter()
+        .flat_map(|[from, to]| [(from, Tone::Ghost), (to, Tone::Lit)].into_iter().skip(usize::from(from == to)));
+    html! { <><g>{ for labels }</g><g>{ for owners.filter_map(key) }</g></> }
+}
+
+/// Renders the share of keys that move as a hundred squares, for a cluster with too many servers for lanes.
+fn moved_share(vm: &ViewModel, frame: &Frame) -> Html {
+    let ppm = if let Tally::Moved { ppm, .. } = vm.tally { ppm as i32 } else { 0 };
+    let [x, y] = [frame.panel[0] / 2, frame.panel[1] / 2 + 14];
+    if vm.is_hidden() || vm.tally == Tally::Rejected {
+        return lines("soft", [x, y], 40, strings::unknown(vm));
+    }
+    let square = |nth: i32| {
+        let corner = [x - 94 + nth % 10 * 19, y - 94 + nth / 10 * 19];
+        let filled = ((ppm - nth * 10_000).clamp(0, 10_000) as u32 * 16).div_ceil(10_000) as i32;
+        html! { <g>{ rect(corner, [16, 16], Tone::Plain) }{ for (filled > 0).then(|| rect(corner, [filled, 16], Tone::Pen)) }</g> }
+    };
+    html! { <><g>{ for (0..100).map(square) }</g>{ text("soft", [x, y + 112], SMALL, strings::PERCENT_SQUARES) }</> }
+}

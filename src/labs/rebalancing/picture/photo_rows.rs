@@ -1,0 +1,99 @@
+//! The servers A to E, each with a row of Ana's photos. A photo that has moved leaves an outline in its old row.
+
+use yew::prelude::*;
+
+use super::loads::server_row;
+use super::{CHIP, Frame, Handlers, Spot, photo_chips, strings};
+use crate::labs::rebalancing::photos::{N_SERVERS, NEWCOMER};
+use crate::labs::rebalancing::settings::SchemeKind;
+use crate::labs::rebalancing::view_model::{Photo, ViewModel};
+use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, falling, lines, pressable, straight, stroke};
+
+const N_ROWS: usize = NEWCOMER as usize + 1;
+
+pub fn view(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
+    let [before, after] = [0, 1].map(|when| spots(vm, frame, when));
+    let moved = || (0..vm.photos.len()).filter(|nth| vm.photos[*nth].is_moved());
+    let outline = |nth: usize| {
+        let Spot { at, width } = before[nth];
+        chip(at, [width, CHIP[1]], Tone::Ghost, SMALL, &vm.photos[nth].hash.to_string())
+    };
+    let flows = if vm.index_of(NEWCOMER).is_some() && vm.kind != SchemeKind::ModN {
+        flows_to_newcomer(vm, frame)
+    } else {
+        let threads =
+            moved().filter(|_| !frame.is_upright).map(|nth| curve_path(falling(before[nth].at, after[nth].at)));
+        stroke("thin faded", threads.collect(), Tone::Pen)
+    };
+    let join = handlers.filter(|_| vm.n_servers() == [usize::from(N_SERVERS); 2] && !vm.is_hidden());
+    let chips = photo_chips(vm, &after);
+    html! {
+        <>
+            <g>{ for (0..vm.servers.len()).map(|nth| server_row(vm, nth, frame)) }</g>
+            <g>{ for join.map(|handlers| join_button(frame, &handlers.on_join)) }</g>
+            <g>{ flows }</g>
+            <g>{ for moved().map(outline) }</g>
+            { match handlers { Some(handlers) => selector(vm, &handlers.on_select, chips), None => chips } }
+        </>
+    }
+}
+
+/// Returns each photo's place before (`when` is 0) or after the change. Photos that arrive follow a server's own.
+pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
+    let [[left, _], [width, _]] = frame.servers;
+    let spot = |photo: &Photo| {
+        let id = photo.owners[when];
+        let own = vm.photos.iter().filter(|other| other.owners[0] == id);
+        let row: Vec<&Photo> = own.chain(vm.moved_photos().filter(|other| other.owners[1] == id)).collect();
+        let pitch = ((width - 80) / row.len() as i32).min(25);
+        let column = row.iter().position(|other| *other == photo).unwrap_or_default() as i32;
+        let at = [left + 28 + pitch * column + pitch / 2, frame.rows(N_ROWS).y(id.into())];
+        Spot { at, width: CHIP[0].min(pitch - 1) }
+    };
+    vm.photos.iter().map(spot).collect()
+}
+
+/// Renders one counted arrow for each server that gives keys to E.
+fn flows_to_newcomer(vm: &ViewModel, frame: &Frame) -> Html {
+    let ([[left, _], [width, _]], rows) = (frame.servers, frame.rows(N_ROWS));
+    let senders = vm.servers.iter().enumerate().filter_map(|(nth, server)| Some((nth, server.load?.n_left)));
+    let flow = |(column, (nth, n_left)): (i32, (usize, u32))| {
+        let from = [left + width - 62 - column * 19, rows.y(nth)];
+        let to = [from[0], rows.y(NEWCOMER.into()) - rows.box_height() / 2 + 3];
+        let count = chip(from, [24, 18], Tone::Wash, SMALL, &format!("−{n_left}"));
+        html! { <g>{ arrow("", straight(from, to), Tone::Pen) }{ count }</g> }
+    };
+    (0..).zip(senders.filter(|(_, n_left)| *n_left > 0)).map(flow).collect()
+}
+
+fn join_button(frame: &Frame, on_join: &Callback<()>) -> Html {
+    let ([[left, _], [width, _]], rows) = (frame.servers, frame.rows(N_ROWS));
+    let at = [left + width / 2, rows.y(NEWCOMER.into())];
+    let face = html! {
+        <g data-join="0">
+            { chip(at, [width, rows.box_height()], Tone::Ghost, SMALL, "") }
+            { lines("pen", at, 14, &format!("+ {}", strings::JOIN)) }
+        </g>
+    };
+    pressable(strings::JOIN.to_owned(), None, on_join.clone(), face)
+}
+
+/// Makes all photos one Tab stop, in which the arrow keys select the next photo.
+fn selector(vm: &ViewModel, on_select: &Callback<usize>, chips: Html) -> Html {
+    let n = vm.photos.len();
+    let selected = vm.photos.iter().position(|photo| u64::from(photo.hash) == vm.lookup.hash).unwrap_or_default();
+    let on_select = on_select.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if let Some(step) = sketch::arrow_step(&event) {
+            event.prevent_default();
+            on_select.emit((selected as i32 + step).rem_euclid(n as i32) as usize);
+        }
+    });
+    html! {
+        <g class="photo-selector" role="slider" tabindex="0" aria-label={strings::SELECTOR} aria-valuemin="1"
+            aria-valuemax={n.to_string()} aria-valuenow={(selected + 1).to_string()} aria-valuetext={strings::working(vm)}
+            {onkeydown}>
+            { chips }
+        </g>
+    }
+}

@@ -1,0 +1,74 @@
+//! The rule of consistent hashing: the ring, on which only what changes stands out.
+
+use faultline_model::placement::ring::node_label;
+use yew::prelude::*;
+
+use super::{CHIP, Frame, Spot, strings};
+use crate::labs::rebalancing::rule::RingRule;
+use crate::labs::rebalancing::view_model::ViewModel;
+use crate::viz::hash_ring::{HashRing, Token, Walk};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{SMALL, Tone, disc, lines};
+
+/// With more tokens, only those that change and the selected key's successor are named.
+const NAMED_MAX: usize = 24;
+/// With more tokens that change, not even those are named.
+const CHANGED_MAX: usize = 10;
+
+pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -> Html {
+    let is_sparse = rule.n_tokens <= vm.servers.len().min(13);
+    let (tokens, [changed_ticks, ticks]) = tokens(vm, rule, is_sparse, has_handles && !vm.is_hidden());
+    let photos = vm.photos.iter().map(|photo| u64::from(photo.hash));
+    let ring = HashRing {
+        geometry: frame.ring(rule.n_positions),
+        tokens,
+        token_diameter: if is_sparse { 28 } else { 23 } - if frame.is_upright { 3 } else { 0 },
+        is_numbered: is_sparse && vm.has_photos(),
+        ticks,
+        changed_ticks,
+        keys: if vm.has_photos() { photos.collect() } else { vec![vm.lookup.hash] },
+        moved: rule.moved.clone(),
+        walk: Walk { from: vm.lookup.hash, to: rule.successor.0, label: strings::hub(vm) },
+    };
+    let tally = strings::short_tally(vm).filter(|_| frame.is_upright).map(|[figure, words]| {
+        html! { <>{ text("start pen", [8, 20], 16, figure) }{ text("start pen", [8, 35], SMALL, words) }</> }
+    });
+    let generated = (!vm.has_photos()).then(|| {
+        let count = lines("start soft", [8, frame.panel[1] - 18], SMALL, &strings::n_tokens(vm.kind, rule));
+        html! { <>{ disc(spot(vm.lookup.hash, rule, frame).at, 7, Tone::Lit) }{ count }</> }
+    });
+    html! { <>{ ring.view() }<g>{ for tally }</g><g>{ for generated }</g></> }
+}
+
+/// Returns the place of a key's label outside the ring.
+pub fn spot(hash: u64, rule: &RingRule, frame: &Frame) -> Spot {
+    let ring = frame.ring(rule.n_positions);
+    Spot { at: ring.point(hash, ring.radius + if frame.is_upright { 24 } else { 28 }), width: CHIP[0] }
+}
+
+/// Returns the tokens that are named, and the positions of the others: first those that change, then the rest.
+fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -> (Vec<Token>, [Vec<u64>; 2]) {
+    let presence = |id: u16| vm.index_of(id).map_or([true; 2], |nth| vm.servers[nth].is_present);
+    let is_changed = |(_, id): &(u64, u16)| presence(*id) != [true; 2];
+    let names_changed = rule.tokens.iter().filter(|token| is_changed(token)).count() <= CHANGED_MAX;
+    let is_named = |token: &(u64, u16)| {
+        rule.n_tokens <= NAMED_MAX || *token == rule.successor || names_changed && is_changed(token)
+    };
+    let (mut named, others): (Vec<(u64, u16)>, Vec<_>) = rule.tokens.iter().copied().partition(is_named);
+    named.sort_by_key(is_changed);
+    let mut n_handles = 0;
+    let token = |(position, id): (u64, u16)| {
+        let tone = match presence(id) {
+            [false, _] => Tone::New,
+            [_, false] => Tone::Ghost,
+            _ if (position, id) == rule.successor => Tone::Lit,
+            _ if is_sparse => Tone::Plain,
+            _ => Tone::Well,
+        };
+        let handle = (has_handles && tone == Tone::New).then(|| (n_handles, strings::handle(n_handles, id)));
+        n_handles += usize::from(handle.is_some());
+        Token { position, name: node_label(id), tone, handle }
+    };
+    let ticks = |wanted| others.iter().filter(|token| is_changed(token) == wanted).map(|token| token.0).collect();
+    (named.into_iter().map(token).collect(), [true, false].map(ticks))
+}

@@ -567,6 +567,13 @@ mod placement_dataset {
     };
 }
 
+mod placement_example {
+    use faultline_model::placement::example::{
+        Axis, ExampleOutcome, HOT_WRITES, KeySet, N_KEYS, N_NEWEST, N_SERVERS, Ranges, Record, SUB_KEYS_MAX,
+        ServerLoad, TOTAL_WRITES, WRITE_LIMIT, Workload, place,
+    };
+}
+
 mod placement_fan_out {
     use faultline_model::placement::fan_out::{
         FanOut, FanOutJob, N_NEXT_MAX, Request, Touched, Touching, measure, touch,

@@ -12,6 +12,7 @@
 //! Suggested reading order:
 //!
 //! - Shared: [`keys`] (compact key storage) and [`hash`] (the hash function).
+//! - An introduction: [`example`] (twelve keys on four servers).
 //! - Partitioning: [`dataset`] (generated keys), [`key_import`] (the user's own keys), [`access`] (request
 //!   frequencies), [`strategy`] (key to shard), [`load`] (load per node), [`salt`] (salting hot keys), [`fan_out`]
 //!   (shards per query) and [`sizing`] (number of shards).
@@ -22,6 +23,7 @@
 
 pub mod access;
 pub mod dataset;
+pub mod example;
 pub mod fan_out;
 pub mod hash;
 pub mod jump;

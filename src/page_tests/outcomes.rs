@@ -54,6 +54,7 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<cap::Spec>();
     check::<availability::Spec>();
     check::<commit::Spec>();
+    check::<crate::labs::placement::Spec>();
 }
 
 fn slide(state: &PageState<quorum::Spec>, key: &'static str, value: &str) -> PageState<quorum::Spec> {
@@ -123,6 +124,7 @@ fn links_to_the_steps_of_earlier_stories_open_the_step_with_that_number() {
         }
     }
     check::<quorum::Spec>(3, "live=69ms&seed=2&r=1&lat=6ms..7ms&timeout=24ms&do=33.1 partition c0 | r2");
+    check::<crate::labs::placement::Spec>(5, "data=users&access=celebrity&hot=1&show=hash");
     check::<cap::Spec>(1, "live=46ms&workload=value&lat=3ms&timeout=14ms&do=");
     check::<availability::Spec>(2, "d=web_server 99% > (database 99% | database_2 99%)&mttr=6h");
 }

@@ -126,6 +126,12 @@ const CLAIMS: &[Claim] = &[
         ],
     },
     Claim {
+        statement: "a hot key overloads even a server that holds nothing else",
+        lab: "placement",
+        query: "example=names&by=hash&cuts=9 50 75&requests=hot",
+        lines: &["Server A: 0–8 holds ben; 76 writes", "Overloaded servers: A"],
+    },
+    Claim {
         statement: "key ranges overload one server, hashing spreads the data, and random placement reads from all",
         lab: "placement",
         query: "",

@@ -1,13 +1,26 @@
 //! Evaluates the conditions of the lab's challenges. Conditions on loads and requests apply to the selected strategy.
 
+use super::example;
 use super::run::{Measure, PlacementRun, QueryKind};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::choice_name;
 
-/// Evaluates one condition. Returns `None` if its name or value is invalid.
+/// Evaluates one condition. Returns `None` if its name or value is invalid. A condition on the example is never met
+/// beside a large run, nor the reverse.
 pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
+    let (condition, needs_example) = match example::challenge::condition(name, value, &config.example) {
+        Some(condition) => (condition, true),
+        None => (large_run_condition(name, value, config, run)?, false),
+    };
+    Some(match needs_example == config.example.is_shown {
+        true => condition,
+        false => Condition { text: strings::goal_in_other_picture(&condition.text, needs_example), is_met: false },
+    })
+}
+
+fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
     let outcome = run.outcome(config.strategy);
     let number = || value.parse::<u32>().ok();
     let at_most = |measure: Measure| {
@@ -35,4 +48,22 @@ pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Placem
         _ => return None,
     };
     Some(Condition { text: label, is_met })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn a_condition_is_met_only_by_the_run_in_the_picture() {
+        let is_met = |query: &str, name, value| {
+            let config: PlacementConfig = scene::parse(query);
+            condition(name, value, &config, &PlacementRun::new(&config)).expect("it is known").is_met
+        };
+        assert!(is_met("n=100", "nodes_min", "6") && !is_met("n=100&example=names", "nodes_min", "6"));
+        assert!(
+            is_met("n=100&example=names", "server_writes_max", "60") && !is_met("n=100", "server_writes_max", "60")
+        );
+    }
 }

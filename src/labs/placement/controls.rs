@@ -2,22 +2,29 @@
 
 use yew::prelude::*;
 
+use super::example;
 use super::run::Measure;
 use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf};
 use super::strings;
-use crate::lab_kit::controls::{field, session_tools};
+use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::session::Session;
 use crate::ui::format::with_percent_sign;
 use crate::ui::slider::{Slider, slider};
-use crate::ui::widgets::{panel, placeholder};
+use crate::ui::widgets::{hint, panel, placeholder};
 
 type PlacementSession = Session<PlacementConfig>;
 
 /// Step of the Zipf exponent slider, in hundredths.
 const ZIPF_STEP: u16 = 5;
 
-/// Renders the controls beside the visualisation.
+/// Renders the controls beside the visualisation. A goal that brings its own controls needs no others.
 pub fn settings(session: &PlacementSession) -> Html {
+    if !session.mode().brought_controls().is_empty() {
+        return Html::default();
+    }
+    if session.config.example.is_shown {
+        return example::controls::controls(session);
+    }
     html! {
         <div class="fields">
             { field(session, "show") }
@@ -54,8 +61,18 @@ fn skew_slider(session: &PlacementSession) -> Html {
     )
 }
 
-/// Renders the settings that are not beside the visualisation.
+/// Renders the choice between the example and a large run.
+pub fn size(session: &PlacementSession) -> Html {
+    let tools = html! { <div class="tools">{ session_tools(session, strings::RESET) }</div> };
+    let parts = vec![fields(session, "", &["example"]), hint(example::strings::SIZE_HINT), tools];
+    panel("more", example::strings::SIZE, parts)
+}
+
+/// Renders the settings of a large run that are not beside the visualisation.
 pub fn more(session: &PlacementSession) -> Html {
+    if session.config.example.is_shown {
+        return placeholder();
+    }
     let fields = html! {
         <div class="fields">
             { if session.config.source == Source::Imported { placeholder() } else { field(session, "n") } }
@@ -63,11 +80,7 @@ pub fn more(session: &PlacementSession) -> Html {
             { for ["shards", "weights", "seed"].map(|key| field(session, key)) }
         </div>
     };
-    panel(
-        "more",
-        strings::MORE,
-        vec![fields, html! { <div class="tools">{ session_tools(session, strings::RESET) }</div> }],
-    )
+    panel("more", strings::MORE, vec![fields])
 }
 
 /// Renders the buttons that select which measure of the load is shown.

@@ -115,6 +115,7 @@ fn apply_import(config: &mut PlacementConfig, KeyImport { imported: user_keys, t
         let stored = storage::write_session(SESSION_KEYS[1], &list);
         let _ = storage::write_session(SESSION_KEYS[0], stored.map_or("", |()| &user_keys.fingerprint));
     }
+    config.example.show_keys(None);
     config.source = Source::Imported;
     config.import_fingerprint = if text.is_empty() { user_keys.fingerprint.clone() } else { String::new() };
     config.import_text = text;

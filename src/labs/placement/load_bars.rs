@@ -202,7 +202,8 @@ mod tests {
             [
                 "Data: about the same on every server.",
                 "Reads: 3.7 times the work for the servers.",
-                "Writes: at most 1.2 times a fair share."
+                // The busiest server has 1.24 times its share.
+                "Writes: at most 1.3 times a fair share."
             ]
         );
         assert_eq!(

@@ -1,17 +1,20 @@
-//! The partitioning lab: places the same keys on nodes with five strategies.
+//! The sharding lab. Its story uses the twelve keys of `example`. A large run places up to a million keys on nodes with
+//! five strategies.
 //!
-//! `settings` defines the URL parameters. `run` feeds them to the model, as a resumable job because there may be a
-//! million keys. `view_model` (geometry) and `strings` (UI strings) are pure. The rest is Yew: `server_load` is the
-//! main visualisation, `strategies` and `lanes` compare all strategies, `controls` and `panels` hold the settings and
-//! tables, and `key_import` takes the user's own keys.
+//! `settings` defines the URL parameters. `run` feeds those of a large run to the model, as a resumable job.
+//! `view_model` (geometry) and `strings` (UI strings) are pure. The rest is Yew: `server_load` draws a large run,
+//! `strategies` and `lanes` compare all strategies, `controls` and `panels` hold the settings and tables, and
+//! `key_import` takes the user's own keys.
 
 mod caption;
 mod challenge;
 mod controls;
+mod example;
 mod key_import;
 mod lanes;
 mod load_bars;
 mod panels;
+mod parts;
 mod routing;
 mod run;
 mod server_load;
@@ -53,6 +56,9 @@ impl LabSpec for PlacementConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
+        if self.example.is_shown {
+            return example::svg::render_static(&self.example, props.viewport.is_narrow);
+        }
         let run = PlacementRun::new(self);
         // A URL that names a strategy shows only that one.
         match props.query.contains("show=") {
@@ -62,6 +68,12 @@ impl LabSpec for PlacementConfig {
     }
 
     fn summary(&self) -> RunSummary {
+        if self.example.is_shown {
+            return RunSummary {
+                text: example::strings::report(&self.example),
+                fingerprint: self.example.fingerprint(),
+            };
+        }
         let run = PlacementRun::new(self);
         RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
     }

@@ -76,7 +76,7 @@ pub fn routes(state: &PlacementState, is_narrow: bool) -> Html {
         "routing",
         strings::TITLE,
         vec![
-            hint(strings::INTRO),
+            hint(strings::intro(&all[0].settings)),
             fields(&state.session, "", &["rm", "rr", "rc", "rw"]),
             status(strings::description(&all)),
             table(strings::TITLE, &head(&strings::HEAD), rows),

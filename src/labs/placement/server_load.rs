@@ -1,120 +1,112 @@
-//! The lab's main visualisation: each server's load under the selected strategy as a column of circles, with the
-//! clients that wait for it.
+//! The picture of a large run: each server's load under the selected strategy as a bar, against its fair share.
 
 use faultline_model::placement::load::NodeLoad;
 use faultline_model::placement::ring::node_label;
+use faultline_model::placement::strategy::Strategy;
 use yew::prelude::*;
 
+use super::parts::{ana, server_outline, side_panel};
 use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::settings::{AccessKind, PlacementConfig};
 use super::strings;
 use super::view_model::busiest;
-use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::avatar::Expression;
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, SMALL, Tone, lines, rect, rounded_rect, stroke};
 
-/// Number of circles that represent the total demand.
-const CIRCLES: u32 = 120;
 /// Load from which a server is overloaded, in thousandths of its fair share.
 pub const HOT: u32 = 1_300;
-/// Minimum column width for a server label.
-const LABEL_WIDTH_MIN: i32 = 22;
+/// Minimum column width for a server's outline and name. Narrower servers are plain boxes.
+const NAME_WIDTH_MIN: i32 = 24;
+/// Minimum column width at which every bar shows its value. In narrower columns, only the busiest does.
+const VALUE_WIDTH_MIN: i32 = 42;
+const BAR_WIDTH_MAX: i32 = 56;
+const SERVER_HEIGHT: i32 = 26;
+const PANEL_WIDTH: i32 = 128;
 
-/// Dimensions of the visualisation, in SVG units.
+/// Dimensions of the picture, in SVG units.
+#[derive(Clone, Copy)]
 struct Geometry {
-    is_tall: bool,
-    width: i32,
-    /// Left margin for labels.
+    is_narrow: bool,
+    size: [i32; 2],
+    /// Left edge and width of the columns together.
     left: i32,
-    /// Baseline of the columns, which is also their maximum height.
+    width: i32,
+    /// The y of the bars' foot, and the height of the tallest.
     base: i32,
-    /// Distance between circle centres.
-    pitch: i32,
-    radius: i32,
-    /// Maximum number of circles per row.
-    per_row: i32,
-    /// Size of a server's box.
-    server_size: [i32; 2],
-    /// Font sizes of server labels and of other text.
-    font_sizes: [i32; 2],
-    /// Vertical distance from the servers to the clients.
-    client_offset: i32,
-    /// Scale of the client figures.
-    scale: &'static str,
+    bar_height: i32,
+    ana: [i32; 2],
 }
 
 const WIDE: Geometry = Geometry {
-    is_tall: false,
-    width: 900,
-    left: 150,
-    base: 352,
-    pitch: 14,
-    radius: 6,
-    per_row: 5,
-    server_size: [92, 44],
-    font_sizes: [26, 18],
-    client_offset: 76,
-    scale: "0.96",
+    is_narrow: false,
+    size: sketch::size(false),
+    left: 136,
+    width: 544,
+    base: 270,
+    bar_height: 244,
+    ana: [64, 276],
 };
-const TALL: Geometry = Geometry {
-    is_tall: true,
-    width: 358,
-    left: 58,
-    base: 218,
-    pitch: 9,
-    radius: 4,
-    per_row: 5,
-    server_size: [42, 26],
-    font_sizes: [17, 14],
-    client_offset: 52,
-    scale: "0.64",
-};
+const TALL: Geometry =
+    Geometry { is_narrow: true, size: [358, 336], left: 5, width: 348, base: 220, bar_height: 176, ana: [28, 296] };
 
-/// The client below the servers: which servers she queries, her expression and her speech bubble.
-struct WaitingClient {
-    servers: Vec<usize>,
+/// Ana: the servers that she queries, her expression and her speech bubble.
+struct Client {
+    queried: Vec<usize>,
     expression: Expression,
-    bubble_text: [String; 2],
+    words: [String; 2],
+}
+
+/// The bars. Loads are in thousandths of an equal share.
+struct Bars<'a> {
+    geometry: Geometry,
+    run: &'a PlacementRun,
+    /// Each server's load, or `None` while it is hidden.
+    shares: Option<Vec<u32>>,
+    /// The part of it that is for the hottest key.
+    hot_key: Vec<u32>,
+    /// The load of a bar with the full height.
+    scale: u32,
 }
 
 /// Renders the servers with their loads, and an accessible description. The loads are hidden if `is_asking`.
 pub fn render_servers(
     config: &PlacementConfig,
     run: &PlacementRun,
-    outcome: &StrategyOutcome,
     measure: Measure,
     is_narrow: bool,
     is_asking: bool,
 ) -> Html {
-    let geometry = if is_narrow { &TALL } else { &WIDE };
-    let hidden = || vec![0; run.nodes.n()];
-    let shares = if is_asking { hidden() } else { run.shares(outcome, measure) };
-    let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
-    let celebrity_share = if is_asking { hidden() } else { celebrity_shares(config, run, outcome, measure) };
-    let (n, height) = (
-        shares.len(),
-        geometry.base + geometry.server_size[1] + geometry.client_offset + geometry.client_offset * 3 / 4,
-    );
-    let column = |node: usize| geometry.column(node, n, [shares[node], run.fair[node], celebrity_share[node]]);
-    let (waiting, label) = match is_asking {
-        true => {
-            let bubble_text = strings::ASKING_BUBBLE.map(str::to_owned);
-            let client = WaitingClient { servers: (0..n).collect(), expression: Expression::Calm, bubble_text };
-            (client, strings::ASKING.to_owned())
+    let (geometry, outcome, n) = (if is_narrow { TALL } else { WIDE }, run.outcome(config.strategy), run.nodes.n());
+    let shares = (!is_asking).then(|| run.shares(outcome, measure));
+    let hot_key = if is_asking { vec![0; n] } else { celebrity_shares(config, run, outcome, measure) };
+    let (client, description) = match &shares {
+        None => {
+            let words = strings::ASKING_BUBBLE.map(str::to_owned);
+            (Client { queried: Vec::new(), expression: Expression::Calm, words }, strings::ASKING.to_owned())
         }
-        false => (
-            waiting_client(config, run, outcome, measure, &celebrity_share),
-            strings::load_description(measure, &times),
-        ),
+        Some(shares) => {
+            let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
+            (client(config, run, measure, &hot_key), strings::load_description(measure, &times))
+        }
     };
-    let has_celebrity = celebrity_share.iter().any(|share| *share > 0);
-    html! {
-        <svg class={classes!("people-picture", "crowd", is_narrow.then_some("narrow"))} role="img"
-            aria-label={label} viewBox={format!("0 0 {} {height}", geometry.width)}>
-            { geometry.legend(n, measure, has_celebrity) }
-            { for (0..n).map(column) }
-            { geometry.clients(&waiting, n, has_celebrity) }
-        </svg>
-    }
+    // Twice the fair share always fits, so that nearly even loads look even.
+    let scale = shares.iter().flatten().copied().chain(run.fair.iter().map(|fair| 2 * fair)).max().unwrap_or(1);
+    let bars = Bars { geometry, run, shares, hot_key, scale };
+    let all_servers = if bars.step() < NAME_WIDTH_MIN { strings::all_servers(n) } else { String::new() };
+    let busiest_label = strings::busiest_label(run, outcome, measure);
+    let content = html! {
+        <>
+            { side_panel(PANEL_WIDTH, is_narrow) }
+            { bars.legend(measure) }
+            <g>{ for (0..n).map(|node| bars.column(node, client.queried.contains(&node))) }</g>
+            { bars.fair_line() }
+            <g>{ for (0..n).filter_map(|node| bars.value(node, &busiest_label)) }</g>
+            { text("soft", [geometry.left + geometry.width / 2, geometry.base + SERVER_HEIGHT + 18], SMALL, all_servers) }
+            { ana(geometry.ana, is_narrow, PANEL_WIDTH - 12, client.expression, client.words) }
+        </>
+    };
+    sketch::picture(geometry.size, description, false, content)
 }
 
 /// Returns the celebrity's part of each server's load, in thousandths of an equal share.
@@ -149,154 +141,112 @@ fn celebrity_shares(
     (0..n).map(|node| (celebrity_load(node) * n as u64 * 1_000 / run.total(measure).max(1)) as u32).collect()
 }
 
-fn waiting_client(
-    config: &PlacementConfig,
-    run: &PlacementRun,
-    outcome: &StrategyOutcome,
-    measure: Measure,
-    celebrity_share: &[u32],
-) -> WaitingClient {
+fn client(config: &PlacementConfig, run: &PlacementRun, measure: Measure, hot_key: &[u32]) -> Client {
+    let (outcome, n) = (run.outcome(config.strategy), run.nodes.n());
+    let calm = |queried, words| Client { queried, expression: Expression::Calm, words };
     let busiest_node = busiest(&run.shares(outcome, measure), &run.fair);
     if run.skew(outcome, measure, busiest_node) >= HOT {
-        let is_due_to_celebrity = celebrity_share[busiest_node] * 2 > run.fair[busiest_node];
-        let expression = if measure == Measure::Data { Expression::Calm } else { Expression::Bad };
-        return WaitingClient {
-            servers: vec![busiest_node],
-            expression,
-            bubble_text: strings::overloaded_bubble(&node_label(busiest_node as u16), measure, is_due_to_celebrity),
+        let name = node_label(busiest_node as u16);
+        return match measure {
+            Measure::Data => calm(Vec::new(), strings::full_bubble(&name)),
+            _ => Client { queried: Vec::new(), expression: Expression::Bad, words: strings::overloaded_bubble(&name) },
         };
     }
-    let salted: Vec<usize> = (0..celebrity_share.len()).filter(|node| celebrity_share[*node] > 0).collect();
+    if config.strategy == Strategy::Random && run.amplification(outcome, measure) > 1_000 {
+        return calm((0..n).collect(), strings::broadcast_bubble(n));
+    }
+    let salted: Vec<usize> = (0..n).filter(|node| hot_key[*node] > 0).collect();
     if config.n_hot > 0 && !salted.is_empty() {
-        return WaitingClient {
-            servers: salted,
-            expression: Expression::Calm,
-            bubble_text: strings::salted_read_bubble(config.salts),
-        };
+        return calm(salted, strings::salted_read_bubble(config.salts));
     }
     let fan_out = run.fan_out(outcome, QueryKind::Next);
     let is_queried = |node: &usize| {
         let shards = run.nodes.shards_of(*node, fan_out.read.len() as u32);
         shards.start.max(fan_out.asked.start) < shards.end.min(fan_out.asked.end)
     };
-    let queried: Vec<usize> = (0..run.nodes.n()).filter(is_queried).collect();
-    WaitingClient { expression: Expression::Calm, bubble_text: strings::scan_bubble(queried.len()), servers: queried }
+    let queried: Vec<usize> = (0..n).filter(is_queried).collect();
+    let words = strings::scan_bubble(queried.len());
+    calm(queried, words)
 }
 
-impl Geometry {
-    fn x(&self, node: usize, n: usize) -> i32 {
-        let step = self.step(n);
-        self.left + step * node as i32 + step / 2
+impl Bars<'_> {
+    /// Returns the left edge of a server's column.
+    fn x(&self, node: usize) -> i32 {
+        self.geometry.left + self.geometry.width * node as i32 / self.run.nodes.n() as i32
     }
 
-    fn step(&self, n: usize) -> i32 {
-        (self.width - self.left - 6) / n.max(1) as i32
+    fn step(&self) -> i32 {
+        self.x(1) - self.x(0)
     }
 
-    /// Renders a server with its column and fair-share line. The load, the fair share and the celebrity's part are in
-    /// thousandths of an equal share.
-    fn column(&self, node: usize, n: usize, [share, fair, celebrity_share]: [u32; 3]) -> Html {
-        let (x, step) = (self.x(node, n), self.step(n));
-        let per_row = ((step - 2) / self.pitch).clamp(1, self.per_row);
-        let circles = |share: u32| ((u64::from(share) * u64::from(CIRCLES) / n as u64 + 500) / 1_000) as i32;
-        let (all, fair, celebrity_share) = (circles(share), circles(fair), circles(celebrity_share));
-        let radius = self.radius;
-        let mut paths = [const { String::new() }; 3];
-        for nth in 0..all.min(self.base / self.pitch * per_row) {
-            let left = x - (per_row * self.pitch) / 2 + nth % per_row * self.pitch + self.pitch / 2 - radius;
-            let y = self.base - nth / per_row * self.pitch - self.pitch / 2;
-            let kind = if nth < celebrity_share { 0 } else { 1 + usize::from(nth >= fair) };
-            let [there, back] = [2 * radius, -2 * radius];
-            paths[kind] += &format!("M{left} {y}a{radius} {radius} 0 1 0 {there} 0a{radius} {radius} 0 1 0{back} 0");
-        }
-        let [celebrity, within_share, excess] = paths;
-        let y = self.base - fair * self.pitch / per_row;
-        let beside = x - per_row * self.pitch / 2 - 5;
-        let from = if node == 0 { 8 } else { x - step + per_row * self.pitch / 2 + 5 };
-        let [width, height] = self.server_size;
-        let middle = self.base + height / 2 + 4;
-        let name = if step >= LABEL_WIDTH_MIN { node_label(node as u16) } else { String::new() };
-        html! {
-            <g key={node} class="server">
-                <path class="one" d={within_share} />
-                <path class="one late" d={excess} />
-                <path class="one hers" d={celebrity} />
-                <path class="fair" d={if beside > from { format!("M{from} {y}H{beside}") } else { String::new() }} />
-                { server_box_with_overshoot([x, middle], [width.min(step - 6), height], if self.is_tall { 2 } else { 4 }) }
-                { text("name", [x, middle + self.font_sizes[0] * 7 / 20], self.font_sizes[0].min(step), name) }
-            </g>
-        }
+    /// Returns the y at which a bar with this load ends.
+    fn y(&self, share: u32) -> i32 {
+        self.geometry.base - (u64::from(share) * self.geometry.bar_height as u64 / u64::from(self.scale.max(1))) as i32
     }
 
-    /// Renders the legend for the circles and the fair-share line.
-    fn legend(&self, n: usize, measure: Measure, has_celebrity: bool) -> Html {
-        let (size, radius) = (self.font_sizes[1], self.radius);
-        let line = |nth: i32, class: &'static str, label: String| {
-            let y = size * 3 / 2 + nth * size * 3 / 2;
-            let (left, middle) = (12, y - size / 3);
-            let [there, back] = [2 * radius, -2 * radius];
-            let circle = format!("M{left} {middle}a{radius} {radius} 0 1 0 {there} 0a{radius} {radius} 0 1 0{back} 0");
-            html! {
+    /// Renders a server and its bar: the hot key's part, and the rest above it.
+    fn column(&self, node: usize, is_queried: bool) -> Html {
+        let (step, middle, y) = (self.step(), self.x(node) + self.step() / 2, self.geometry.base + 4);
+        let (share, width) = (self.shares.as_ref().map_or(0, |shares| shares[node]), (step * 2 / 3).min(BAR_WIDTH_MAX));
+        let hot_key = self.hot_key[node].min(share);
+        let is_overloaded = self.run.times_fair(share, node) >= HOT;
+        let part = |(from, to, tone): (u32, u32, Tone)| {
+            let height = self.y(from) - self.y(to);
+            (height > 0).then(|| rounded_rect([middle - width / 2, self.y(to)], [width, height], 0, tone))
+        };
+        let parts = [(0, hot_key, Tone::Pen), (hot_key, share, if is_overloaded { Tone::Bad } else { Tone::Wash })];
+        let (tone, half) = (if is_queried { Tone::Glow } else { Tone::Plain }, (step / 2 - 3).min(40));
+        let server = match step >= NAME_WIDTH_MIN {
+            true => html! {
                 <>
-                    <path {class} d={if label.is_empty() { String::new() } else { circle }} />
-                    { text("start soft", [left + 2 * radius + 6, y], size, label) }
+                    { server_outline([middle - half, y], [2 * half, SERVER_HEIGHT], tone) }
+                    { lines("", [middle, y + SERVER_HEIGHT / 2], 15, &node_label(node as u16)) }
                 </>
-            }
+            },
+            false => rounded_rect([middle - width / 2, y], [width, SERVER_HEIGHT], 0, tone),
         };
-        let celebrity = if has_celebrity { strings::CELEBRITY_LEGEND } else { "" };
-        // Below the first server's line; on a phone, wrapped over two lines.
-        let y = self.base - CIRCLES as i32 / n.max(1) as i32 * self.pitch / self.per_row + size + 4;
-        let [first, second] = if self.is_tall { strings::FAIR_SHARE_LINES } else { [strings::FAIR_SHARE, ""] };
-        html! {
-            <>
-                { text("start soft", [8, y], size, first) }
-                { text("start soft", [8, y + size + 2], size, second) }
-                { line(0, "one", strings::circle_legend(CIRCLES, measure)) }
-                { line(1, "one hers", celebrity.to_owned()) }
-            </>
-        }
+        html! { <g><g class="load">{ for parts.into_iter().filter_map(part) }</g>{ server }</g> }
     }
 
-    /// Renders Ana below the servers that she queries, with the celebrity beside her if the celebrity causes the wait.
-    fn clients(&self, client: &WaitingClient, n: usize, has_celebrity: bool) -> Html {
-        let Geometry {
-            is_tall,
-            width,
-            base,
-            server_size: [_, server_height],
-            client_offset,
-            scale,
-            font_sizes: [_, size],
-            ..
-        } = *self;
-        let shows_celebrity = has_celebrity && client.expression == Expression::Bad;
-        let half = if shows_celebrity { client_offset * 5 / 8 } else { 0 };
-        let middle =
-            client.servers.iter().map(|node| self.x(*node, n)).sum::<i32>() / client.servers.len().max(1) as i32;
-        // Two figures and the speech bubble need space on the right or the left.
-        let bubble_size = if is_tall { [128, 44] } else { [196, 60] };
-        let x = middle.clamp(client_offset / 2 + half, width - client_offset / 2 - half);
-        let (foot, y) = (base + server_height + 8, base + server_height + client_offset);
-        let head = y - if is_tall { 28 } else { 42 };
-        let bend = (foot + head) / 2;
-        let trail = |x: i32| {
-            let from = client.servers.iter().map(|node| format!("M{} {foot}V{bend}H{x}V{head}", self.x(*node, n)));
-            html! { <path class="trail" d={from.collect::<String>()} /> }
+    fn fair_line(&self) -> Html {
+        let over =
+            |(node, fair): (usize, &u32)| format!("{} {y} {} {y}", self.x(node), self.x(node + 1), y = self.y(*fair));
+        let points: Vec<String> = self.run.fair.iter().enumerate().map(over).collect();
+        stroke("dashed thin", format!("M{}", points.join(" ")), Tone::Ink)
+    }
+
+    /// Renders a server's load as a multiple of its fair share, above its bar, if there is room for that.
+    fn value(&self, node: usize, busiest_label: &str) -> Option<Html> {
+        let (is_roomy, middle) = (self.step() >= VALUE_WIDTH_MIN, self.x(node) + self.step() / 2);
+        let Some(shares) = &self.shares else {
+            let is_shown = self.step() >= SMALL || node == self.run.nodes.n() / 2;
+            return is_shown.then(|| text("", [middle, self.geometry.base - 8], 15, "?"));
         };
-        let is_right = x + half + client_offset / 2 + bubble_size[0] + 20 < width;
-        let beside = half + client_offset / 2 + 16 + bubble_size[0] / 2;
-        let (bubble, speaker) = match is_right {
-            true => (x + beside, SpeakerSide::Left),
-            false => (x - beside, SpeakerSide::Right),
+        let times = strings::times(self.run.times_fair(shares[node], node));
+        if is_roomy {
+            return Some(text("haloed", [middle, self.y(shares[node]) - 6], SMALL, times));
+        }
+        (node == busiest(shares, &self.run.fair)).then(|| {
+            let Geometry { left, width, .. } = self.geometry;
+            let at = [middle.clamp(left + 48, left + width - 48), self.y(shares[node]) - 6];
+            text("haloed", at, SMALL, busiest_label.to_owned())
+        })
+    }
+
+    /// Renders the heading and the legend: on the left, or on a phone above and below the bars.
+    fn legend(&self, measure: Measure) -> Html {
+        let [x, y] = if self.geometry.is_narrow { [226, 282] } else { [10, 48] };
+        let entry = |nth: i32, symbol: Html, label: &'static str| {
+            html! { <g transform={format!("translate({x} {})", y + 19 * nth)}>{ symbol }{ text("start soft", [22, 4], SMALL, label) }</g> }
         };
-        let (ana, cleo) = if is_right { (x + half, x - half) } else { (x - half, x + half) };
-        let celebrity = || html! { <>{ trail(cleo) }{ avatar(2, [cleo, y], scale, Expression::Calm) }</> };
+        let swatch = |tone| rect([0, -5], [16, 10], tone);
+        let has_hot_key = self.hot_key.iter().any(|share| *share > 0);
         html! {
-            <g class="waiting">
-                { trail(ana) }
-                { avatar(0, [ana, y], scale, client.expression) }
-                { if shows_celebrity { celebrity() } else { Html::default() } }
-                { speech_bubble([bubble, y], bubble_size, speaker, client.expression, size, client.bubble_text.clone().map(AttrValue::from)) }
+            <g>
+                { text("start", [10, 20], 13, strings::load_heading(measure)) }
+                { entry(0, stroke("dashed thin", "M0 0H16".to_owned(), Tone::Ink), strings::FAIR_SHARE) }
+                { entry(1, swatch(Tone::Bad), strings::OVERLOADED) }
+                { for has_hot_key.then(|| entry(2, swatch(Tone::Pen), strings::HOT_KEY_LEGEND)) }
             </g>
         }
     }
@@ -304,6 +254,8 @@ impl Geometry {
 
 #[cfg(test)]
 mod tests {
+    use faultline_strict_html::{Element, ancestors, parse};
+
     use super::*;
     use crate::lab_kit::setting::Config;
     use crate::ssg::render;
@@ -312,44 +264,73 @@ mod tests {
     struct ServerLoadProps {
         query: &'static str,
         measure: Measure,
+        is_narrow: bool,
     }
 
     #[component]
     fn ServerLoad(props: &ServerLoadProps) -> Html {
         let (config, warnings) = PlacementConfig::from_query(props.query);
         assert!(warnings.is_empty(), "{warnings:?}");
-        let run = PlacementRun::new(&config);
-        render_servers(&config, &run, run.outcome(config.strategy), props.measure, false, false)
+        render_servers(&config, &PlacementRun::new(&config), props.measure, props.is_narrow, false)
     }
 
-    fn svg_for(query: &'static str, measure: Measure) -> String {
-        render::<ServerLoad>(ServerLoadProps { query, measure })
+    fn elements(query: &'static str, measure: Measure, is_narrow: bool) -> Vec<Element> {
+        parse(&render::<ServerLoad>(ServerLoadProps { query, measure, is_narrow })).expect("it is well-formed")
+    }
+
+    fn number(element: &Element, name: &str) -> i32 {
+        element.get(name).and_then(|value| value.parse().ok()).expect(name)
+    }
+
+    /// Returns the parts of all bars.
+    fn bar_parts(all: &[Element]) -> impl Iterator<Item = &Element> {
+        (0..all.len()).filter(|at| ancestors(all, *at).any(|it| it.has_class("load"))).map(|at| &all[at])
     }
 
     #[test]
-    fn column_heights_match_the_loads() {
-        let circles = |svg: &str, class: &str| -> usize {
-            let class = format!("class=\"{class}\"");
-            let tags = svg.split("<path ").filter_map(|rest| rest.split('>').next());
-            tags.filter(|tag| tag.contains(&class)).map(|tag| tag.matches('M').count()).sum()
+    fn bar_heights_match_the_loads() {
+        let percent = |query, measure, tone: Tone| {
+            let all = elements(query, measure, false);
+            let height = |part: &Element| number(part, "height");
+            let of_tone: i32 = bar_parts(&all).filter(|part| part.has_class(tone.class())).map(height).sum();
+            100 * of_tone / bar_parts(&all).map(height).sum::<i32>()
         };
-        let all_on_one = svg_for("data=sensors&access=uniform&show=adapted", Measure::Writes);
-        assert_eq!(circles(&all_on_one, "one late"), 100, "six times its share of 20");
-        let with_celebrity = svg_for("data=users&access=celebrity&show=hash", Measure::Reads);
-        let in_legend = 1;
-        assert_eq!(circles(&with_celebrity, "one hers"), 36 + in_legend, "30 % of all requests");
-        assert_eq!(circles(&with_celebrity, "one late"), 50 - 36);
+        assert_eq!(percent("data=sensors&access=uniform&show=adapted", Measure::Writes, Tone::Bad), 100);
+        assert_eq!(percent("data=users&access=celebrity&show=hash", Measure::Reads, Tone::Pen), 30);
     }
 
     #[test]
-    fn waiting_client_explains_the_wait() {
+    fn bars_fit_the_picture_and_servers_stay_apart_in_extreme_runs() {
+        for query in [
+            "n=2000&show=random&nodes=40",
+            "n=2000&data=users&access=celebrity&percent=100&hot=1&m=100&show=adapted&nodes=64",
+            "n=2000&nodes=2&weights=100",
+        ] {
+            for is_narrow in [false, true] {
+                let all = elements(query, Measure::Reads, is_narrow);
+                assert!(bar_parts(&all).all(|part| number(part, "y") >= 2 * SMALL), "{query}");
+                let y = if is_narrow { TALL.base } else { WIDE.base } + 4;
+                let servers: Vec<&Element> =
+                    all.iter().filter(|it| it.name == "rect" && number(it, "y") == y).collect();
+                assert_eq!(servers.len(), PlacementConfig::from_query(query).0.nodes().n());
+                let gap = |pair: &[&Element]| number(pair[1], "x") - number(pair[0], "x") - number(pair[0], "width");
+                assert!(servers.windows(2).all(|pair| gap(pair) >= 2), "{query}");
+            }
+        }
+    }
+
+    #[test]
+    fn ana_says_what_the_load_means_for_her() {
         for (query, measure, expected) in [
-            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "F is a hot spot,"),
+            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "F is overloaded"),
             ("data=sensors&access=uniform&show=hash", Measure::Writes, "asks 6 servers"),
-            ("data=users&access=celebrity&show=hash", Measure::Reads, "slows me down"),
+            ("data=users&access=uniform&show=range", Measure::Data, "A will fill up first"),
+            ("data=users&access=uniform&show=random", Measure::Reads, "asks all 6 servers"),
             ("data=users&access=celebrity&hot=1&show=hash", Measure::Writes, "all 10 sub-keys"),
         ] {
-            assert!(svg_for(query, measure).contains(expected), "{query}");
+            let all = elements(query, measure, false);
+            let words: Vec<&str> = all.iter().flat_map(|element| element.text.split_whitespace()).collect();
+            assert!(words.join(" ").contains(expected), "{query}: {words:?}");
         }
     }
 }

@@ -3,14 +3,17 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::placement::access::Access;
 use faultline_model::placement::dataset::{DataKind, Dataset};
+use faultline_model::placement::example::SUB_KEYS_MAX;
 use faultline_model::placement::routing::{CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWrongNode, REFRESH_S_MAX, Routing};
 use faultline_model::placement::salt::{SaltPosition, Salting};
 use faultline_model::placement::strategy::{Nodes, Strategy};
 
+use super::example::settings::{self as example, Conditional, ExampleConfig};
+use super::example::strings as example_strings;
 use super::run::Measure;
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TextSetting,
+    ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::Quantity;
@@ -98,6 +101,8 @@ pub enum AccessKind {
 /// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlacementConfig {
+    /// The twelve-key example. While it is shown, the other settings affect only the Theory tab.
+    pub example: ExampleConfig,
     pub source: Source,
     /// Text of the imported keys, if it is short enough for the URL.
     pub import_text: String,
@@ -148,6 +153,7 @@ pub struct SizingInputs {
 impl Default for PlacementConfig {
     fn default() -> Self {
         PlacementConfig {
+            example: ExampleConfig::default(),
             source: Source::Generated(DataKind::Posts),
             import_text: String::new(),
             import_fingerprint: String::new(),
@@ -205,6 +211,7 @@ impl PlacementConfig {
     /// reset.
     pub fn placement_key(&self) -> PlacementConfig {
         PlacementConfig {
+            example: ExampleConfig::default(),
             n_nodes: 1,
             weights: Vec::new(),
             strategy: Strategy::Hash,
@@ -220,6 +227,41 @@ impl PlacementConfig {
 impl Config for PlacementConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
+        row(
+            "example",
+            example_strings::EXAMPLE,
+            &ChoiceSetting {
+                lens: Lens { get: |it: &Self| it.example.shown_keys(), set: |it, keys| it.example.show_keys(keys) },
+                choices: example::KEY_SETS,
+                name: example_strings::key_set,
+            },
+        ),
+        row(
+            "by",
+            example_strings::SHARD_BY,
+            &Conditional::in_example(&ChoiceSetting {
+                lens: Lens { get: |it: &Self| it.example.is_hashed(), set: |it, on| it.example.set_hashed(on) },
+                choices: example::IS_HASHED,
+                name: example_strings::shard_by,
+            }),
+        ),
+        row("cuts", example_strings::BOUNDARIES, &Conditional::in_example(&example::BOUNDARIES)),
+        row(
+            "requests",
+            example_strings::REQUESTS,
+            &Conditional::in_example(&ChoiceSetting {
+                lens: Lens { get: |it: &Self| it.example.requests, set: |it, kind| it.example.set_requests(kind) },
+                choices: example::REQUESTS,
+                name: example_strings::requests,
+            }),
+        ),
+        row("scan", example_strings::SCAN, &Conditional::of_query(&example::SCAN)),
+        row("hotkey", example_strings::HOT_KEY, &Conditional::of_hot_key(&example::HOT_KEY)),
+        row(
+            "subkeys",
+            example_strings::SUB_KEYS,
+            &Conditional::of_hot_key(&SliderSetting { lens: lens!(example.n_sub_keys), min: 1, max: |_| SUB_KEYS_MAX }),
+        ),
         row("data", strings::DATA, &ChoiceSetting { lens: lens!(source), choices: SOURCES, name: strings::source }),
         row(
             "own",

@@ -10,7 +10,7 @@ use super::tabs::PlacementTabProps;
 use super::view::PlacementState;
 use super::view_model::Layout;
 use crate::lab_kit::layout::LabLayout;
-use crate::ui::widgets::{dynamic_text, hint, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(props: &PlacementTabProps) -> Html {
@@ -26,6 +26,7 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
     html! {
         <section class="panel" aria-label={strings::STRATEGIES_LABEL}>
             <h2>{ strings::STRATEGIES }</h2>
+            { paragraph(strings::compared_run(state.config(), run)) }
             { if is_phone { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
             { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
@@ -41,9 +42,16 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
 
 fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let strategy = outcome.strategy;
-    let is_selected = state.config().strategy == strategy;
+    let is_large = !state.config().example.is_shown;
+    let is_selected = is_large && state.config().strategy == strategy;
     let session = state.session.clone();
-    let onclick = Callback::from(move |_| session.update_view_state(move |config| config.strategy = strategy));
+    let onclick = Callback::from(move |_| match is_large {
+        true => session.update_view_state(move |config| config.strategy = strategy),
+        false => session.change(false, move |config| {
+            config.example.show_keys(None);
+            config.strategy = strategy;
+        }),
+    });
     html! {
         <li key={strings::strategy(strategy)} class={classes!("strategy", is_selected.then_some("chosen"))}>
             <p class="name">

@@ -14,17 +14,18 @@ use super::view_model::busiest;
 use crate::ui::format::{self, fixed_against, format_thousands, pluralise_large};
 use crate::viz::strings::display_name;
 
-pub const VISUALISATION: &str = "The load on each server";
+pub const VISUALISATION: &str = "Keys, servers and their load";
 pub const STRATEGIES: &str = "Five strategies";
 pub const STRATEGIES_LABEL: &str = "The same keys under five partitioning strategies";
 pub const STRATEGIES_HINT: &str = "Each lane is a server. On the left, the keys run in sorted order, and a \
     mark shows which server holds each key. On the right, a bar shows the server’s load, and the dashed line is \
-    its fair share. Press a strategy to choose it.";
+    its fair share. Press a strategy to open this run with it.";
 pub const MEASURES: &str = "Load to show";
 pub const MEASURES_COMPARED: &str = "Load to compare";
 pub const ASKING: &str = "The load stays hidden until you have made your prediction.";
 /// Ana's speech bubble while the load is hidden.
 pub const ASKING_BUBBLE: [&str; 2] = ["Where will the", "requests go?"];
+pub const ANA: &str = "Ana";
 pub const FAN_OUT_HEADING: &str = "Servers queried for";
 pub const RUNNING: &str = "Placing the keys …";
 pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
@@ -97,11 +98,22 @@ pub const SEED: &str = "Seed";
 pub fn strategy(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => "Key range, fixed",
-        Strategy::RangeAdapted => "Key range, adapted",
+        Strategy::RangeAdapted => "Key range, dynamic",
         Strategy::Hash => "Hash of key",
         Strategy::Random => "Random",
         Strategy::Compound => "Compound key",
     }
+}
+
+/// Returns a strategy's name in reports, whose released labels never change.
+fn reported_strategy(which: Strategy) -> &'static str {
+    if which == Strategy::RangeAdapted { "Key range, adapted" } else { strategy(which) }
+}
+
+/// Says which run the comparison of strategies is about.
+pub fn compared_run(config: &PlacementConfig, run: &PlacementRun) -> String {
+    let (n, keys) = (format_thousands(run.placed.n_keys as u64), key_noun(run, config));
+    format!("The same large run under each strategy, with {}. Its keys are {n} {keys}.", cluster_line(run))
 }
 
 /// Returns a short description of a strategy.
@@ -146,7 +158,8 @@ pub fn load_summary(run: &PlacementRun, outcome: &StrategyOutcome, measure: Meas
     match hot {
         _ if work > 1_050 => format!("{} times the work for the servers", factor(work)),
         Some(_) => format!("{} has {} times its fair share", node_label(node as u16), factor(most)),
-        None if most > 1_100 => format!("at most {} times a fair share", factor(most)),
+        // An upper bound is rounded up.
+        None if most > 1_100 => format!("at most {} times a fair share", factor(most.next_multiple_of(100))),
         None => "about the same on every server".to_owned(),
     }
 }
@@ -190,25 +203,34 @@ pub fn times(thousandths: u32) -> String {
 
 /// Label of the fair-share line.
 pub const FAIR_SHARE: &str = "Fair share";
-pub const FAIR_SHARE_LINES: [&str; 2] = ["Fair", "share"];
-/// Legend entry for the celebrity's requests.
-pub const CELEBRITY_LEGEND: &str = "for Cleo";
+/// Legend entry for a server with far more than its fair share.
+pub const OVERLOADED: &str = "Overloaded";
+/// Legend entry for the requests for the hottest key.
+pub const HOT_KEY_LEGEND: &str = "For the hot key";
 
-/// Returns the legend entry for one of `n` circles.
-pub fn circle_legend(n: u32, which: Measure) -> String {
-    match which {
-        Measure::Data => format!("= 1/{n} of the data"),
-        _ => format!("= 1 of {n} {}", measure(which).to_lowercase()),
-    }
+/// Returns the heading of a large run's picture.
+pub fn load_heading(which: Measure) -> String {
+    format!("{} per server", measure(which))
+}
+
+/// Names the servers whose boxes are too narrow for a label.
+pub fn all_servers(n: usize) -> String {
+    format!("{n} servers, A to {}", node_label(n as u16 - 1))
 }
 
 /// Returns Ana's speech bubble at an overloaded server.
-pub fn overloaded_bubble(server: &str, which: Measure, is_due_to_celebrity: bool) -> [String; 2] {
-    match (which, is_due_to_celebrity) {
-        (Measure::Data, _) => [format!("{server} will fill up"), "first".to_owned()],
-        (_, true) => ["Cleo’s hot key", "slows me down"].map(str::to_owned),
-        (_, false) => [format!("{server} is a hot spot,"), "so I wait".to_owned()],
-    }
+pub fn overloaded_bubble(server: &str) -> [String; 2] {
+    [format!("{server} is"), "overloaded".to_owned()]
+}
+
+/// Returns Ana's speech bubble at a server with too much data.
+pub fn full_bubble(server: &str) -> [String; 2] {
+    [format!("{server} will fill up"), "first".to_owned()]
+}
+
+/// Returns Ana's speech bubble for a request that must search all `n` servers.
+pub fn broadcast_bubble(n: usize) -> [String; 2] {
+    ["One request asks".to_owned(), format!("all {n} servers")]
 }
 
 /// Returns Ana's speech bubble for reading a name that is salted into `n` sub-keys.
@@ -263,12 +285,16 @@ pub fn busiest_label(run: &PlacementRun, outcome: &StrategyOutcome, measure: Mea
 
 /// Summarises a strategy's loads in a sentence.
 pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+    format!("{}: {}", strategy(outcome.strategy), busiest_nodes(run, outcome))
+}
+
+/// Lists the busiest node by each measure.
+fn busiest_nodes(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let part = |which: Measure| {
         let measure_name = measure(which).to_lowercase();
         format!("{measure_name} {}", busiest_label(run, outcome, which).replacen("×", "× the fair share", 1))
     };
-    let parts: Vec<String> = Measure::ALL.map(part).into();
-    format!("{}: {}", strategy(outcome.strategy), parts.join("; "))
+    Measure::ALL.map(part).join("; ")
 }
 
 /// Percentage of requests from which a key is reported as hot.
@@ -392,7 +418,7 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
     format!(
         "{} – {}: asks {} ({}), reads {}, gives {}",
         request_name(run, kind),
-        strategy(outcome.strategy),
+        reported_strategy(outcome.strategy),
         pluralise_large(run.n_nodes_queried(outcome, kind) as u64, "server"),
         pluralise_large(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
         pluralise_large(fan_out.n_read(), "key"),
@@ -425,7 +451,8 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
         cluster_line(run),
     ];
     lines.extend(super::key_import::lookup(config).map(|user_keys| import_summary(&user_keys.imported)));
-    lines.extend(run.outcomes.iter().map(|outcome| outcome_sentence(run, outcome)));
+    let loads = |it: &StrategyOutcome| format!("{}: {}", reported_strategy(it.strategy), busiest_nodes(run, it));
+    lines.extend(run.outcomes.iter().map(loads));
     lines.extend(salt_line(run, config));
     lines.extend(sizing_rows(config).into_iter().map(|sizing| sizing_line(&sizing)));
     for kind in QueryKind::ALL {
@@ -518,6 +545,12 @@ pub fn before_and_after(
 ) -> String {
     let [before, after] = [before, after].map(|outcome| times(busiest_node(run, outcome, measure).1));
     format!("{before} → {after}")
+}
+
+/// Describes a challenge goal that is about another picture than the one on screen.
+pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
+    let goal = goal.split(" (now").next().unwrap_or(goal);
+    format!("{goal}, in {} (see Settings)", if needs_example { "the example with twelve keys" } else { "a large run" })
 }
 
 /// Describes the challenge goal for the key source.
@@ -625,16 +658,12 @@ fn sizing_line(sizing: &SizingRow) -> String {
 
 /// UI strings of the request routing panel.
 pub mod routing {
-    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
+    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route, Routing};
 
     use super::super::routing::RoutingRun;
-    use crate::ui::format::{fixed, format_thousands, percent, percent_from_ppm};
+    use crate::ui::format::{fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
 
     pub const TITLE: &str = "Request routing";
-    pub const INTRO: &str = "A routing table says which server owns each shard. It can live on every \
-    server, in a routing tier of two routers, or on every client. In this five-minute run, shards move for two \
-    minutes. The tables are refreshed only every few seconds, so some requests reach a former owner, which knows \
-    the new one. The run uses your servers, shards and seed, with 100 requests a second.";
     pub const MOVES: &str = "Shard moves per minute";
     pub const REFRESH: &str = "Seconds between table refreshes (0: on every move)";
     pub const CLIENTS: &str = "Clients";
@@ -656,6 +685,17 @@ pub mod routing {
     at rate μ and a table is refreshed every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are stale, \
     where x = μTN/(N − 1), unless they are corrected earlier. Shards move at random, so the measured share \
     differs slightly. A server always knows about its own moves.";
+
+    pub fn intro(settings: &Routing) -> String {
+        format!(
+            "A routing table says which server owns each shard. It can live on every server, in a routing tier of two \
+             routers, or on every client. In this five-minute run, shards move for two minutes. Until a table is \
+             refreshed, some requests reach a former owner, which knows the new one. The run has {} on {} servers, \
+             and 100 requests a second.",
+            pluralise_large(settings.n_shards.into(), "shard"),
+            settings.n_nodes
+        )
+    }
 
     pub fn on_wrong_node(action: OnWrongNode) -> &'static str {
         match action {

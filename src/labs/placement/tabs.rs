@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::controls::more;
+use super::controls::{more, size};
+use super::example;
 use super::key_import::import_panel;
 use super::panels::{details, fan_out, hot_keys, sizing};
 use super::routing::routes;
@@ -15,6 +16,7 @@ use super::view::PlacementState;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Offload;
 use crate::ui::widgets::client_only;
 
@@ -34,14 +36,18 @@ pub struct PlacementTabProps {
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| example::panels::main_idea(props.layout.viewport.is_narrow)),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
-        section(Tab::Run, "Load · Fan-out · Salting", |props| details_tab(&props.state)),
-        section(Tab::Settings, "Shards · Your own keys", |props| import_tab(&props.state)),
-        section(Tab::Theory, "Shard count", |props| sizing(&props.state)),
+        section(Tab::Run, "Load per server", |props| details_tab(&props.state)),
+        section(Tab::Settings, "Large runs · Your own keys", |props| import_tab(&props.state)),
+        section(Tab::Theory, "", |props| sizing(&props.state)),
         section(Tab::Theory, "Routing", |props| client_only(|| routes(&props.state, props.layout.viewport.is_narrow))),
     ],
     condition: |PlacementTabProps { state, .. }, name, value| condition(name, value, state.config(), &state.run),
-    report: |props| strings::report(props.state.config(), &props.state.run),
+    report: |PlacementTabProps { state, .. }| match state.config().example {
+        config if config.is_shown => example::strings::report(&config),
+        _ => strings::report(state.config(), &state.run),
+    },
 };
 
 /// Renders the tabs.
@@ -53,14 +59,19 @@ pub fn render_tabs(props: &PlacementTabProps) -> Html {
     }
     let memo_key = format!("{} {} {}", props.state.session.memo_key(), props.state.run.fingerprint(), props.is_settled);
     props.layout.render_tabs(props, &TABS, &memo_key, |props| {
-        props.state.config().to_permalink_query(&props.state.run.fingerprint())
+        props.state.config().to_permalink_query(&props.state.fingerprint())
     })
 }
 
 fn details_tab(state: &PlacementState) -> Html {
+    if state.config().example.is_shown {
+        return example::panels::run_tables(&state.config().example);
+    }
     html! { <div class="panels">{ details(state) }{ fan_out(state) }{ hot_keys(state) }</div> }
 }
 
 fn import_tab(state: &PlacementState) -> Html {
-    client_only(|| html! { <div class="panels">{ more(&state.session) }{ import_panel(state) }</div> })
+    client_only(
+        || html! { <div class="panels">{ size(&state.session) }{ more(&state.session) }{ import_panel(state) }</div> },
+    )
 }

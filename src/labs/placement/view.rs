@@ -1,4 +1,4 @@
-//! The lab's page: the server load visualisation, the story and controls beside it, and the tabs below.
+//! The lab's page: the picture of the example or of a large run, the story and controls beside it, and the tabs below.
 
 use std::rc::Rc;
 
@@ -6,13 +6,14 @@ use yew::prelude::*;
 
 use super::caption::caption;
 use super::controls::{measure_choice, settings};
+use super::example::stage::ExampleStage;
 use super::key_import::{is_missing, missing_notice};
 use super::run::{self, Measure, PlacementResult, PlacementRun, StrategyOutcome};
 use super::server_load::render_servers;
 use super::settings::PlacementConfig;
 use super::strings;
 use super::tabs::{self, PlacementTabProps};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::layout::{LabLayout, PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -35,6 +36,12 @@ pub struct PlacementState {
 }
 
 impl PlacementState {
+    /// Returns the fingerprint of the run in the picture.
+    pub fn fingerprint(&self) -> String {
+        let example = &self.config().example;
+        if example.is_shown { example.fingerprint() } else { self.run.fingerprint() }
+    }
+
     pub fn config(&self) -> &PlacementConfig {
         &self.session.config
     }
@@ -58,19 +65,6 @@ pub fn PlacementLab() -> Html {
     let state = run.map(|run| PlacementState { session: session.clone(), run });
     let active_measure =
         session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
-    let visualisation = state.as_ref().map(|state| {
-        let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
-        let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, active_measure) };
-        html! {
-            <>
-                <div class="squared">
-                    { render_servers(config, run, state.selected(), active_measure, layout.viewport.is_narrow, is_asking) }
-                    { measure_choice(strings::MEASURES, &session, active_measure) }
-                </div>
-                <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
-            </>
-        }
-    });
     let render_tabs = |state: PlacementState| {
         tabs.render(&PlacementTabProps {
             state,
@@ -80,20 +74,42 @@ pub fn PlacementLab() -> Html {
             offload: job.offload.clone(),
         })
     };
-    let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> };
+    let is_large = !session.config.example.is_shown;
+    let stage = match is_large {
+        true => {
+            let picture = state.as_ref().map_or_else(placeholder, |state| large_run(state, active_measure, &layout));
+            html! { <>{ picture }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> }
+        }
+        false => html! { <ExampleStage session={session.clone()} is_narrow={layout.viewport.is_narrow} /> },
+    };
     let controls = client_only(|| settings(&session));
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        fingerprint: Some(&|| state.as_ref().map(|state| state.run.fingerprint()).unwrap_or_default()),
-        is_stale: !job.is_settled || is_missing(&session.config),
-        notice: state.as_ref().map_or_else(placeholder, missing_notice),
+        fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
+        is_stale: state.is_none() || is_large && (!job.is_settled || is_missing(&session.config)),
+        notice: state.as_ref().filter(|_| is_large).map_or_else(placeholder, missing_notice),
         stage,
         controls,
         below: state.clone().map_or_else(placeholder, render_tabs),
         ..PageSlots::default()
     };
     layout.view(&session, page)
+}
+
+/// Renders the picture of a large run, with the choice of measure and the caption.
+fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> Html {
+    let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
+    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, measure) };
+    html! {
+        <>
+            <div class="squared large-run">
+                { render_servers(config, run, measure, layout.viewport.is_narrow, is_asking) }
+                { measure_choice(strings::MEASURES, &state.session, measure) }
+            </div>
+            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
+        </>
+    }
 }
 
 /// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which

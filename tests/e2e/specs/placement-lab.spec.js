@@ -1,4 +1,4 @@
-// The sharding lab: the same keys under five placement strategies.
+// The sharding lab: twelve keys in a picture that can be edited, and large runs under five strategies.
 import { enter, labPage, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, open, parameter, STILL, test } from "../support/faultline.js";
 import { sample } from "../support/samples.js";
@@ -9,19 +9,80 @@ test.use(STILL);
 const strategies = (lab) => lab.region("The same keys under five partitioning strategies");
 const chart = (lab, strategy) => strategies(lab).getByRole("img", { name: new RegExp(`^${strategy}:`) });
 
-test("the caption names the measure and the cause, and a question hides the load", async ({ page }) => {
+const key = (lab, name) => lab.stage.getByRole("button", { name, exact: true });
+const boundary = (lab, between) => lab.stage.getByRole("slider", { name: `Boundary between ${between}` });
+
+async function centre(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+async function drag(page, from, to) {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 4 });
+  await page.mouse.up();
+}
+
+test("dragging a boundary and across keys follows the story, and a drag is one undo step", async ({ page }) => {
   const lab = await openLab(page, "placement");
-  await expect(lab.caption).toContainText("Server F gets 6 times its fair share of the writes");
-  await lab.story.follow("Partition by hash", "Add a celebrity");
-  await expect(lab.picture).toHaveAccessibleName(/stays hidden/);
-  await lab.story.follow("No, they go to one");
-  await expect(lab.caption).toContainText("because one hot key receives");
+  await lab.waitUntilLoaded();
+  await expect(lab.caption).toContainText("A’s range holds 6 of the 12 keys");
+  const [first, second] = [await centre(boundary(lab, "A and B")), await centre(boundary(lab, "B and C"))];
+  const letter = (second.x - first.x) / 7;
+  await drag(page, first, { ...first, x: first.x - 3 * letter });
+  await lab.expectParameter("cuts", "3 13 19");
+  await expect(lab.caption).toContainText("B’s range holds 7 of the 12 keys");
+  await boundary(lab, "A and B").press("Control+z");
+  await expect(lab.caption).toContainText("A’s range holds 6");
+  await boundary(lab, "A and B").press("ArrowLeft");
+  await expect(lab.story.verdict).toContainText("Goal reached");
+
+  await drag(page, await centre(key(lab, "gus")), await centre(key(lab, "cleo")));
+  await expect(lab.caption).toContainText("from cleo to gus asks 2 servers");
+  await expect(lab.story.currentStep).toHaveText("2");
+  await lab.button("Timestamps").click();
+  await lab.button("Hash", { exact: true }).click();
+  await expect(lab.story.currentStep).toHaveText("4");
+  await lab.story.follow("Query a range of names");
+  await expect(lab.picture).toHaveAccessibleName(/stay hidden/);
+  await expect(lab.button("Key range", { exact: true })).toBeDisabled();
+  await lab.story.follow("All four");
+  await key(lab, "ben").click();
+  await expect(lab.story.currentStep).toHaveText("6");
+  await lab.slider("Salting: sub-keys of the hot key").press("ArrowRight");
+  await expect(lab.story.currentStep).toHaveText("7");
+  await expect(lab.caption).toContainText("a read needs 2 lookups");
+});
+
+test("keys are chosen by keyboard and by touch, and Settings opens a large run", async ({ page }) => {
+  const lab = await openLab(page, "placement", "mode=play");
+  await key(lab, "ana").focus();
+  for (const pressed of ["ArrowRight", "ArrowRight", "Enter"]) await page.keyboard.press(pressed);
+  await lab.expectParameter("hotkey", "cleo");
+  for (const pressed of ["Shift+End", "Shift+ArrowLeft"]) await page.keyboard.press(pressed);
+  await lab.expectParameter("scan", "cleo tom");
+  await page.keyboard.press("Tab");
+  await expect(boundary(lab, "A and B")).toBeFocused();
+
+  await asPhone(page, async () => {
+    await expect(lab.picture).toHaveAttribute("viewBox", /^0 0 358 /);
+    const browser = await page.context().newCDPSession(page);
+    const touch = (type, ...touchPoints) => browser.send("Input.dispatchTouchEvent", { type, touchPoints });
+    await touch("touchStart", await centre(key(lab, "ben")));
+    await touch("touchMove", await centre(key(lab, "eli")));
+    await touch("touchEnd");
+    await lab.expectParameter("scan", "ben eli");
+  });
+
+  await lab.tabs.open("Settings");
+  await page.getByRole("combobox", { name: "Keys in the picture" }).selectOption("off");
   await lab.stage.getByRole("button", { name: "Data" }).click();
   await expect(lab.caption).toContainText(/nearly even.*of the data/);
 });
 
-test("strategies, servers and salting are changed by keyboard", async ({ page }) => {
-  const lab = await openLabWithAllTabs(page, "placement");
+test("a large run’s strategies, servers and salting are changed by keyboard", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "placement", "seed=1");
   await expect(chart(lab, "Random")).toHaveAccessibleName(/reads 6\.00\s× the fair share on all/);
   const compound = strategies(lab).getByRole("button", { name: "Compound key", exact: true });
   await compound.press("Enter");

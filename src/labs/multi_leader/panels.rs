@@ -85,7 +85,7 @@ fn topology_icon(topology: Topology, sites: u8) -> Html {
     let leaders = if sites == 2 { &[(6, 20), (38, 20)][..] } else { &[(22, 7), (38, 33), (6, 33)] };
     let leader = |(x, y): &(i32, i32)| html! { <circle key={*x} cx={x.to_string()} cy={y.to_string()} r="5" /> };
     html! {
-        <svg class="sketch" viewBox="0 0 44 40" width="44" height="40" aria-hidden="true">
+        <svg class="topology-icon" viewBox="0 0 44 40" width="44" height="40" aria-hidden="true">
             <path d={lines} />
             { for leaders.iter().map(leader) }
         </svg>

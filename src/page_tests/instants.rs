@@ -16,7 +16,7 @@ use crate::lab_kit::live::{LiveLab, user_actions};
 use crate::lab_kit::page_state::{Move, PageState, scene};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::live_params::phases;
-use crate::labs::{cap, families, membership, multi_leader, quorum, raft, single_leader};
+use crate::labs::{cap, membership, multi_leader, quorum, raft, single_leader};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::caption::{CaptionOptions, caption};
 use crate::viz::cluster::clients::Summarise;
@@ -47,11 +47,6 @@ fn single_leader() {
 #[test]
 fn multi_leader() {
     check::<multi_leader::Spec>();
-}
-
-#[test]
-fn families() {
-    check::<families::Spec>();
 }
 
 #[test]
@@ -258,12 +253,6 @@ fn ben_has_no_answer_while_the_class_votes_on_it() {
 #[test]
 fn a_question_about_a_crash_keeps_its_premise() {
     assert_eq!(bubbles_of_step::<single_leader::Spec>(2), ["Saved 2", "Read"]);
-}
-
-#[test]
-fn the_scoreboard_keeps_a_stale_read_after_its_bubble_has_gone() {
-    let page = Page::new(&open::<families::Spec>("step=1"));
-    assert!(page.text_of(&["scoreboard"]).contains("✗ 1"), "{}", page.text_of(&["scoreboard"]));
 }
 
 fn prediction<C: Config>(id: &str) -> (Page, Page) {

@@ -47,6 +47,22 @@ const CLAIMS: &[Claim] = &[
         ],
     },
     Claim {
+        statement: "merging keeps both of two concurrent additions in every design",
+        lab: "families",
+        query: "between=20ms&acks=0&conflicts=merge&run=both",
+        lines: &[
+            "Single-leader: Acknowledged writes lost: 0",
+            "Multi-leader: Acknowledged writes lost: 0",
+            "Leaderless: Acknowledged writes lost: 0",
+        ],
+    },
+    Claim {
+        statement: "one synchronous follower is not enough against stale reads at the other",
+        lab: "families",
+        query: "between=20ms&do=0 hold r0 > r1;10 add c0 cart=milk;100 read c1 cart;150 release",
+        lines: &["Single-leader: Stale reads: 1", "Leaderless: Stale reads: 0"],
+    },
+    Claim {
         statement: "a lookup under hash mod N gives the division and its remainder",
         lab: "rebalancing",
         query: "scheme=mod&n=4&key=photo-6&do=",

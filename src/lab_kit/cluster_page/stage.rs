@@ -16,7 +16,7 @@ use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
 use crate::viz::cluster::instant::Instant;
-use crate::viz::cluster::view_model::{ClusterRun, Participant};
+use crate::viz::cluster::view_model::Participant;
 use crate::viz::names::Names;
 use crate::viz::playback::{PlaySegment, Playhead, animated};
 
@@ -43,8 +43,6 @@ pub struct Stage {
     pub caption: Rc<dyn Fn(&Instant) -> String>,
     /// Row labels of the history chart.
     pub rows: Rc<[&'static str]>,
-    /// The lab's own view in place of the history chart.
-    pub history: Option<fn(&ClusterRun, Tick) -> Html>,
     pub has_wide_marks: bool,
     pub time_scale: f64,
     pub is_narrow: bool,
@@ -106,9 +104,6 @@ impl Stage {
     }
 
     fn history(&self, at: Tick) -> Html {
-        if let Some(history) = self.history {
-            return html! { <div class="strip">{ history(&self.canvas.run, at) }</div> };
-        }
         let (run, Rewind { from, selected }) = (&self.canvas.run, self.rewind.get());
         let (playhead, rewind, model) = (self.playhead.clone(), self.rewind.clone(), run.model.clone());
         let replay_max = (REPLAY_MAX_US * self.time_scale) as u64;

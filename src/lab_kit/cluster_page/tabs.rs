@@ -13,11 +13,11 @@ use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report};
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::{LivePart, SimPage};
 use crate::lab_kit::sim::panels::stored_details;
-use crate::lab_kit::sim::scenario::missing_replica_warnings;
+use crate::lab_kit::sim::scenario::{SimConfig, missing_replica_warnings};
 use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
-use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section, goal_section};
+use crate::lab_kit::tabs::{RenderedSection, Section, Shared, Tab, TabSet, dynamic_section, goal_section};
 use crate::ui::widgets::{client_only, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
@@ -47,21 +47,17 @@ impl<C: LiveLab> SimPage<C> {
         let is_live = self.live.is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
         let mut all = self.layout.render_sections(&props, own, memo_key);
-        let common = match is_live {
-            true => [
-                dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline)),
-                dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
+        all.extend(match is_live {
+            true => {
+                let timeline =
+                    dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline));
+                let log = dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
                     page.live_section(live_sections::guarantees_and_log)
-                }),
-            ],
-            false => [
-                dynamic_section(Tab::Run, "Timeline", Self::diagram),
-                dynamic_section(Tab::Run, "Log", Self::log_and_steps),
-            ],
-        };
-        let links = dynamic_section(Tab::Run, "", Self::history_links);
-        let steps = goal_section(Self::brought_steps);
-        all.extend(self.layout.render_sections(&page, [&links, &steps].into_iter().chain(&common), memo_key));
+                });
+                self.shared_sections([timeline, log], memo_key)
+            }
+            false => self.finite_sections(memo_key),
+        });
         let judge = self.live.as_ref().map_or_else(|| tab_set.judge(&props, memo_key), |live| self.live_judge(live));
         let reported = page.clone();
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
@@ -115,6 +111,20 @@ impl<C: LiveLab> SimPage<C> {
             rows_of_systems: self.config().rows_of_systems(),
             describe_change: C::describe_change,
         })
+    }
+}
+
+impl<C: SimConfig> SimPage<C> {
+    /// Renders the sections that every finite scenario has.
+    pub fn finite_sections(&self, memo_key: &str) -> Vec<RenderedSection> {
+        let timeline = dynamic_section(Tab::Run, "Timeline", Self::diagram);
+        self.shared_sections([timeline, dynamic_section(Tab::Run, "Log", Self::log_and_steps)], memo_key)
+    }
+
+    /// Renders the links to the histories and a goal's step editor, followed by `details`.
+    fn shared_sections(&self, details: [Section<Self>; 2], memo_key: &str) -> Vec<RenderedSection> {
+        let first = [dynamic_section(Tab::Run, "", Self::history_links), goal_section(Self::brought_steps)];
+        self.layout.render_sections(&Rc::new(self.clone()), first.iter().chain(&details), memo_key)
     }
 
     /// Renders a link to each system's history so far. It follows the playhead, so only an open tab has it.

@@ -2,7 +2,7 @@
 
 use faultline_model::history::Value;
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
+use faultline_model::protocols::{caspaxos, leaderless};
 use faultline_model::trace::Trace;
 
 use crate::viz::cluster::hops::message_hops;
@@ -44,26 +44,6 @@ impl Essential for leaderless::Message {
             },
             Self::Fetch { .. } => Some(MessageGlyph::Request),
             Self::Stored { .. } | Self::Fetched { .. } => Some(MessageGlyph::Ack),
-            _ => None,
-        }
-    }
-}
-
-impl Essential for multi_leader::Message {
-    fn glyph(&self) -> Option<MessageGlyph> {
-        match self {
-            Self::Update { entry, .. } => card(&entry.version.value),
-            Self::Updated { .. } => Some(MessageGlyph::Ack),
-            Self::Forward(_) => None,
-        }
-    }
-}
-
-impl Essential for single_leader::Message {
-    fn glyph(&self) -> Option<MessageGlyph> {
-        match self {
-            Self::Append { entries, .. } => card(entries.last()?.value.as_ref()?),
-            Self::Appended { .. } => Some(MessageGlyph::Ack),
             _ => None,
         }
     }

@@ -11,7 +11,7 @@ use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use crate::viz::cluster::clients::{Summarise, summarise_ops};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::AnyTrace;
-use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, OpStatus};
+use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
 use yew::Html;
 
 /// A guarantee's name, which may link a glossary term, and whether a result is known to violate it at a time.
@@ -99,11 +99,6 @@ pub trait LiveLab: SimConfig {
     /// Returns the lines that the lab appends to the report of a run up to a time.
     fn report_details(&self, _: &LiveViewModel, _: Tick) -> String {
         String::new()
-    }
-
-    /// Returns a view that takes the place of the history chart.
-    fn history() -> Option<fn(&ClusterRun, Tick) -> Html> {
-        None
     }
 
     /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.

@@ -3,11 +3,12 @@
 
 use faultline_model::tick::Tick;
 
+use super::cases::{Case, RUNS};
 use super::run::{FAMILIES, FamiliesRun, MEASURES, count};
 use super::settings::FamiliesConfig;
-use super::strings;
+use super::{strings, words};
 use crate::lab_kit::challenges::Condition;
-use crate::platform::query_values::parse_duration_in;
+use crate::platform::query_values::{parse_choice, parse_duration_in};
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
@@ -15,14 +16,20 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
         let min = parse_duration_in(value, Tick::ZERO, Tick::MINUTE).ok()?;
         return Some(Condition { text: strings::goal_wan_latency(value), is_met: config.wan_latency >= min });
     }
+    if name == "run" {
+        let case = parse_choice(value, RUNS).ok()??;
+        return Some(Condition { text: strings::goal_case(words::case(case)), is_met: Case::of(config) == Some(case) });
+    }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
         None => (name.strip_suffix("_min")?, false),
     };
     let limit: usize = value.parse().ok()?;
-    if subject == "writes" {
-        let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write()).count();
-        return Some(Condition { text: strings::goal_writes(limit, n), is_met: n >= limit });
+    if let "writes" | "reads" = subject {
+        let is_write = subject == "writes";
+        let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
+        let text = strings::goal_requests(if is_write { "Writes" } else { "Reads" }, limit, n);
+        return Some(Condition { text, is_met: n >= limit });
     }
     let (family, stats) = FAMILIES.into_iter().zip(&run.sides).find(|(family, _)| subject.starts_with(family.key()))?;
     let measure = subject.strip_prefix(family.key())?.strip_prefix('_')?;

@@ -1,46 +1,41 @@
-//! Finds the acknowledged writes that each design loses in a live run, and when.
+//! Finds the acknowledged writes that each design loses in a live run.
+//!
+//! The model's checker looks only at the final state, in which a client's later write has replaced its lost one.
 
 use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
-use faultline_model::leadership::leadership_intervals;
+use faultline_model::leadership::leadership_intervals_in;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::{MultiLeader, losses};
 use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
 use faultline_model::world::Run;
 
-/// Lost writes, each with the time at which it was lost.
-pub type Losses = Vec<(OpId, Tick)>;
-
 /// Returns the writes that are missing from the log of the last leader to be elected.
-pub fn single_leader(_: &SingleLeader, run: &Run<SingleLeader>) -> Losses {
-    let terms = leadership_intervals(&run.trace);
+pub fn single_leader(_: &SingleLeader, run: &Run<SingleLeader>) -> Vec<OpId> {
+    let terms = leadership_intervals_in(&run.trace);
     let Some(last) = terms.iter().max_by_key(|interval| interval.term) else { return Vec::new() };
     let (leader, _) = &run.replicas[usize::from(last.replica)];
-    let lost_at = |write: &Operation| {
-        let next_term = terms.iter().find(|interval| interval.from >= write.invoked).unwrap_or(last);
-        leader.entries().all(|(entry, _)| entry.op != write.id).then_some((write.id, next_term.from))
-    };
-    acknowledged_writes(&run.trace.operations).filter_map(lost_at).collect()
+    let is_missing = |write: &OpId| leader.entries().all(|(entry, _)| entry.op != *write);
+    acknowledged_writes(&run.trace.operations).map(|write| write.id).filter(is_missing).collect()
 }
 
 /// Returns the writes that a leader dropped for a concurrent one.
-pub fn multi_leader(_: &MultiLeader, run: &Run<MultiLeader>) -> Losses {
-    losses(&run.trace).iter().map(|loss| (loss.lost, loss.at)).collect()
+pub fn multi_leader(_: &MultiLeader, run: &Run<MultiLeader>) -> Vec<OpId> {
+    losses(&run.trace).iter().map(|loss| loss.lost).collect()
 }
 
 /// Returns the writes that overlap a later one. Under last write wins, the later timestamp replaces them unseen.
-pub fn leaderless(protocol: &Leaderless, run: &Run<Leaderless>) -> Losses {
+pub fn leaderless(protocol: &Leaderless, run: &Run<Leaderless>) -> Vec<OpId> {
     let writes: Vec<&Operation> = acknowledged_writes(&run.trace.operations).collect();
-    let lost_at = |pair: &[&Operation]| {
+    let lost = |pair: &[&Operation]| {
         let (earlier, later) =
             if pair[0].received <= pair[1].received { (pair[0], pair[1]) } else { (pair[1], pair[0]) };
         let is_concurrent = Some(pair[1].invoked) < pair[0].returned && earlier.replica != later.replica;
         let is_lost = is_concurrent && protocol.conflicts == Conflicts::LastWriteWins;
-        Some((earlier.id, later.returned?)).filter(|_| is_lost)
+        is_lost.then_some(earlier.id)
     };
-    writes.windows(2).filter_map(lost_at).collect()
+    writes.windows(2).filter_map(lost).collect()
 }
 
 fn acknowledged_writes(operations: &[Operation]) -> impl Iterator<Item = &Operation> {
@@ -60,7 +55,7 @@ mod tests {
     use crate::platform::query::encode_query;
 
     /// Returns the number of lost writes, after checking it against the model's checker.
-    fn n_lost<P: NarratedProtocol>(protocol: P, config: &FamiliesConfig, find: fn(&P, &Run<P>) -> Losses) -> usize {
+    fn n_lost<P: NarratedProtocol>(protocol: P, config: &FamiliesConfig, find: fn(&P, &Run<P>) -> Vec<OpId>) -> usize {
         let finished = run(&protocol, &config.setup());
         let n_found = find(&protocol, &finished).len();
         let experiment = Experiment::from_run(&protocol, finished, 3);

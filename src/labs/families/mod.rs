@@ -1,31 +1,49 @@
 //! Replication models compared: single-leader, multi-leader and leaderless replication under the same workload and
 //! faults.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs a finite scenario once per model (a `Family`).
-//! `live` does the same for a live run, with `workload`, `lost_writes` and `live_layout`. `scenes` offers the four
-//! faults, and `scoreboard` counts what each model did. `challenge` checks goals, and `strings` holds the UI strings.
-//! `view` is the page, and the lazy-loaded `tabs` and `panels` explain why data is replicated.
+//! ```text
+//! config ──▶ Comparison of three Lanes ──at(t)──▶ Frame ──▶ picture, caption, scores
+//! ```
+//!
+//! `settings` and `cases` map the configuration to the query string. `lane` reduces one design's trace to `arrows`,
+//! `faults` and stored values, and `comparison` puts three lanes on one timeline. `live` does the same for a live run,
+//! with `workload` and `lost_writes`. `view_model` is one instant, which `caption`, `words` and `score` put into words
+//! and `svg` draws. `view` is the page, with `playback` and `actions`. The lazy-loaded `tabs` show the checked `run`.
 
+mod actions;
+mod arrows;
+mod caption;
+mod cases;
 mod challenge;
+mod comparison;
+mod faults;
+mod geometry;
+mod lane;
+mod lane_svg;
 mod live;
-mod live_layout;
 mod lost_writes;
 mod panels;
+mod playback;
 mod run;
-mod scenes;
-mod scoreboard;
+mod score;
+mod scorecard;
 mod settings;
+mod static_view;
 mod strings;
+mod svg;
 mod tabs;
+#[cfg(test)]
+mod tests;
+mod theory;
 mod view;
+mod view_model;
+mod words;
 mod workload;
 
 use yew::prelude::*;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::FamiliesRun;
@@ -55,21 +73,31 @@ impl LabSpec for FamiliesConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const CLIP: Option<&'static LazyClip> = Some(&static_view::CLIP);
 
     fn page() -> Html {
-        html! { <ClusterPage<FamiliesConfig> spec={&view::PAGE} /> }
+        html! { <view::FamiliesLab /> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        static_view::picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {
-        if let Some(summary) = live_summary(self) {
-            return summary;
-        }
-        let run = FamiliesRun::compute(self);
-        RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
+        RunSummary { text: report(self), fingerprint: fingerprint(self) }
+    }
+}
+
+fn report(config: &FamiliesConfig) -> String {
+    match config.scenario.live.until {
+        Some(until) => live::live_report(config, until),
+        None => strings::report(config, &FamiliesRun::compute(config)),
+    }
+}
+
+fn fingerprint(config: &FamiliesConfig) -> String {
+    match config.scenario.live.until {
+        Some(until) => live::live_fingerprint(config, until),
+        None => FamiliesRun::compute(config).fingerprint(),
     }
 }

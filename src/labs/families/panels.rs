@@ -7,11 +7,13 @@ use super::settings::FamiliesConfig;
 use super::strings;
 use super::tabs::FamiliesTabProps;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::sim::live_params::initial_config;
+use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table, text};
-use crate::ui::widgets::{hint, panel, paragraph, status};
+use crate::ui::widgets::{button, hint, panel, paragraph, status};
 
 /// Replica counts in the throughput table.
 const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
@@ -20,9 +22,10 @@ const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
 pub fn comparison(props: &FamiliesTabProps) -> Html {
     let names = FAMILIES.iter().map(|family| text(strings::family(*family)));
     let columns: Vec<Html> = std::iter::once(text(strings::MEASURE)).chain(names).collect();
+    let run = props.run();
     let line = |measure| {
-        let sides = FAMILIES.into_iter().zip(&props.run.sides);
-        let value = |(family, stats)| strings::value(&props.session().config, family, stats, measure);
+        let sides = FAMILIES.into_iter().zip(&run.sides);
+        let value = |(family, stats)| strings::value(&props.session.config, family, stats, measure);
         row(strings::measure(measure), sides.map(value).collect())
     };
     let rows = MEASURES.into_iter().map(line).collect();
@@ -31,19 +34,19 @@ pub fn comparison(props: &FamiliesTabProps) -> Html {
 
 /// Renders the three reasons for replication, each with evidence.
 pub fn reasons(props: &FamiliesTabProps) -> Html {
-    let rows = strings::reasons(&props.session().config, &props.run)
+    let rows = strings::reasons(&props.session.config, &props.run())
         .map(|[goal, benefit, evidence]| row(goal, vec![benefit, evidence]));
     panel("why", strings::REASONS, vec![table(strings::REASONS, &head(&strings::REASONS_COLUMNS), rows.to_vec())])
 }
 
 /// Renders the closed-form throughput gain from additional replicas.
 pub fn throughput(props: &FamiliesTabProps) -> Html {
-    let config = &props.session().config;
+    let config = &props.session.config;
     panel(
         "throughput",
         strings::THROUGHPUT,
         vec![
-            fields(props.session(), "", &["writes"]),
+            fields(&props.session, "", &["writes"]),
             status(strings::throughput(config)),
             speedup_table(config),
             hint(strings::THROUGHPUT_HINT),
@@ -79,8 +82,12 @@ pub fn lab_links() -> Html {
     panel("closer", strings::LAB_LINKS, vec![paragraph(strings::LAB_LINKS_HINT), html! { <ul>{ for links }</ul> }])
 }
 
-/// Renders the settings for network latency and for each strategy.
+/// Renders the settings that are not beside the picture.
 pub fn settings(props: &FamiliesTabProps) -> Html {
-    let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "clients", "seed"];
-    panel("settings", strings::SETTINGS, vec![fields(props.session(), "", &keys)])
+    let keys = ["between", "lat", "failover", "seed", "clients"];
+    let session = props.session.clone();
+    let start = button(strings::START_LIVE, Callback::from(move |_| session.play(initial_config())));
+    // An embed's locks would bend the live run's own settings.
+    let live = html! { <div hidden={embed::has_locks()}>{ hint(strings::LIVE_HINT) }{ start }</div> };
+    panel("settings", strings::SETTINGS, vec![fields(&props.session, "", &keys), live])
 }

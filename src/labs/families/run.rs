@@ -6,7 +6,9 @@ use faultline_model::checks::Property;
 use faultline_model::protocol::StoredValue;
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
+use faultline_model::world::run;
 
+use super::live::play_design;
 use super::settings::{FamiliesConfig, SITES};
 use super::strings;
 use crate::lab_kit::sim::client_stats::ClientStats;
@@ -92,7 +94,7 @@ pub const MEASURES: [Measure; 8] = [
 ];
 
 impl FamiliesRun {
-    /// Runs all strategies.
+    /// Runs all strategies. A live run ends at the time that it has reached.
     pub fn compute(config: &FamiliesConfig) -> FamiliesRun {
         FamiliesRun { sides: FAMILIES.map(|family| client_stats(config, family)) }
     }
@@ -126,14 +128,23 @@ pub fn count(stats: &ClientStats, measure: Measure) -> Option<usize> {
 
 fn client_stats(config: &FamiliesConfig, family: Family) -> ClientStats {
     let merges = config.conflicts == Conflicts::Merge;
-    fn simulate<P: CausalProtocol + 'static>(protocol: &P, config: &FamiliesConfig, merges: bool) -> ClientStats {
-        ClientStats::simulate(protocol, &config.setup(), SITES, merges)
-    }
     match family {
-        Family::SingleLeader => simulate(&config.single_leader(), config, false),
-        Family::MultiLeader => simulate(&config.multi_leader(), config, merges),
-        Family::Leaderless => simulate(&config.leaderless(), config, merges),
+        Family::SingleLeader => simulate(FamiliesConfig::single_leader, config, false),
+        Family::MultiLeader => simulate(FamiliesConfig::multi_leader, config, merges),
+        Family::Leaderless => simulate(FamiliesConfig::leaderless, config, merges),
     }
+}
+
+fn simulate<P: CausalProtocol + 'static>(
+    protocol: fn(&FamiliesConfig) -> P,
+    config: &FamiliesConfig,
+    merges: bool,
+) -> ClientStats {
+    let finished = match config.scenario.live.until {
+        Some(until) => play_design(config, until, protocol, &mut |_| {}),
+        None => run(&protocol(config), &config.setup()),
+    };
+    ClientStats::from_run(&protocol(config), finished, SITES, merges)
 }
 
 /// Returns each replica's stored values at time `at`, and whether it is up.

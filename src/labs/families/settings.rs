@@ -10,13 +10,14 @@ use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
+use super::cases::{Case, RunValue};
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, DURATION_FIELD, DurationSetting, OFF_ON, PercentSetting, Setting, SliderSetting,
-    TextSetting, fingerprint_field, lens, row,
+    ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
+    TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, n_clients, parse_builtin, parse_latency};
 
 /// Number of data centres, each with one replica and one client.
@@ -136,8 +137,17 @@ impl FamiliesConfig {
     }
 
     /// Returns the time after which a replica suspects a peer: three round trips, but at least 60 ms.
-    fn peer_timeout(&self) -> Tick {
+    pub fn peer_timeout(&self) -> Tick {
         Tick((6 * self.wan_latency.0).max(60_000))
+    }
+
+    /// Sets the distance between the data centres. A case of the scorecard is timed afresh, so that it stays that case.
+    fn set_wan_latency(&mut self, latency: Tick) {
+        let case = Case::of(self);
+        self.wan_latency = latency;
+        if let Some(case) = case {
+            self.scenario.steps = case.steps(self);
+        }
     }
 
     /// Returns the configuration without the settings that do not affect the runs.
@@ -155,10 +165,8 @@ impl SimConfig for FamiliesConfig {
         SITES
     }
 
-    /// Starts the playhead just before the partition heals, where the strategies differ most, or at the end if it never
-    /// heals.
     fn default_playhead(&self, end: Tick) -> Tick {
-        before_healing(&self.scenario.steps).unwrap_or(end)
+        end
     }
 }
 
@@ -169,7 +177,11 @@ impl Config for FamiliesConfig {
         row(
             "between",
             strings::WAN_LATENCY,
-            &DurationSetting { lens: lens!(wan_latency), min: Tick::ZERO, max: WAN_LATENCY_MAX },
+            &DurationSetting {
+                lens: Lens { get: |config: &Self| config.wan_latency, set: Self::set_wan_latency },
+                min: Tick::ZERO,
+                max: WAN_LATENCY_MAX,
+            },
         ),
         row(
             "lat",
@@ -202,6 +214,7 @@ impl Config for FamiliesConfig {
             &ChoiceSetting { lens: lens!(clients), choices: CLIENTS, name: strings::clients },
         ),
         scenario::seed(),
+        state_row("run", &RunValue),
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),
@@ -237,7 +250,7 @@ mod tests {
                 failover: expected off, on, not `maybe`; used on instead
                 r: expected a number from 1 to 3, not `0`; used 2 instead
                 writes: expected a percentage from 0 to 100, such as 99.9, not `101`; used 10 instead
-                speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, clients, seed, do, at, set, trace"#]],
+                speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, clients, seed, run, do, at, set, trace"#]],
         );
     }
 }

@@ -3,21 +3,36 @@
 use faultline_model::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::maths::throughput::{speedup, speedup_limit};
 use faultline_model::protocols::versions::Conflicts;
+use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
+use super::lane::Request;
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
-use super::settings::{Clients, FamiliesConfig};
+use super::settings::{Clients, FamiliesConfig, SITES};
+use super::view_model::{Client, Status, written};
+use super::words::{client_name, read_value, wait};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::fixed;
+
+pub const VISUALISATION: &str = "The three designs";
+pub const CONTROLS: &str = "Guide and controls";
+pub const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
+pub const RESET: &str = "Start again";
+pub const MORE_FAULTS: &str = "More faults";
+pub const CUT_OFF: &str = "Cut A off";
+pub const HEAL: &str = "Heal the partition";
+pub const CASE: &str = "Case to run";
+pub const OWN_STEPS: &str = "These requests and faults";
 
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
 pub const WRITE_X: &str = "Write x";
 pub const READ_X: &str = "Read x";
 pub const ADD_TEA: &str = "Add tea to the cart";
+pub const READ_CART: &str = "Read the cart";
 
 pub const COMPARED: &str = "Results";
-pub const COMPARED_HINT: &str = "Counted in the three runs above. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
+pub const COMPARED_HINT: &str = "Counted over the whole run, in each design. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
 pub const MEASURE: &str = "Measure";
 
 pub const SETTINGS: &str = "Settings";
@@ -30,6 +45,8 @@ pub const READ_QUORUM: &str = "Leaderless: read quorum (R)";
 pub const WRITE_QUORUM: &str = "Leaderless: write quorum (W)";
 pub const CONFLICTS: &str = "Multi-leader and leaderless: conflict resolution";
 pub const CLIENTS: &str = "Clients of the live run";
+pub const START_LIVE: &str = "Start a live run";
+pub const LIVE_HINT: &str = "In a live run, Ana and Ben keep sending requests while you crash servers.";
 
 pub const REASONS: &str = "Why replicate at all?";
 pub const REASONS_COLUMNS: [&str; 3] = ["Goal", "How replication helps", "In this run, or by formula"];
@@ -46,12 +63,12 @@ pub const THROUGHPUT_HINT: &str = "Each replica must do every write, but only it
 
 pub const PEERS: &str = "A primary with replicas, or peers?";
 pub const PEER_COLUMNS: [&str; 4] =
-    ["What counts", "Single-leader (primary and replicas)", "Multi-leader", "Leaderless (peers)"];
+    ["Aspect", "Single-leader (primary and replicas)", "Multi-leader", "Leaderless (peers)"];
 pub const PEER_ROWS: [[&str; 4]; 6] = [
     ["Who takes writes", "the leader", "one leader per data centre", "any replica, with a quorum"],
-    ["Order of writes", "one order, from the leader’s log", "none between data centres", "none"],
+    ["Order of writes", "one order, from the leader’s log", "one per leader, none overall", "none"],
     [
-        "If one crashes",
+        "If a server crashes",
         "follower: no effect; leader: failover",
         "its clients go to another leader",
         "no effect while a quorum is up",
@@ -59,10 +76,15 @@ pub const PEER_ROWS: [[&str; 4]; 6] = [
     [
         "Conflicting writes",
         "only if two servers lead at once",
-        "when two clients write the same key",
-        "when two clients write the same key",
+        "when a key is written concurrently",
+        "when a key is written concurrently",
     ],
-    ["A write waits for", "the leader’s data centre", "the client’s data centre", "the W-th fastest replica"],
+    [
+        "A write waits for",
+        "the leader, and any synchronous followers",
+        "the client’s data centre",
+        "the W-th fastest replica",
+    ],
     ["Known examples", "PostgreSQL, MySQL, MongoDB", "CouchDB, PostgreSQL with BDR", "Cassandra, Riak"],
 ];
 
@@ -133,7 +155,7 @@ pub fn conflicts(conflicts: Conflicts) -> &'static str {
     match conflicts {
         Conflicts::LastWriteWins => "last write wins",
         Conflicts::Siblings => "keep both, as siblings",
-        Conflicts::Merge => "merge them",
+        Conflicts::Merge => "merge the carts",
     }
 }
 
@@ -146,15 +168,45 @@ pub fn clients(clients: Clients) -> &'static str {
     }
 }
 
-/// Returns each design's name and its main settings.
-pub fn designs(config: &FamiliesConfig) -> [(&'static str, String); 3] {
-    let FamiliesConfig { acks, r, w, .. } = config;
-    let mode = ["asynchronous", "semi-synchronous", "synchronous"][usize::from(*acks).min(2)];
-    [
-        (family(Family::SingleLeader), format!("{mode}.")),
-        (family(Family::MultiLeader), format!("asynchronous; {}.", conflicts(config.conflicts))),
-        (family(Family::Leaderless), format!("N = 3, W = {w}, R = {r}.")),
-    ]
+/// Says where each design reads, and what follows from the quorum sizes. It links glossary terms.
+pub fn reads(config: &FamiliesConfig) -> String {
+    let sum = config.w + config.r;
+    let (sign, verdict) = if sum > SITES { ('>', "overlap") } else { ('≤', "may miss each other") };
+    format!(
+        "With leaders, clients read their nearest server. Leaderless: W + R = {sum} {sign} N = {SITES}, so the \
+         [quorums {verdict}](term:quorum-overlap)."
+    )
+}
+
+/// Describes how a request ended, as far as is known at `at`.
+pub fn result_sentence(request: &Request, at: Tick) -> String {
+    let (client, operation) = (Client::at(request, at, false), &request.operation);
+    let (who, what, wait) = (client_name(operation.client), written(operation), wait(client.waited));
+    let noun = if operation.action.is_write() { "write" } else { "read" };
+    match client.status {
+        Status::Lost(_) => format!("{who}’s write of {what} was acknowledged after {wait}, and is lost."),
+        Status::StaleRead => {
+            format!("{who}’s read of {what} got {} after {wait}: a stale read.", read_value(operation))
+        }
+        Status::Refused | Status::Failed => format!("{who}’s {noun} of {what} did not reach a quorum."),
+        Status::TimedOut => format!("{who}’s {noun} of {what} timed out."),
+        _ if operation.action.is_write() => format!("{who}’s write of {what} took {wait}."),
+        _ => format!("{who}’s read of {what} got {} after {wait}.", read_value(operation)),
+    }
+}
+
+/// Describes a setting change in a live run.
+pub fn describe_change(key: &str, value: &str) -> String {
+    match key {
+        "acks" => format!("The single leader now waits for {value} of its followers."),
+        "w" => format!("The leaderless write quorum is now {value}."),
+        "r" => format!("The leaderless read quorum is now {value}."),
+        _ => format!("The setting {key} is now {value}."),
+    }
+}
+
+pub fn counted_until(until: Tick) -> String {
+    format!("This covers the live run up to {}. Pause the run to bring it up to date.", duration(until))
 }
 
 /// Returns the label of an on/off setting.
@@ -165,9 +217,9 @@ pub fn switch(is_on: bool) -> &'static str {
 /// Returns the reasons for replication as rows of goal, benefit and evidence.
 pub fn reasons(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     let near =
-        format!("several leaders {}, one leader {} (median answer)", median(&run.sides[1]), median(&run.sides[0]));
+        format!("median latency: multi-leader {}, single-leader {}", median(&run.sides[1]), median(&run.sides[0]));
     let survive = format!(
-        "without an answer: {}",
+        "failed requests: {}",
         FAMILIES
             .iter()
             .zip(&run.sides)
@@ -181,7 +233,7 @@ pub fn reasons(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     [
         ["Low latency everywhere".to_owned(), "a server nearby answers".to_owned(), near],
         ["Fault tolerance".to_owned(), "another server answers".to_owned(), survive],
-        ["Read throughput".to_owned(), "they share the reads, but not the writes".to_owned(), reads],
+        ["Read throughput".to_owned(), "replicas share the reads, but not the writes".to_owned(), reads],
     ]
 }
 
@@ -247,6 +299,10 @@ pub fn goal_wan_latency(min: &str) -> String {
     format!("Data centres at least {min} apart, one way")
 }
 
-pub fn goal_writes(min: usize, actual: usize) -> String {
-    strings::goal("Writes", strings::AT_LEAST, &min.to_string(), &actual.to_string())
+pub fn goal_case(name: &str) -> String {
+    format!("The case is “{}”", name.replace('\n', " "))
+}
+
+pub fn goal_requests(name: &str, min: usize, actual: usize) -> String {
+    strings::goal(name, strings::AT_LEAST, &min.to_string(), &actual.to_string())
 }

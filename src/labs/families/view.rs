@@ -1,38 +1,192 @@
-//! Page component of the replication strategies lab: the strategies side by side on one timeline, with the story beside
-//! them and the tabs below.
+//! Page component of the lab: the three lanes with the scorecard, the story and controls beside them, and the tabs
+//! below.
 
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::FamiliesRun;
+use super::actions::Actions;
+use super::caption::{ASKING, caption};
+use super::cases::{CASES, Case};
+use super::comparison::Comparison;
+use super::live::TIMED_KEYS;
+use super::playback::use_playback;
+use super::score::scores;
+use super::scorecard::Scorecard;
 use super::settings::FamiliesConfig;
-use super::tabs;
-use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::cluster_spec;
-use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::finite::FiniteRun;
-use crate::ui::lazy::lazy_view;
+use super::svg::{Panel, Picture};
+use super::tabs::{self, FamiliesTabProps};
+use super::view_model::Frame;
+use super::{LAB, strings, words};
+use crate::content;
+use crate::lab_kit::controls::{basic_fields, session_tools};
+use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::page_state::{Mode, scene};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::sim::live_params::config_at;
+use crate::platform::embed;
+use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
+use crate::ui::memo::memo;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{button, placeholder, select};
+use crate::viz::fault_menu::{ControlsState, Selection};
+use crate::viz::playback::controls::playback_controls;
+use crate::viz::playback::{Playhead, animated};
 
-cluster_spec! {
-    pub static PAGE: FamiliesConfig = {
+lazy_view! { static TABS: FamiliesTabProps = families_tabs::load_tabs(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: FamiliesTabProps = families_tabs::load_action_menu(tabs::action_menu); }
+lazy_view! { static FINGERPRINT: FamiliesConfig => String = families_tabs::load_fingerprint(super::fingerprint); }
+
+/// The lab's root component.
+#[component]
+pub fn FamiliesLab() -> Html {
+    let session = use_session::<FamiliesConfig>();
+    let (layout, (comparison, playhead)) = (use_layout(&session), use_playback(&session));
+    let (tabs, action_menu) = (use_lazy_idle(&TABS), use_lazy_idle(&ACTION_MENU));
+    let linked = session.config.scenario.trace.as_ref().map(|_| session.config.run_key());
+    let hash = use_lazy_fn(&FINGERPRINT, linked.is_some()).ok();
+    let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
+    let actions = Actions { session: session.clone(), playhead: playhead.clone() };
+    let current = match playhead.is_open_ended() {
+        true => {
+            session.at_playhead(config_at(&session.config, playhead.at), TIMED_KEYS, actions.handler(Actions::set_live))
+        }
+        false => session.clone(),
+    };
+    let scorecard = use_scorecard(&current, &actions);
+    let props = FamiliesTabProps {
+        config: session.config.clone(),
+        session: current.clone(),
+        layout: layout.with_controls_of(&current),
+        playhead: playhead.clone(),
+        selection: use_state_eq(ControlsState::default),
+        shows_routine: use_state(|| false),
+    };
+    let can_act = can_change_steps(&session) && !embed::hides("act");
+    let has_scorecard = !comparison.has_third_client();
+    let case_list = (!has_scorecard).then(|| case_list(&scorecard)).flatten();
+    let picture = Picture {
+        is_narrow: layout.viewport.is_narrow,
+        panel: if has_scorecard { Panel::Scorecard(Box::new(scorecard)) } else { Panel::ThirdClient },
+        quorums: [current.config.w, current.config.r],
+        on_toggle: can_act.then(|| actions.handler(Actions::toggle_server)),
+    };
+    let fault_button = can_act.then(|| fault_button(&comparison, &actions, &props.selection));
+    let stage = html! {
+        <>
+            { sheet(comparison, picture, &playhead, layout.is_asking()) }
+            <div class="under-picture">
+                { playback_controls(&playhead, &[]) }
+                <p class="tools"><span class="act">{ for fault_button }</span>{ session_tools(&session, strings::RESET) }</p>
+            </div>
+            <div>{ if can_act { action_menu.render(&props) } else { placeholder() } }</div>
+        </>
+    };
+    let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
+    let page = PageSlots {
         class: "simulated families side-by-side",
-        controls: super::scenes::scenes,
-        lazy_chunk: families_tabs,
-        finite: finite_run,
-        action_menu: tabs::action_menu,
-        tabs: tabs::render_tabs,
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
+        stage,
+        playhead: Some(playhead),
+        controls: controls(&current, case_list),
+        below: tabs.render(&props),
+        ..PageSlots::default()
+    };
+    layout.view(&session, page)
+}
+
+/// Another run could answer an open question, or would answer a different one.
+fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
+    !embed::locks("do") && !session.mode().is_asking()
+}
+
+/// Returns the scorecard with the scores of the cases that have been run to their end.
+#[hook]
+fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorecard {
+    let (config, playhead, mode) = (&session.config, &actions.playhead, session.mode());
+    let all = use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)));
+    let current = Case::of(config).filter(|_| !playhead.is_open_ended());
+    let finished = current.filter(|_| playhead.at >= playhead.end && !mode.is_asking());
+    let watched = use_mut_ref(|| [false; 4]);
+    if let Some(case) = finished {
+        watched.borrow_mut()[case as usize] = true;
+    }
+    let told = use_memo((), |()| story_cases());
+    let is_scored = |case: Case| match *mode {
+        _ if finished == Some(case) => true,
+        // A step shows what the story has told so far, however the student got there.
+        Mode::Story { index, .. } if mode.is_scripted() => current != Some(case) && told[..index].contains(&Some(case)),
+        Mode::Summary => true,
+        _ => !mode.is_asking() && watched.borrow()[case as usize],
+    };
+    Scorecard {
+        columns: CASES.map(|case| is_scored(case).then(|| all[case as usize].clone())),
+        current,
+        on_run: can_change_steps(session).then(|| actions.handler(Actions::run_case)),
     }
 }
 
-/// Runs a finite scenario.
-pub fn finite_run((config, is_narrow): &(FamiliesConfig, bool)) -> FiniteRun {
-    FiniteRun::new(FamiliesRun::compute(config).systems(config), *is_narrow)
+/// Returns the case of each step of the story.
+fn story_cases() -> Vec<Option<Case>> {
+    content::exercises(LAB.id).story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
 }
 
-lazy_view! { pub static CLIP: StaticViewProps => RunClip = families_static::families_clip(clip); }
+/// Renders the picture and its caption, both from the same frame.
+fn sheet(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
+    let (onkeydown, is_playing) = ((!is_asking).then(|| playhead.on_key()), playhead.is_playing);
+    animated(playhead, move |at| {
+        let frame = Frame::at(&comparison, at, is_asking);
+        let text = if is_asking { ASKING.to_owned() } else { caption(&frame) };
+        html! {
+            <>
+                <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do"
+                    onkeydown={onkeydown.clone()}>
+                    { picture.view(&frame) }
+                </div>
+                // A screen reader could not keep up with a playing run.
+                <p class="stage-caption" aria-live={if is_playing { "off" } else { "polite" }}>
+                    { memo(text, |text| with_terms(text)) }
+                </p>
+            </>
+        }
+    })
+}
 
-/// Runs a scenario for a card to play.
-fn clip(props: &StaticViewProps) -> RunClip {
-    let config = FamiliesConfig::from_query(&props.query).0;
-    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
+/// Renders the button for the faults that the picture does not offer.
+fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseStateHandle<ControlsState>) -> Html {
+    if !actions.playhead.is_open_ended() {
+        let selection = selection.clone();
+        let open = move |_| selection.set(ControlsState { selected: Some(Selection::Replica(0)), ..*selection });
+        return button(strings::MORE_FAULTS, Callback::from(open));
+    }
+    let is_partitioned = comparison.lanes[0].faults_at(actions.playhead.at + Tick(100)).is_partitioned();
+    let onclick = actions.handler(Actions::toggle_partition).reform(move |_| is_partitioned);
+    html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
+}
+
+/// Renders the cases as a list, for a picture that has no room for the scorecard.
+fn case_list(scorecard: &Scorecard) -> Option<Html> {
+    let name = |case: Case| words::case(case).replace('\n', " ");
+    let options = [strings::OWN_STEPS.to_owned()].into_iter().chain(CASES.map(name)).map(|name| (name.clone(), name));
+    let on_select =
+        scorecard.on_run.as_ref()?.filter_reform(move |chosen| CASES.into_iter().find(|it| name(*it) == chosen));
+    let on_select = Callback::from(move |chosen| on_select.emit(chosen).unwrap_or_default());
+    Some(select(strings::CASE, options.collect(), strings::OWN_STEPS, on_select))
+}
+
+fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>) -> Html {
+    let mode = session.mode();
+    match () {
+        () if mode.is_asking() => Html::default(),
+        () if mode.is_scripted() => basic_fields(session, "", &["conflicts"]),
+        () => html! {
+            <>
+                <div hidden={case_list.is_none()}>{ for case_list }</div>
+                { basic_fields(session, "", &["conflicts", "acks", "w", "r"]) }
+                <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p>
+            </>
+        },
+    }
 }

@@ -17,12 +17,47 @@ test("the script drives the comparison, and the share of writes drives the throu
   await expect(conflicts.getByRole("cell")).toHaveText(["0", "1", "1"]);
 });
 
-test("a partition plays in all three models, and the table shows who can still write", async ({ page }) => {
+test("a column runs its case and keeps its scores, and a server can be left out", async ({ page }) => {
+  const lab = await openLab(page, "families", "between=20ms&acks=0&run=calm");
+  const column = (name) => lab.stage.getByRole("button", { name });
+  await expect(column("A is cut off")).toHaveAccessibleName("A is cut off.");
+  await column("A is cut off").click();
+  await lab.expectParameter("run", "cut");
+  await expect(column("A is cut off")).toHaveAccessibleName(/Multi-leader: milk lost\. Leaderless: refused\./);
+  await expect(column("No fault")).toHaveAccessibleName(/Single-leader: Ben waits/);
+
+  await lab.setting("conflict resolution").selectOption("merge");
+  await expect(column("A is cut off")).toHaveAccessibleName(/Single-leader: milk lost\. Multi-leader: both kept\./);
+
+  await column("No fault").press("Enter");
+  await column("Crash B").press("Enter");
+  await expect(column("Restart B")).toBeFocused();
+  await lab.expectParameter("do", expect.stringContaining("0 crash r1"));
+  await column("Restart B").click();
+  await lab.expectParameter("run", "calm");
+});
+
+test("doing by hand what a step's button says opens the next step, whose answer stays hidden", async ({ page }) => {
   const lab = await openLab(page, "families");
-  await lab.controls.getByRole("button", { name: "Partition" }).click();
-  await lab.expectParameter("do", expect.stringContaining("partition r0"));
-  await expect(lab.live.picture).toHaveCount(3);
-  const row = (name) => page.getByRole("row", { name });
-  await lab.playback.stepUntil(() => expect(row(/^Leaderless/)).toContainText("Only Ben", { timeout: 50 }));
-  await expect(row(/^Multi-leader/).first()).toContainText("Both");
+  await lab.stage.getByRole("button", { name: "Both at once" }).click();
+  await expect(lab.story.currentStep).toHaveText("2");
+  await expect(lab.stage.getByRole("button", { name: /Both at once|Crash A/ })).toHaveCount(0);
+  await expect(lab.picture).not.toContainText("lost");
+  await lab.story.button("Only single-leader").click();
+  await expect(lab.picture).toContainText("milk lost");
+});
+
+test("in a live run, a partition applies from the playhead on, and the link replays it", async ({ page }) => {
+  const lab = await openLab(page, "families", "live=on");
+  await lab.waitUntilLoaded();
+  await lab.button("Cut A off").click();
+  await lab.expectParameter("do", "190.1 partition r0 | r1 r2");
+  // Beyond the part of the run that has been simulated so far.
+  await lab.playback.playhead.fill("5050000");
+  await lab.expectParameter("at", "5.05s");
+  await expect(lab.picture).toContainText("stale leader");
+  const description = await lab.picture.getAttribute("aria-label");
+  await page.goto(await lab.share.link());
+  await expect(lab.picture).toHaveAttribute("aria-label", description);
+  await expect(lab.fingerprintWarning).toBeHidden();
 });

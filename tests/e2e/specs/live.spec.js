@@ -64,18 +64,6 @@ test.describe("on a phone-sized screen with reduced motion", () => {
     await playback.stepUntil(async () => expect(await live.tally.textContent()).toContain("with a failed request"));
     await expect(live.marks("wrong")).toHaveCount(0);
   });
-
-  test("families: everything fits, a fault shows in the table, and the link replays it", async ({ page }) => {
-    const { live, press, playback } = await openLab(page, "families", "live=400ms&between=20ms&do=");
-    await expect(live.essentials[0]).toBeInViewport({ ratio: 0.98 });
-    const table = () => live.history.innerText();
-    const healthy = await table();
-    await press("Crash A");
-    await playback.stepUntil(async () => expect(await table()).not.toBe(healthy));
-    const faulty = await table();
-    await page.goto(await live.shareLink());
-    await expect.poll(table).toBe(faulty);
-  });
 });
 
 test("a fault is drawn in the next frame, even after ten minutes", async ({ page }) => {

@@ -66,7 +66,11 @@ impl Picture<'_> {
         let below = match (&self.on_toggle, flush) {
             (Some(on_toggle), Some(flush @ (Flush::Arrived | Flush::Pending))) => {
                 let label = strings::block_arrived(self.snapshot, block);
-                pressable(label, Some(flush == Flush::Arrived), on_toggle.reform(move |()| block), below)
+                // A press between the tag and the block counts too.
+                let (top, left) = (column.tag_y, column.x - column.width / 2);
+                let reach = format!("M{left} {top}h{}V{}H{left}Z", column.width, self.geometry.stored_y());
+                let content = html! { <><path class="reach" d={reach} />{ below }</> };
+                pressable(label, Some(flush == Flush::Arrived), on_toggle.reform(move |()| block), content)
             }
             _ => below,
         };

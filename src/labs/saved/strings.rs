@@ -147,7 +147,7 @@ pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
         },
         (RecoveryResult::New, _) => ["My payment", "went through"],
         (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
-        (RecoveryResult::Lost, _) => ["It said “Saved”,", "but nothing was"],
+        (RecoveryResult::Lost, _) => ["It said “Saved”,", "but it is gone"],
         (RecoveryResult::Half, None) => ["A balance", "is garbage"],
         (RecoveryResult::Half, Some(..TOTAL)) => ["Money has", "vanished"],
         (RecoveryResult::Half, Some(_)) => ["Money appeared", "from nowhere"],
@@ -223,11 +223,11 @@ pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
 pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     let format_blocks = |has: fn(Disk, u8) -> bool, missing: &str| {
         let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "new" } else { missing });
-        blocks.collect::<Vec<_>>().join(" ")
+        blocks.collect::<Vec<_>>().join(", ")
     };
     let is_empty = !(0..plan.n_pages).any(|page| disk.has_logged(page));
     let log = if is_empty { "no records".to_owned() } else { format_blocks(Disk::has_logged, "missing") };
-    let after = disk.recovered(plan).map(page).collect::<Vec<_>>().join(" ");
+    let after = disk.recovered(plan).map(page).collect::<Vec<_>>().join(", ");
     let result = match disk.recovery_result(plan) {
         RecoveryResult::Old => "all old",
         RecoveryResult::New => "all new",

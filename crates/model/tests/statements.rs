@@ -436,9 +436,9 @@ fn invalid_lines_are_reported_with_a_hint_and_valid_ones_kept() {
          delete where id=one\nT0: delete\ncommit T1\nT1: commit\nT1: delete\ncommit T1\ncommit T1",
         expect![[r#"
             T1: delete;commit T1
-            line 1: expected a statement such as `insert author=ann`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `select`
-            line 2: an insert needs an author, such as `insert author=ann`
-            line 3: expected 1 to 8 small letters, digits or hyphens for author, such as `ann`, not `Ann`
+            line 1: expected a statement such as `insert author=ana`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `select`
+            line 2: an insert needs an author, such as `insert author=ana`
+            line 3: expected 1 to 8 small letters, digits or hyphens for author, such as `ana`, not `Ann`
             line 4: expected author, likes or at (ids come from the counter), not `id=3`
             line 5: `author` stands twice: leave one out
             line 6: expected `insert` without a condition, not `where`
@@ -456,7 +456,7 @@ fn invalid_lines_are_reported_with_a_hint_and_valid_ones_kept() {
             line 18: expected a number for id, such as `1`, not `one`
             line 19: expected a transaction from `T1` to `T9`, not `T0`
             line 20: T1 has nothing to end here: begin it with a line such as `T1: delete`
-            line 21: expected a statement such as `insert author=ann`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `commit`
+            line 21: expected a statement such as `insert author=ana`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `commit`
             line 24: T1 has nothing to end here: begin it with a line such as `T1: delete`"#]],
     );
 }

@@ -112,6 +112,16 @@ mod tests {
             "log=row&version=newer&script=insert author=ana;T1: delete",
         ];
         let captions = queries.map(scene::parse).map(|config| caption(&config, &run::replication(&config)));
-        expect![[""]].assert_eq(&captions.join("\n"));
+        expect![[r#"
+            The log is empty.
+            Even without lag, NOW() gives 12:00:00.664 on B and 12:00:01 on A: B has a [clock skew](term:clock-skew).
+            B reruns NOW() later and stores 12:00:04, not 12:00:01: the replicas *diverge*.
+            An entry has a different effect on B, but the tables happen to end up equal.
+            One short entry updates 100 rows, but 1 row differs on B.
+            Every changed row is an entry: 1.3 kB of log, where statements need 26 bytes.
+            B assigns its own *auto-increment ids* in log order: A’s row 2 becomes row 1 on B.
+            B reruns COUNT() and gets 1, not 0: the statement is *non-deterministic*.
+            B reruns the WHERE clause and matches different rows than A: the replicas *diverge*.
+            A *row-based* log carries results. B computes nothing, so it stores the same values. Note: T1 is never committed, and is rolled back."#]].assert_eq(&captions.join("\n"));
     }
 }

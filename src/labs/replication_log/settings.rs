@@ -212,12 +212,12 @@ mod tests {
         testing::check::<LogConfig>(
             "followers=3&log=tree&script=drop;insert author=bob&seed=x&lag=5ms",
             expect![[r#"
-            script=insert+author=bob
-            followers: expected a number from 1 to 2, not `3`; used 2 instead
-            log: expected statement, values, ids, row, wal, upgrade, not `tree`; used statement instead
-            script: line 1, `drop`: expected a statement such as `insert author=ann`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `drop`
-            seed: expected a whole number such as 7, not `x`; used 1 instead
-            lag: this page has no such setting and ignored it; it knows followers, log, script, seed, trace"#]],
+                script=insert+author=bob
+                followers: expected a number from 1 to 2, not `3`; used 2 instead
+                log: expected statement, values, ids, row, wal, not `tree`; used statement instead
+                lag: expected whole seconds from 0s to 9s, not `5ms`; used 0s instead
+                script: line 1, `drop`: expected a statement such as `insert author=ana`, `T1: update likes=likes+1 where likes<10`, `delete where likes>5` or `commit T1`, not `drop`
+                seed: expected a whole number such as 7, not `x`; used 1 instead"#]],
         );
     }
 }

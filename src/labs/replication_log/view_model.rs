@@ -388,7 +388,7 @@ mod tests {
     fn a_question_shows_its_statement_and_nothing_of_the_outcome() {
         let exercises = content::exercises(LogConfig::LAB);
         let asked = picture(&exercises.story[1].scene.query, Concealed::LastEntry);
-        expect![[""]].assert_eq(&asked.description());
+        expect!["Leader A, its replication log (89 bytes) and follower B. A: id 1, author Ana, likes 3, at 12:00:01. Logged: INSERT INTO posts VALUES ('Ana', 3, '12:00:01'). B: id 1, author Ana, likes 3, at 12:00:01. A: id 2, author Ana, likes 0, at 12:00:02, A’s NOW(). Logged: INSERT INTO posts VALUES ('Ana', 0, NOW()). B: ?. Result: ?"].assert_eq(&asked.description());
         for prediction in exercises.predictions() {
             let picture = picture(&prediction.scene.query, Concealed::AllEntries);
             assert!(picture.lines.iter().all(|line| line.effects[1].description() == UNKNOWN));
@@ -410,6 +410,8 @@ mod tests {
     fn a_row_that_only_one_replica_matches_is_the_one_shown() {
         let query = "script=insert author=ana;T1: update likes=likes+1;T2: insert author=ben;commit T2;commit T1";
         let effects = picture(query, Concealed::Nothing).lines[2].effects.each_ref().map(Effect::description);
-        expect![[""]].assert_eq(&effects.join("\n"));
+        expect![[r#"
+            row 2 does not match
+            id 2, author Ben, likes 1 (differs), at 12:00:00, and 1 more row"#]].assert_eq(&effects.join("\n"));
     }
 }

@@ -259,14 +259,24 @@ mod tests {
 
     #[test]
     fn invalid_and_inapplicable_values_are_reported() {
-        testing::check::<PlacementConfig>("by=hash&subkeys=3", expect![[r#""#]]);
+        testing::check::<PlacementConfig>("by=hash&subkeys=3", expect![[r#"
+
+            by: this setting needs example=names or example=times; used range instead
+            subkeys: this setting needs requests=hot; used 1 instead"#]]);
         testing::check::<PlacementConfig>(
             "example=names&cuts=6 6 30&requests=scan&scan=dev&hotkey=ana",
-            expect![[r#""#]],
+            expect![[r#"
+                example=names&requests=scan
+                cuts: expected three rising positions from 1 to 25, such as 3 6 12, not `6 6 30`; used 6 13 19 instead
+                scan: expected two of the keys ana ben cleo dev eli fay gus ivy leo mia tom zoe, not `dev`; used dev fay instead
+                hotkey: this setting needs requests=hot; used ben instead"#]],
         );
         testing::check::<PlacementConfig>(
             "example=times&cuts=1,2,59&requests=hot&hotkey=ben&subkeys=9",
-            expect![[r#""#]],
+            expect![[r#"
+                example=times&cuts=1+2+59&requests=hot
+                hotkey: expected one of the keys 14:00 14:05 14:10 14:15 14:20 14:25 14:30 14:35 14:40 14:45 14:50 14:55, not `ben`; used 14:05 instead
+                subkeys: expected a number from 1 to 8, not `9`; used 1 instead"#]],
         );
     }
 

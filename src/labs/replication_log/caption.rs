@@ -40,7 +40,7 @@ fn explanation(config: &LogConfig, run: &Replication) -> String {
         None if !run.outcome.differences.is_empty() => {
             "B happens to match A, but C diverges: see “This run”.".to_owned()
         }
-        None if is_bulk && !config.format.has_statements() => {
+        None if is_bulk && config.format == LogFormat::Row => {
             let statements = run::replication(&LogConfig { format: LogFormat::Statement, ..config.clone() });
             let [size, alternative] = [run, &statements].map(|run| strings::bytes(run.n_bytes()));
             format!("Every changed row is an entry: {size} of log, where statements need {alternative}.")

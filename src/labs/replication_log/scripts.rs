@@ -42,14 +42,14 @@ pub static EXAMPLES: [Example; 6] = [
     },
     Example {
         id: "where",
-        name: "UPDATE … WHERE in concurrent transactions",
+        name: "Concurrent UPDATE … WHERE",
         script: "insert author=ana likes=1;T1: update likes=likes+10 where author=ben;\
                  T2: update author=ben where id=1;commit T2;commit T1",
         n_older_rows: 0,
     },
     Example {
         id: "now",
-        name: "NOW() in concurrent transactions",
+        name: "Concurrent inserts with NOW()",
         script: "T1: insert author=ana at=NOW();T2: insert author=ben at=NOW();commit T2;commit T1",
         n_older_rows: 0,
     },

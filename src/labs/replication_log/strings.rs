@@ -23,7 +23,7 @@ pub const STATEMENTS_NOTATION: &str =
 pub const SETTINGS_HINT: &str = "In a script, at counts milliseconds from 12:00:00. The older rows are identical posts \
     by Ben, and a condition sees their id as 0. Follower C has B’s storage format, and lags a second more. At a lag \
     of 0 s, each follower has a random clock skew instead.";
-pub const OWN_SCRIPT: &str = "Your own script";
+pub const OWN_SCRIPT: &str = "The writes in the picture";
 pub const RESET: &str = "Start again";
 
 pub const LOG: &str = "The log";

@@ -177,10 +177,12 @@ impl Server {
             true => "reran it at",
             false => "copied it at",
         };
-        let status = match (last_logged, applied) {
+        let status = match (last.filter(|_| !is_asking), applied) {
             (_, Some(applied)) => (format!("{prefix} {}", time_of_day(applied.at)), Mark::Plain),
-            (Some(_), None) => (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong),
-            (None, None) => ("waiting".to_owned(), Mark::Plain),
+            (Some(Entry { follower: None, .. }), None) => {
+                (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong)
+            }
+            (_, None) => ("waiting".to_owned(), Mark::Plain),
         };
         Server {
             role: role("follower", config.is_upgraded.then_some(config.setting().follower_version)),
@@ -412,6 +414,7 @@ mod tests {
         let effects = picture(query, Concealed::Nothing).lines[2].effects.each_ref().map(Effect::description);
         expect![[r#"
             row 2 does not match
-            id 2, author Ben, likes 1 (differs), at 12:00:00, and 1 more row"#]].assert_eq(&effects.join("\n"));
+            id 2, author Ben, likes 1 (differs), at 12:00:00, and 1 more row"#]]
+        .assert_eq(&effects.join("\n"));
     }
 }

@@ -259,10 +259,13 @@ mod tests {
 
     #[test]
     fn invalid_and_inapplicable_values_are_reported() {
-        testing::check::<PlacementConfig>("by=hash&subkeys=3", expect![[r#"
+        testing::check::<PlacementConfig>(
+            "by=hash&subkeys=3",
+            expect![[r#"
 
             by: this setting needs example=names or example=times; used range instead
-            subkeys: this setting needs requests=hot; used 1 instead"#]]);
+            subkeys: this setting needs requests=hot; used 1 instead"#]],
+        );
         testing::check::<PlacementConfig>(
             "example=names&cuts=6 6 30&requests=scan&scan=dev&hotkey=ana",
             expect![[r#"

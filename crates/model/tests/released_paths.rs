@@ -789,8 +789,8 @@ mod protocols_versions {
 
 mod queueing {
     use faultline_model::queueing::{
-        BalancingPolicy, Batch, Histogram, N_BATCHES, N_CLIENTS, N_MOMENTS, Outcome, Paced, QueueOutcome, Request,
-        Rule, SERVERS_MAX, ServiceTimeDist, Setup, Simulation, Times, WINDOW_SERVICES, Work, run,
+        BalancingPolicy, Batch, Decision, Histogram, N_BATCHES, N_CLIENTS, N_MOMENTS, Outcome, Paced, QueueOutcome,
+        Request, Rule, SERVERS_MAX, ServiceTimeDist, Setup, Simulation, Times, WINDOW_SERVICES, Work, run,
     };
 }
 

@@ -19,6 +19,7 @@
 //!
 //! Not modelled: retries, timeouts, priorities, bounded queues, and requests that visit several services.
 
+mod decision;
 mod histogram;
 pub mod rate_limit;
 mod simulation;
@@ -29,6 +30,7 @@ use crate::prng::{SimRng, base32_id, stream};
 use crate::tick::Tick;
 
 pub use crate::deprecated::in_queueing::*;
+pub use decision::Decision;
 pub use histogram::Histogram;
 pub use simulation::Simulation;
 

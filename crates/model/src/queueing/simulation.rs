@@ -4,7 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::{
-    BalancingPolicy, Batch, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Setup, WINDOW_SERVICES, random_below,
+    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Setup, WINDOW_SERVICES,
+    random_below,
 };
 use crate::job::Job;
 use crate::maths::service_time::{exponential, sample_service_time};
@@ -28,6 +29,25 @@ impl QueueStats {
         let recent = if self.recent == Tick::ZERO { latency } else { Tick((7 * self.recent.0 + latency.0) / 8) };
         QueueStats { n_present: self.n_present - 1, recent }
     }
+
+    /// Returns what `policy` minimises, or `None` if it ignores load.
+    fn score(&self, policy: BalancingPolicy) -> Option<u64> {
+        match policy {
+            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => Some(self.n_present.into()),
+            BalancingPolicy::Quickest => Some(self.recent.0 * u64::from(self.n_present + 1)),
+            BalancingPolicy::Turns | BalancingPolicy::Weighted | BalancingPolicy::Random | BalancingPolicy::Client => {
+                None
+            }
+        }
+    }
+}
+
+/// The queue that a policy has picked, with the random draws that led to it.
+#[derive(Clone, Copy, Default)]
+struct Pick {
+    queue: u16,
+    rival: Option<u16>,
+    client: Option<u16>,
 }
 
 /// A queueing run as a resumable job. One unit of work is one request.
@@ -53,6 +73,9 @@ pub struct Simulation {
     n_warm: u32,
     hash: Fnv1a,
     outcome: QueueOutcome,
+    /// Decisions are recorded if they involve only queues below this number.
+    n_watched: u16,
+    decisions: Vec<Decision>,
 }
 
 impl Simulation {
@@ -87,7 +110,21 @@ impl Simulation {
                 served: vec![0; setup.n_queues.into()],
                 ..QueueOutcome::default()
             },
+            n_watched: 0,
+            decisions: Vec::new(),
         }
+    }
+
+    /// Records the balancer's decisions during the outcome's `window`, unless they pick or draw a queue beyond the
+    /// first `n_queues`. This does not affect the run.
+    #[must_use]
+    pub fn watching(self, n_queues: u16) -> Simulation {
+        Simulation { n_watched: n_queues, ..self }
+    }
+
+    /// Removes and returns the decisions recorded so far, in order.
+    pub fn take_decisions(&mut self) -> Vec<Decision> {
+        std::mem::take(&mut self.decisions)
     }
 
     /// Simulates the next request from arrival to completion.
@@ -104,7 +141,7 @@ impl Simulation {
             self.observed.copy_from_slice(&self.queues);
             self.observed_at = arrived;
         }
-        let queue = self.choose();
+        let pick @ Pick { queue, .. } = self.choose();
         let work = sample_service_time(self.setup.work, self.setup.service, &mut self.service_times);
         let Some(mut first) = self.free[usize::from(queue)].peek_mut() else { return };
         let Reverse((free, server)) = *first;
@@ -119,15 +156,16 @@ impl Simulation {
         drop(first);
         let request = Request { done, arrived, began, queue, server };
         self.record(&request);
+        self.record_decision(pick, arrived);
         self.in_flight.push(Reverse(request));
         self.queues[usize::from(queue)].n_present += 1;
         self.n_begun += 1;
     }
 
     /// Picks the queue for the next request.
-    fn choose(&mut self) -> u16 {
+    fn choose(&mut self) -> Pick {
         let (n, rng) = (self.setup.n_queues, &mut self.choices);
-        match self.setup.rule {
+        let queue = match self.setup.rule {
             BalancingPolicy::Turns => (self.n_begun % u32::from(n)) as u16,
             BalancingPolicy::Weighted => {
                 let others = u32::from(n - 1);
@@ -139,20 +177,35 @@ impl Simulation {
                 let one = random_below(n, rng);
                 let other = if n == 1 { one } else { (one + 1 + random_below(n - 1, rng)) % n };
                 let present = |queue: u16| self.observed[usize::from(queue)].n_present;
-                if present(other) < present(one) { other } else { one }
+                let (queue, rival) = if present(other) < present(one) { (other, one) } else { (one, other) };
+                return Pick { queue, rival: Some(rival), client: None };
             }
-            BalancingPolicy::Fewest => self.least(|stats| stats.n_present.into()),
-            BalancingPolicy::Quickest => self.least(|stats| stats.recent.0 * u64::from(stats.n_present + 1)),
-            BalancingPolicy::Client => self.clients[usize::from(random_below(self.clients.len() as u16, rng))],
-        }
+            BalancingPolicy::Fewest | BalancingPolicy::Quickest => self.least(),
+            BalancingPolicy::Client => {
+                let client = random_below(self.clients.len() as u16, rng);
+                return Pick { queue: self.clients[usize::from(client)], rival: None, client: Some(client) };
+            }
+        };
+        Pick { queue, ..Pick::default() }
     }
 
-    /// Returns the queue with the lowest metric, breaking ties at random.
-    fn least(&mut self, metric: impl Fn(&QueueStats) -> u64) -> u16 {
-        let least = self.observed.iter().map(&metric).min().unwrap_or_default();
+    /// Returns the queue with the lowest score, breaking ties at random.
+    fn least(&mut self) -> u16 {
+        let policy = self.setup.rule;
+        let metric = |stats: &QueueStats| stats.score(policy).unwrap_or_default();
+        let least = self.observed.iter().map(metric).min().unwrap_or_default();
         let tied = || self.observed.iter().enumerate().filter(|(_, stats)| metric(stats) == least);
         let nth = random_below(tied().count() as u16, &mut self.choices);
         tied().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
+    }
+
+    fn record_decision(&mut self, Pick { queue, rival, client }: Pick, at: Tick) {
+        let is_watched = queue.max(rival.unwrap_or_default()) < self.n_watched && self.n_begun >= self.n_warm;
+        if is_watched && at - self.outcome.counted_from <= Tick(self.setup.service.0 * WINDOW_SERVICES) {
+            let watched = self.observed.iter().take(self.n_watched.into());
+            let scores = watched.filter_map(|stats| stats.score(self.setup.rule)).collect();
+            self.decisions.push(Decision { at, queue, rival, client, scores, age: at - self.observed_at });
+        }
     }
 
     /// Records a request's statistics. It must not be in `in_flight` yet.

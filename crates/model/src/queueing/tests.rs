@@ -27,6 +27,29 @@ fn result_is_independent_of_slicing() {
 }
 
 #[test]
+fn a_decision_has_the_queue_lengths_of_its_last_refresh_and_picks_the_shortest_candidate() {
+    for (rule, news) in [(BalancingPolicy::TwoChoices, Tick::ZERO), (BalancingPolicy::Fewest, Tick(300_000))] {
+        let setup = Setup { rule, news, ..SETUP };
+        let mut job = Simulation::new(&setup).watching(setup.n_queues);
+        let outcome = (1..).find_map(|units| job.advance(units)).expect("the job finishes");
+        assert_eq!(outcome, run(&setup));
+        let decisions = job.take_decisions();
+        let counted = outcome.window.iter().filter(|request| request.arrived >= outcome.counted_from);
+        assert!(counted.map(|it| (it.arrived, it.queue)).eq(decisions.iter().map(|it| (it.at, it.queue))));
+        for decision in decisions.iter().filter(|it| it.at - it.age >= outcome.counted_from) {
+            let seen_at = decision.at - decision.age;
+            let present = outcome.window.iter().filter(|request| request.arrived < seen_at && seen_at < request.done);
+            let lengths: Vec<u64> =
+                (0..3).map(|queue| present.clone().filter(|it| it.queue == queue).count() as u64).collect();
+            assert_eq!(decision.scores, lengths);
+            let candidates = decision.rival.map_or(vec![0, 1, 2], |rival| vec![rival]);
+            assert!(candidates.iter().all(|it| lengths[usize::from(decision.queue)] <= lengths[usize::from(*it)]));
+            assert!(decision.age <= news);
+        }
+    }
+}
+
+#[test]
 fn servers_serve_one_request_at_a_time_in_fifo_order() {
     let mut window = run(&SETUP).window;
     assert!(window.len() > 400, "{}", window.len());

@@ -15,7 +15,7 @@ use super::setting::Config;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, panel};
-use crate::viz::playback::player::Player;
+use crate::viz::playback::player::{Player, Step};
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::queue::layout::window_length;
 use crate::viz::verdicts::{VerdictLine, verdicts};
@@ -55,6 +55,7 @@ pub struct QueuePageSpec<'a, R> {
     /// The playhead time.
     pub at: Tick,
     pub draw: Callback<Tick, Html>,
+    pub step: Option<Step>,
     /// What the settings lead to and why. It may link glossary terms.
     pub caption: String,
     pub fingerprint: &'a dyn Fn() -> String,
@@ -92,7 +93,7 @@ impl<C: Config, R> QueuePage<C, R> {
 
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, .. } = spec;
+        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, step, .. } = spec;
         let look = format!("{look} {}", self.layout.is_asking());
         let props = QueueTabProps {
             session: self.session,
@@ -103,7 +104,7 @@ impl<C: Config, R> QueuePage<C, R> {
         };
         let stage = html! {
             <>
-                <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} />
+                <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} {step} />
                 <p class="stage-caption" role="status">{ with_terms(&spec.caption) }</p>
                 { spec.progress_bar }
             </>

@@ -2,21 +2,23 @@
 //! on the same requests. It also covers stale load information, slow or failing servers and rate limiting.
 //!
 //! `settings` maps the configuration to the query string. `run` simulates all policies as one job, `strings` holds the
-//! UI strings and `challenge` checks goals. The rest is Yew: `view` shows one policy and the comparison of all, and the
-//! lazy-loaded `tabs` include the rate limiters.
+//! UI strings and `challenge` checks goals. `view_model` explains the balancer's latest decision. The rest is Yew: `svg`
+//! and `view` show one policy, and the lazy-loaded `tabs` compare them all and include the rate limiters.
 
 mod caption;
 mod challenge;
 mod run;
 mod settings;
 mod strings;
+mod svg;
 mod tabs;
+mod theory;
 mod view;
+mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
-use crate::viz::queue::layout::QueueGeometry;
 use run::BalancingRun;
 use settings::BalancingConfig;
 use yew::{Html, html};
@@ -41,13 +43,14 @@ impl LabSpec for BalancingConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        view::render_queues(
-            BalancingRun::compute(self).result(self.rule),
-            self.at,
-            self.timeout,
-            QueueGeometry::new(props.viewport.is_narrow),
-            false,
-        )
+        let (run, is_narrow) = (BalancingRun::compute(self), props.viewport.is_narrow);
+        svg::render(&svg::Scene {
+            result: run.result(self.rule),
+            at: self.at,
+            timeout: self.timeout,
+            is_narrow,
+            is_asking: false,
+        })
     }
 
     fn summary(&self) -> RunSummary {

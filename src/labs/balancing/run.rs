@@ -6,11 +6,12 @@ use faultline_model::job::{self, Job};
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::queueing::{choices_response, closed_form_paced, mean_response};
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::queueing::{BalancingPolicy, Paced, QueueOutcome, ServiceTimeDist, Setup, Simulation};
+use faultline_model::queueing::{BalancingPolicy, Decision, Paced, QueueOutcome, ServiceTimeDist, Setup, Simulation};
 use faultline_model::tick::Tick;
 
 use super::settings::{BalancingConfig, RULES};
 use crate::lab_kit::last_result::LastResult;
+use crate::viz::queue::layout::QUEUES_SHOWN;
 
 /// The 99th percentile, as a quantile in millionths.
 const P99: u32 = 990_000;
@@ -30,6 +31,8 @@ pub struct PolicyResult {
     pub outcome: QueueOutcome,
     /// Mean response time in microseconds.
     pub mean: Mean,
+    /// The decisions that can be drawn: those during playback that involve only the servers shown.
+    pub decisions: Vec<Decision>,
 }
 
 /// Job that simulates the policies one after another.
@@ -53,11 +56,12 @@ impl Job for ComparisonJob {
             return Some(BalancingRun { results: std::mem::take(&mut self.results) });
         };
         let paced = self.config.paced(*policy);
-        let simulation = self.current.get_or_insert_with(|| Simulation::paced(&paced));
+        let simulation = self.current.get_or_insert_with(|| Simulation::paced(&paced).watching(QUEUES_SHOWN));
         if let Some(outcome) = simulation.advance(units) {
             // There are always ten batches, so there is always a mean.
             let mean = mean_response(&outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
-            self.results.push(PolicyResult { setup: paced.setup, per_s: paced.per_s, mean, outcome });
+            let decisions = simulation.take_decisions();
+            self.results.push(PolicyResult { setup: paced.setup, per_s: paced.per_s, mean, outcome, decisions });
             self.current = None;
         }
         None

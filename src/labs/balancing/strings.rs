@@ -10,7 +10,9 @@ use crate::ui::format::{self, duration_against, exact_duration, fixed, format_th
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const VISUALISATION: &str = "The servers and their queues";
+pub const VISUALISATION: &str = "The load balancer and its servers";
+pub const BALANCER: &str = "Load balancer";
+pub const NEXT_REQUEST: &str = "Next request";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";

@@ -7,12 +7,13 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
-use super::strings;
+use super::{strings, theory};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, status};
 
@@ -21,6 +22,7 @@ pub type BalancingTabProps = QueueTabProps<BalancingConfig, BalancingRun>;
 
 static TABS: TabSet<BalancingTabProps> = TabSet {
     sections: &[
+        section(Tab::Theory, MAIN_IDEA, theory::main_idea),
         section(Tab::Theory, strings::LIMITS, rate_limits_tab),
         section(Tab::Run, "All algorithms", |props| comparison(props.session.config.rule, &props.run)),
         section(Tab::Run, GUARANTEES, |props| {

@@ -1,22 +1,21 @@
-//! Page component of the load-balancing lab: animated queues for the selected policy, the story and the controls.
+//! Page component of the load-balancing lab: the balancer and its queues, the story and the controls.
 
 use std::rc::Rc;
 
 use faultline_model::queueing::BalancingPolicy;
-use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::caption::caption;
-use super::run::{ComparisonJob, PolicyResult};
+use super::run::ComparisonJob;
 use super::settings::BalancingConfig;
 use super::strings;
+use super::svg::{Scene, render};
 use super::tabs::{self, BalancingTabProps};
+use super::view_model::next_decision;
 use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
-use crate::viz::avatar::Expression;
-use crate::viz::queue::layout::QueueGeometry;
-use crate::viz::queue::{QueueView, queue};
+use crate::viz::playback::player::Step;
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -24,8 +23,6 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     stop: strings::STOP,
     resume: strings::RESUME,
 };
-/// Highest mean response time that Ana is happy with.
-const ACCEPTABLE_MEAN: Tick = Tick(600_000);
 
 lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_tabs::balancing_tabs(tabs::render_tabs); }
 
@@ -42,9 +39,11 @@ pub fn BalancingLab() -> Html {
     let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();
-        Callback::from(move |now| {
-            render_queues(run.result(rule), now, timeout, QueueGeometry::tall(is_narrow), is_asking)
-        })
+        Callback::from(move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking }))
+    };
+    let next = {
+        let run = run.clone();
+        Callback::from(move |at| next_decision(run.result(rule), at))
     };
     page.view(QueuePageSpec {
         run: run.clone(),
@@ -54,6 +53,7 @@ pub fn BalancingLab() -> Html {
         view_key: format!("{timeout} {is_narrow}"),
         at,
         draw,
+        step: Some(Step { label: strings::NEXT_REQUEST, next }),
         caption: if is_asking { strings::ASKING.to_owned() } else { caption(result) },
         fingerprint: &|| run.fingerprint(),
         is_settled: job.is_settled,
@@ -62,24 +62,4 @@ pub fn BalancingLab() -> Html {
         working: Html::default(),
         under: Html::default(),
     })
-}
-
-/// Renders a policy's queues at time `at`, highlighting requests that have exceeded the client timeout. The result is
-/// hidden if `is_asking`.
-pub fn render_queues(result: &PolicyResult, at: Tick, timeout: Tick, geometry: QueueGeometry, is_asking: bool) -> Html {
-    let acceptable = ACCEPTABLE_MEAN.min(timeout).0 as f64;
-    let is_good = result.is_stable() && result.mean.value <= acceptable && !result.setup.is_failing;
-    queue(
-        &QueueView {
-            setup: &result.setup,
-            outcome: &result.outcome,
-            at,
-            latency_target: timeout,
-            expression: if is_good { Expression::Good } else { Expression::Bad },
-            speech: strings::ana(result),
-            description: strings::outcome(result),
-            geometry,
-        }
-        .asking(is_asking),
-    )
 }

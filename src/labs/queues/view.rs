@@ -55,6 +55,7 @@ pub fn QueuesLab() -> Html {
         view_key: format!("{slo} {is_narrow}"),
         at,
         draw,
+        step: None,
         caption: if is_asking { strings::ASKING.to_owned() } else { caption(&run) },
         fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: job.is_settled,

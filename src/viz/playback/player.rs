@@ -28,9 +28,19 @@ pub struct PlayerProps {
     pub drag: Drag,
     /// Renders the visualisation at a time.
     pub draw: Callback<Tick, Html>,
+    #[prop_or_default]
+    pub step: Option<Step>,
 }
 
-/// Ignores `draw`, which is a new closure on every render.
+/// A button that pauses at the next event.
+#[derive(Clone)]
+pub struct Step {
+    pub label: &'static str,
+    /// Returns the time of the event that follows a time, if there is one.
+    pub next: Callback<Tick, Option<Tick>>,
+}
+
+/// Ignores `draw` and `step`, which have new closures on every render.
 impl PartialEq for PlayerProps {
     fn eq(&self, other: &Self) -> bool {
         (self.run, &self.look, self.at, self.end) == (other.run, &other.look, other.at, other.end)
@@ -62,12 +72,19 @@ pub fn Player(props: &PlayerProps) -> Html {
             time.seek(Tick(field.value_as_number() as u64));
         })
     };
+    let step = props.step.clone().map(|Step { label, next }| {
+        let time = time.clone();
+        let onclick =
+            Callback::from(move |_: MouseEvent| next.emit(time.now()).into_iter().for_each(|at| time.seek(at)));
+        html! { <button type="button" {onclick}>{ label }</button> }
+    });
     let (now, draw) = (time.at, props.draw.clone());
     html! {
         <div class="squared played">
             { animated(&time, move |at| draw.emit(at)) }
             <div class="player">
                 <button type="button" {onclick}>{ dynamic_text(if time.is_playing { PAUSE } else { PLAY }) }</button>
+                { step.unwrap_or_default() }
                 <input type="range" aria-label={TIME} aria-valuetext={now.to_string()} min="0" max={end.0.to_string()}
                     step="any" value={now.0.to_string()} {oninput} />
             </div>

@@ -7,7 +7,7 @@ use faultline_model::queueing::{QueueOutcome, Request, Setup, WINDOW_SERVICES};
 use faultline_model::tick::Tick;
 
 /// Maximum number of queues drawn.
-const QUEUES_SHOWN: u16 = 10;
+pub const QUEUES_SHOWN: u16 = 10;
 /// The gap between two cards.
 const GAP: f64 = 5.0;
 
@@ -35,7 +35,6 @@ const WIDE: QueueGeometry = QueueGeometry {
     servers: (716.0, 884.0),
     cell: 27.0,
 };
-const TALL: QueueGeometry = QueueGeometry { size: (900.0, 464.0), bottom: 454.0, ..WIDE };
 const NARROW: QueueGeometry = QueueGeometry {
     is_narrow: true,
     size: (390.0, 318.0),
@@ -46,6 +45,26 @@ const NARROW: QueueGeometry = QueueGeometry {
     servers: (284.0, 376.0),
     cell: 19.0,
 };
+const WIDE_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
+    size: (688.0, 320.0),
+    left: 284.0,
+    right: 596.0,
+    top: 46.0,
+    bottom: 298.0,
+    servers: (602.0, 666.0),
+    cell: 19.0,
+    ..WIDE
+};
+const NARROW_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
+    size: (358.0, 430.0),
+    left: 132.0,
+    right: 282.0,
+    top: 138.0,
+    bottom: 406.0,
+    servers: (286.0, 338.0),
+    cell: 15.0,
+    ..NARROW
+};
 
 /// A request's card.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -55,6 +74,7 @@ pub struct Card {
     pub size: f64,
     /// Whether the request has exceeded the latency target.
     pub is_late: bool,
+    pub arrived: Tick,
 }
 
 /// A server's box.
@@ -89,14 +109,9 @@ impl QueueGeometry {
         if is_narrow { NARROW } else { WIDE }
     }
 
-    /// Returns the geometry with more height for each queue, for a page that has no chart below the picture.
-    pub fn tall(is_narrow: bool) -> QueueGeometry {
-        if is_narrow { NARROW } else { TALL }
-    }
-
-    /// Returns how far Ana is moved down in the wide layouts, so that she stays level with the middle of the queues.
-    pub fn client_offset(&self) -> i32 {
-        if self.is_narrow { 0 } else { ((self.bottom - WIDE.bottom) / 2.0) as i32 }
+    /// Returns the geometry that leaves room for a load balancer in front of the queues.
+    pub fn behind_balancer(is_narrow: bool) -> QueueGeometry {
+        if is_narrow { NARROW_BEHIND_BALANCER } else { WIDE_BEHIND_BALANCER }
     }
 
     /// Returns the x range of the links, from the left end of the queues to the servers.
@@ -163,7 +178,7 @@ struct Lane {
 
 impl Lane {
     fn card(&self, request: &Request, x: f64, y: f64, size: f64) -> Card {
-        Card { x, y, size, is_late: self.now - request.arrived > self.latency_target }
+        Card { x, y, size, is_late: self.now - request.arrived > self.latency_target, arrived: request.arrived }
     }
 
     /// Lines up the waiting requests in as many rows as needed. Returns how many do not fit, if any.

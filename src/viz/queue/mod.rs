@@ -72,7 +72,7 @@ fn label(view: &QueueView, vm: &QueueViewModel) -> String {
 }
 
 fn card((at, card): (usize, &Card)) -> Html {
-    let Card { x, y, size, is_late } = *card;
+    let Card { x, y, size, is_late, .. } = *card;
     let [x, y] = [x, y].map(|middle| fixed(middle - size / 2.0, 1));
     let size = fixed(size, 1);
     html! {
@@ -85,7 +85,7 @@ fn links(vm: &QueueViewModel) -> Html {
     let lanes: String = vm.lanes.iter().map(|y| format!("M{left} {}H{right}", fixed(*y, 1))).collect();
     let ends = vm.lanes.first().zip(vm.lanes.last());
     let trunk = ends.map(|(first, last)| format!("M{left} {}V{}", fixed(*first, 1), fixed(*last, 1)));
-    let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146 + vm.layout.client_offset()) };
+    let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146) };
     let middle = (vm.lanes.first().unwrap_or(&0.0) + vm.lanes.last().unwrap_or(&0.0)) / 2.0;
     // In the narrow layout the link comes from above, otherwise from the left.
     let from = match vm.layout.is_narrow {
@@ -149,7 +149,7 @@ fn legend(vm: &QueueViewModel, latency_target: Tick) -> Html {
     let text_x = fixed(x + size, 0);
     html! {
         <g>
-            { card((0, &Card { x, y, size, is_late: has_late })) }
+            { card((0, &Card { x, y, size, is_late: has_late, arrived: Tick::ZERO })) }
             <text class="start soft" x={text_x} y={fixed(y + 5.0, 0)} font-size="15">
                 { if has_late { format!("= a request older than {latency_target}") } else { A_REQUEST.to_owned() } }
             </text>
@@ -168,8 +168,7 @@ fn ana(view: &QueueView) -> Html {
         false => ((12, 22, 156, 72), "M79 93L90 109L101 93", (90, 54), (90, 80)),
     };
     html! {
-        <g class={classes!("person", "ana", expression.class())}
-            transform={format!("translate(0 {})", view.geometry.client_offset())}>
+        <g class={classes!("person", "ana", expression.class())}>
             <g transform={format!("translate({x} {y}) scale({scale})")}>{ face(0, expression) }</g>
             <g class={classes!("bubble", expression.class())}>
                 <rect x={bubble.0.to_string()} y={bubble.1.to_string()} width={bubble.2.to_string()}

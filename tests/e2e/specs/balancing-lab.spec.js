@@ -26,6 +26,20 @@ test("the story and the settings drive the picture and the tables", async ({ pag
   await expect(page.getByRole("row", { name: /fixed window/ }).getByRole("cell").first()).toHaveText("200");
 });
 
+test("each press of Next request shows the balancer's next decision", async ({ page }) => {
+  const lab = await openLab(page, "balancing", "rule=turns&n=2&requests=10000");
+  await lab.waitUntilLoaded();
+  const turn = lab.picture.getByText(/It is the turn of server/);
+  const first = await turn.textContent();
+  const next = lab.stage.getByRole("button", { name: "Next request" });
+  await next.click();
+  await expect(turn).not.toHaveText(first);
+  await next.press("Enter");
+  await expect(turn).toHaveText(first);
+  await lab.controls.getByRole("combobox", { name: "Algorithm" }).selectOption("two");
+  await expect(lab.picture).toContainText("Draws servers 1 and 2");
+});
+
 test("a challenge is not judged on the previous run", async ({ page }) => {
   // The story's run has fresh load data, with which least connections would meet the first goal.
   const { challenges, caption } = await openLab(page, "balancing");

@@ -1,0 +1,210 @@
+//! SVG of load balancing: Ana's requests reach the load balancer, which compares its candidates and picks a queue.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::run::PolicyResult;
+use super::strings;
+use super::view_model::{BalancerView, Role};
+use crate::ui::format::fixed;
+use crate::ui::widgets::by_key;
+use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
+use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::queue::RESPONSE_TIME;
+use crate::viz::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
+use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, straight, stroke};
+
+/// Highest mean response time that Ana is happy with.
+const ACCEPTABLE_MEAN: Tick = Tick(600_000);
+const LOAD_SIZE: [i32; 2] = [38, 19];
+
+/// Inputs of the picture.
+pub struct Scene<'a> {
+    pub result: &'a PolicyResult,
+    /// Time since the end of the warm-up.
+    pub at: Tick,
+    /// Requests that are older than this are highlighted.
+    pub timeout: Tick,
+    pub is_narrow: bool,
+    /// Whether the mean response time is hidden.
+    pub is_asking: bool,
+}
+
+/// Positions of everything but the queues, in SVG units.
+struct Geometry {
+    /// The balancer's left, top, right and bottom edge.
+    balancer: [i32; 4],
+    /// The point inside the balancer from which requests fan out.
+    port: [i32; 2],
+    /// The start of the first line of the decision's reason.
+    reason: [i32; 2],
+    legend: [i32; 2],
+}
+
+const WIDE: Geometry =
+    Geometry { balancer: [124, 6, 262, 300], port: [124, 172], reason: [276, 19], legend: [124, 315] };
+const NARROW: Geometry = Geometry { balancer: [16, 98, 114, 408], port: [16, 272], reason: [16, 72], legend: [6, 424] };
+
+/// Renders the picture.
+pub fn render(scene: &Scene) -> Html {
+    let &Scene { result, at, timeout, is_narrow, .. } = scene;
+    let geometry = if is_narrow { &NARROW } else { &WIDE };
+    let queues =
+        queue_view_model(&result.setup, &result.outcome, at, timeout, QueueGeometry::behind_balancer(is_narrow));
+    let balancer = BalancerView::new(result, at);
+    let [reason, remark] = balancer.reason.clone();
+    let [x, y] = geometry.reason;
+    let card = |(nth, it): (usize, &Card)| card(nth, it, Some(it.arrived) == balancer.latest);
+    let content = html! {
+        <g class="queue-picture">
+            { geometry.balancer(&balancer, &queues) }
+            { servers(scene, &queues) }
+            { by_key(queues.cards.iter().enumerate().map(card)) }
+            { overflow_counts(&queues) }
+            { text("start", [x, y], 14, reason) }
+            { text("start soft", [x, y + 17], 14, remark) }
+            { geometry.legend(scene, &queues) }
+            { ana(scene) }
+        </g>
+    };
+    sketch::picture(sketch::size(is_narrow), description(scene, &balancer, &queues), false, content)
+}
+
+fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
+    let outcome = if scene.is_asking { String::new() } else { strings::outcome(scene.result) };
+    let (n_served, n_waiting) = (queues.n_served, queues.n_waiting);
+    format!(
+        "Load balancer: {} Requests in service: {n_served}. Waiting: {n_waiting}. {outcome}",
+        balancer.reason.join(" ")
+    )
+}
+
+impl Geometry {
+    /// Renders the balancer, with a branch for each server that it has considered, and its links to the queues.
+    fn balancer(&self, view: &BalancerView, queues: &QueueViewModel) -> Html {
+        let [left, top, right, bottom] = self.balancer;
+        let loads_x = right - 6 - LOAD_SIZE[0] / 2;
+        let lanes: Vec<i32> = queues.lanes.iter().map(|y| y.round() as i32).collect();
+        let (start, end) = (self.port[0] + 6, loads_x - LOAD_SIZE[0] / 2 - 1);
+        let branch = |y: i32| [self.port, [(start + end) / 2, self.port[1]], [start + 8, y], [end, y]];
+        let earlier = view.earlier.iter().map(|queue| curve_path(branch(lanes[usize::from(*queue)])));
+        let links = lanes.iter().map(|y| format!("M{right} {y}H{}", queues.layout.link_span().1));
+        let server = |(nth, ((role, load), &y)): (usize, (&(Role, Option<String>), &i32))| {
+            let (tone, way) = match role {
+                Role::Ignored => (Tone::Paper, Html::default()),
+                Role::Candidate => (Tone::Wash, stroke("thin dashed", curve_path(branch(y)), Tone::Pen)),
+                Role::Chosen => {
+                    let out =
+                        arrow("thick", straight([right - 6, y], [queues.layout.link_span().0 as i32, y]), Tone::Ink);
+                    (Tone::Lit, html! { <>{ stroke("thick", curve_path(branch(y)), Tone::Ink) }{ out }</> })
+                }
+            };
+            html! { <g key={nth}>{ way }{ chip([loads_x, y], LOAD_SIZE, tone, 13, load.as_deref().unwrap_or_default()) }</g> }
+        };
+        let unit = if view.unit.is_empty() { String::new() } else { format!("{} seen", view.unit) };
+        html! {
+            <>
+                <path class="cable" d={links.collect::<String>()} />
+                <g class="server">
+                    { server_box_with_overshoot([(left + right) / 2, (top + bottom) / 2], [right - left, bottom - top], 2) }
+                </g>
+                { text("", [(left + right) / 2, top + 18], 15, strings::BALANCER) }
+                { text("end soft", [right - 6, top + 34], SMALL, unit) }
+                { stroke("faded", earlier.collect(), Tone::Grey) }
+                { by_key(view.servers.iter().zip(&lanes).enumerate().map(server)) }
+                { disc(self.port, 4, Tone::Ink) }
+            </>
+        }
+    }
+
+    fn legend(&self, scene: &Scene, queues: &QueueViewModel) -> Html {
+        let [x, y] = self.legend;
+        let item = |(nth, (offset, name)): (usize, (i32, String))| {
+            let [card_x, card_y] = [x + offset + 6, y - 4].map(f64::from);
+            let sample = Card { x: card_x, y: card_y, size: 10.0, is_late: nth == 2, arrived: Tick::ZERO };
+            html! { <g>{ card(nth, &sample, nth == 1) }{ text("start soft", [x + offset + 16, y], SMALL, name) }</g> }
+        };
+        let items =
+            [(0, "request".to_owned()), (66, "latest".to_owned()), (122, format!("older than {}", scene.timeout))];
+        let (n_drawn, n_servers) = (queues.lanes.len(), scene.result.setup.n_queues);
+        let part = if queues.n_hidden > 0 { format!("{n_drawn} of {n_servers} servers") } else { String::new() };
+        html! {
+            <>
+                { for items.into_iter().enumerate().map(item) }
+                { text("end soft", [queues.layout.size.0 as i32 - 4, y], SMALL, part) }
+            </>
+        }
+    }
+}
+
+/// Renders a request. The latest one is round, so that colour is not its only mark.
+fn card(key: usize, &Card { x, y, size, is_late, .. }: &Card, is_latest: bool) -> Html {
+    let class = classes!("ask", is_late.then_some("late"), is_latest.then_some("latest"));
+    let [x, y, rx, size] =
+        [x - size / 2.0, y - size / 2.0, if is_latest { size / 2.0 } else { 2.0 }, size].map(|n| fixed(n, 1));
+    html! { <rect {key} {class} {x} {y} width={size.clone()} height={size} {rx} /> }
+}
+
+/// Renders each server's slots for requests, its number and its fault.
+fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
+    let setup = &scene.result.setup;
+    let slot = |Server { x, y, width, height }: &Server| {
+        let [x, y, width, height] = [x, y, width, height].map(|n| fixed(*n, 1));
+        format!("M{x} {y}h{width}v{height}h-{width}z")
+    };
+    let right = queues.layout.size.0 as i32;
+    let number = |(nth, y): (usize, &f64)| {
+        html! { <g key={nth}>{ text("", [right - 13, *y as i32 + 5], 14, (nth + 1).to_string()) }</g> }
+    };
+    let (class, heading) = match () {
+        () if setup.is_failing => ("end red", "1 returns errors".to_owned()),
+        () if setup.slowness > 1 => ("end red", format!("1 is {}× slower", setup.slowness)),
+        () => ("end soft", "servers".to_owned()),
+    };
+    html! {
+        <>
+            <path class="slots" d={queues.servers.iter().map(slot).collect::<String>()} />
+            { by_key(queues.lanes.iter().enumerate().map(number)) }
+            { text(class, [right - 6, if scene.is_narrow { NARROW.balancer[1] } else { WIDE.balancer[1] } + 34], SMALL, heading) }
+        </>
+    }
+}
+
+/// Renders the number of waiting requests that do not fit.
+fn overflow_counts(queues: &QueueViewModel) -> Html {
+    let x = queues.layout.link_span().0 as i32 + 2;
+    let count = |(nth, (y, n)): (usize, &(f64, usize))| {
+        html! { <g key={nth}>{ text("start more", [x, *y as i32 + 4], SMALL, format!("+{n}")) }</g> }
+    };
+    by_key(queues.overflow.iter().enumerate().map(count))
+}
+
+/// Renders Ana, who represents all clients, and her link to the balancer.
+fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
+    let is_good =
+        result.is_stable() && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64 && !result.setup.is_failing;
+    let (expression, (first, second)) = match is_good {
+        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), RESPONSE_TIME)),
+        true => (Expression::Good, strings::ana(result)),
+        false => (Expression::Bad, strings::ana(result)),
+    };
+    let speech = [first.into(), second.into()];
+    if is_narrow {
+        return html! {
+            <>
+                { stroke("", format!("M14 48H6V{}H{}", NARROW.port[1], NARROW.port[0] - 5), Tone::Pen) }
+                { avatar(0, [32, 26], "0.55", expression) }
+                { speech_bubble([146, 28], [140, 44], SpeakerSide::Left, expression, 15, speech) }
+            </>
+        };
+    }
+    let [x, y] = WIDE.port;
+    html! {
+        <>
+            { arrow("", straight([86, y], [x - 5, y]), Tone::Pen) }
+            { avatar(0, [56, y], "0.75", expression) }
+            { speech_bubble([58, y - 72], [108, 48], SpeakerSide::Below, expression, 15, speech) }
+            { text("", [56, y + 52], 14, "Ana") }
+        </>
+    }
+}

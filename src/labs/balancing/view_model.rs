@@ -1,0 +1,168 @@
+//! What the picture says about the load balancer at one instant: its latest decision, and what it compared.
+
+use faultline_model::queueing::{BalancingPolicy, Decision};
+use faultline_model::tick::Tick;
+
+use super::run::PolicyResult;
+use crate::ui::format;
+use crate::viz::queue::layout::{QUEUES_SHOWN, window_length};
+
+/// The number of earlier decisions that are drawn faintly, so that a herd shows in a still picture.
+const N_EARLIER: usize = 5;
+
+/// The part that a server plays in the latest decision.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Ignored,
+    Candidate,
+    Chosen,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct BalancerView {
+    /// For each server drawn, its role, and its load as the balancer sees it if the algorithm looks at load.
+    pub servers: Vec<(Role, Option<String>)>,
+    /// The unit of those loads.
+    pub unit: &'static str,
+    /// The arrival of the latest request.
+    pub latest: Option<Tick>,
+    /// The servers that the requests before it went to.
+    pub earlier: Vec<u16>,
+    /// The reason for the decision, and a remark about it.
+    pub reason: [String; 2],
+}
+
+/// Returns the number of recorded decisions up to `at`, which counts from the end of the warm-up.
+fn n_decided(result: &PolicyResult, at: Tick) -> usize {
+    let now = result.outcome.counted_from + at.min(window_length(&result.setup));
+    result.decisions.partition_point(|decision| decision.at <= now)
+}
+
+/// Returns the time of the first recorded decision after `at`. After the last one, it starts again.
+pub fn next_decision(result: &PolicyResult, at: Tick) -> Option<Tick> {
+    let next = result.decisions.get(n_decided(result, at)).or(result.decisions.first())?;
+    Some(next.at - result.outcome.counted_from)
+}
+
+impl BalancerView {
+    pub fn new(result: &PolicyResult, at: Tick) -> BalancerView {
+        let (setup, decided) = (&result.setup, &result.decisions[..n_decided(result, at)]);
+        let latest = decided.last();
+        let server = |queue: u16| {
+            let Some(decision) = latest else { return (Role::Ignored, None) };
+            let score = decision.scores.get(usize::from(queue)).map(|score| score_text(setup.rule, *score));
+            let role = match decision.rival {
+                _ if queue == decision.queue => Role::Chosen,
+                Some(rival) if queue == rival => Role::Candidate,
+                None if score.is_some() => Role::Candidate,
+                _ => Role::Ignored,
+            };
+            (role, score.filter(|_| role != Role::Ignored))
+        };
+        let unit = match setup.rule {
+            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "requests",
+            BalancingPolicy::Quickest => "ms",
+            _ => "",
+        };
+        BalancerView {
+            servers: (0..setup.n_queues.min(QUEUES_SHOWN)).map(server).collect(),
+            unit,
+            latest: latest.map(|decision| decision.at),
+            earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
+            reason: match latest {
+                Some(decision) => {
+                    [reason(setup.rule, decision), remark(decision, decided, setup.n_queues <= QUEUES_SHOWN)]
+                }
+                None => ["No new request has gone to these servers yet.".to_owned(), String::new()],
+            },
+        }
+    }
+}
+
+fn score_text(policy: BalancingPolicy, score: u64) -> String {
+    match if policy == BalancingPolicy::Quickest { score.div_ceil(1_000) } else { score } {
+        shown @ 0..100_000 => shown.to_string(),
+        shown => format!("{}k", shown / 1_000),
+    }
+}
+
+fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
+    let server = decision.queue + 1;
+    let score = |queue: u16| decision.scores[usize::from(queue)];
+    match (policy, decision.rival) {
+        (_, Some(rival)) => {
+            let pair = format!("Draws servers {} and {}", server.min(rival + 1), server.max(rival + 1));
+            match score(rival) == score(decision.queue) {
+                true => format!("{pair}: a tie, so it takes {server}."),
+                false => format!("{pair}: {server} shows fewer requests."),
+            }
+        }
+        (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),
+        (BalancingPolicy::Client, _) => {
+            format!("Client {} always goes to server {server}.", decision.client.unwrap_or_default() + 1)
+        }
+        (BalancingPolicy::Fewest, _) => format!("Compares all: none shows fewer than server {server}."),
+        (BalancingPolicy::Quickest, _) => format!("Compares all: none looks faster than server {server}."),
+        _ => format!("Draws server {server} at random."),
+    }
+}
+
+fn remark(decision: &Decision, decided: &[Decision], are_all_shown: bool) -> String {
+    if decision.scores.is_empty() {
+        return "It does not look at the queues.".to_owned();
+    }
+    if decision.age == Tick::ZERO {
+        return "Its load data is up to date.".to_owned();
+    }
+    let since = decided.iter().rev().take_while(|earlier| earlier.at >= decision.at - decision.age);
+    let n_sent = since.filter(|earlier| earlier.queue == decision.queue).count();
+    let age = format::response_time(decision.age.0 as f64);
+    // The count would be too low if any decision since the refresh were missing from the record.
+    let is_complete = are_all_shown || decision.rival.is_none();
+    match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
+        true => format!("Its data is {age} old. Sent to server {} since: {n_sent}.", decision.queue + 1),
+        false => format!("Its data is {age} old."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+
+    use super::*;
+    use crate::content;
+    use crate::lab_kit::page_state::scene;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::balancing::run::BalancingRun;
+    use crate::labs::balancing::settings::{BalancingConfig, RULES};
+
+    #[test]
+    fn each_algorithm_marks_the_servers_that_it_compares() {
+        let run = BalancingRun::compute(&scene::parse("requests=10000"));
+        let n_marked = RULES.iter().map(|(_, policy)| {
+            let view = BalancerView::new(run.result(*policy), Tick::SECOND);
+            assert_eq!(view.servers.iter().filter(|(role, _)| *role == Role::Chosen).count(), 1);
+            view.servers.iter().filter(|(_, load)| load.is_some()).count()
+        });
+        assert_eq!(n_marked.collect::<Vec<_>>(), [0, 0, 0, 0, 2, 10, 10]);
+    }
+
+    #[test]
+    fn the_story_stops_on_decisions_that_fit_its_text() {
+        let reasons = content::exercises(BalancingConfig::LAB).story.iter().map(|step| {
+            let config: BalancingConfig = scene::parse(&step.scene.query);
+            BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
+        });
+        expect![[""]].assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
+    }
+
+    #[test]
+    fn stepping_follows_round_robin_from_server_to_server() {
+        let run = BalancingRun::compute(&scene::parse("n=3&requests=10000"));
+        let result = run.result(BalancingPolicy::Turns);
+        let times = std::iter::successors(Some(Tick::SECOND), |at| next_decision(result, *at)).take(7);
+        let chosen = times.map(|at| BalancerView::new(result, at).servers.iter().position(|it| it.0 == Role::Chosen));
+        let chosen: Vec<usize> = chosen.flatten().collect();
+        assert_eq!(chosen, (0..7).map(|nth| (chosen[0] + nth) % 3).collect::<Vec<_>>());
+    }
+}

@@ -41,8 +41,8 @@ pub const IDEA_PARAGRAPHS: [&str; 3] = [
     "*Range partitioning* keeps the keys in order. A [range query](term:range-query) asks few servers, but busy \
      neighbours create a [hot spot](term:hot-spot). *Hash partitioning* scatters neighbours. That spreads the load, \
      but a range query must ask every server.",
-    "Either way, one key has one position. Only [salting](term:salting) spreads the writes to a \
-     [hot key](term:hot-key).",
+    "Either way, one key has one position. [Salting](term:salting) splits a [hot key](term:hot-key) into \
+     sub-keys, which a hash can then spread.",
 ];
 pub const IDEA_SOURCE: &str = "Bigtable and HBase partition by key range. Cassandra and DynamoDB partition by hash.";
 
@@ -152,7 +152,7 @@ pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
     let (n_parts, is_appended) = (config.n_sub_keys, config.keys == KeySet::Timestamps);
     match (config.hot().is_some(), load.is_overloaded(), config.is_hashed()) {
         (true, ..) if n_parts == 1 => {
-            format!("A [hot key](term:hot-key) has one position, so no boundary can split it: {name} {takes}.")
+            format!("A [hot key](term:hot-key) has one position, so no boundary can split it: server {name} {takes}.")
         }
         (true, _, false) => format!("The sub-keys sort next to each other and stay in one key range: {name} {takes}."),
         (true, true, true) => {
@@ -260,7 +260,7 @@ mod tests {
             ("names&requests=scan&scan=fay tom", "from fay to tom asks 4 servers"),
             ("names&by=hash&requests=scan", "from dev to fay must ask every server"),
             ("names&by=hash&requests=scan&scan=eli eli", "position of eli, and asks only its server"),
-            ("names&by=hash&requests=hot", "no boundary can split it: A takes 84 of 120"),
+            ("names&by=hash&requests=hot", "no boundary can split it: server A takes 84 of 120"),
             ("names&requests=hot&subkeys=8", "stay in one key range: A takes 96 of 120"),
             ("names&by=hash&requests=hot&subkeys=4", "takes 31 of 120 writes, but a read needs 4 lookups"),
             ("names&by=hash&requests=hot&hotkey=cleo&subkeys=5", "D’s range holds 4 of the 5 sub-keys"),

@@ -252,8 +252,9 @@ mod tests {
                 let left = chip.at[0] - chip.size[0] / 2 - scene.geometry.server_x(record.server);
                 assert!(left >= 0 && left + chip.size[0] <= width, "{chip:?}");
                 assert!(chip.at[1] + chip.size[1] / 2 < servers_y + height, "{chip:?}");
-                let overlaps =
-                    |other: &&StoredChip| (0..2_usize).all(|i| (other.at[i] - chip.at[i]).abs() < chip.size[i]);
+                let overlaps = |other: &&StoredChip| {
+                    (0..2_usize).all(|i| 2 * (other.at[i] - chip.at[i]).abs() < chip.size[i] + other.size[i])
+                };
                 assert_eq!(chips.iter().filter(overlaps).count(), 1, "{chip:?}");
             }
         }

@@ -24,6 +24,7 @@ mod choices;
 pub mod clip;
 pub(crate) mod cluster_page;
 pub mod controls;
+pub mod crash_drag;
 pub mod descriptor;
 pub mod drag_surface;
 pub mod editor_controls;

@@ -7,6 +7,7 @@ pub mod avatar;
 pub mod captions;
 pub mod chart;
 pub mod cluster;
+pub mod crash_points;
 pub mod event_log;
 pub mod fault_menu;
 pub mod fault_state;

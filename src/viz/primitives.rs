@@ -1,4 +1,4 @@
-//! SVG primitives (text, squares, server boxes), and the parts of visualisations that show one row per crash point.
+//! SVG primitives (text, squares, server boxes), and the list of guarantees of a lab that tries every crash point.
 //!
 //! All positions and sizes are integers in SVG units.
 
@@ -46,74 +46,6 @@ pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], ov
             <path d={thin} />
             <path class="thick" d={thick} />
         </>
-    }
-}
-
-/// Renders a crash within a server's box: a jagged line, with hatching from there to `right`.
-pub fn crash_mark([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
-    const GAP: i32 = 7;
-    let (half, wide) = (height / 2, height / 12);
-    let line = |from: i32| {
-        let (start, end) = (from.max(x), (from + height).min(right));
-        format!("M{start} {}L{end} {}", y + half - (start - from), y + half - (end - from))
-    };
-    let hatched: String = (x - height + GAP..right).step_by(GAP as usize).map(line).collect();
-    let jagged = format!(
-        "M{} {}L{} {} {} {} {} {}",
-        x + wide / 2,
-        y - half - wide,
-        x - wide,
-        y - half / 5,
-        x + wide,
-        y + half / 5,
-        x - wide / 2,
-        y + half + wide
-    );
-    html! {
-        <>
-            <path class="hatched" d={hatched} />
-            <g class={if height < 60 { "crack small" } else { "crack" }}><path class="gap" d={jagged.clone()} /><path d={jagged} /></g>
-        </>
-    }
-}
-
-/// The selected row and the selection callback.
-pub struct RowSelection {
-    pub selected: Option<usize>,
-    pub on_select: Callback<usize>,
-}
-
-/// Renders row `at`, as a button if `rows` is given. `title_text` is its tooltip, and `hit_area` the position and size
-/// of the clickable area.
-pub fn selectable_row(
-    at: usize,
-    rows: Option<&RowSelection>,
-    title_text: String,
-    hit_area: [[i32; 2]; 2],
-    parts: Html,
-) -> Html {
-    let chosen = rows.map(|rows| (rows.selected == Some(at)).to_string());
-    let choose = |rows: &RowSelection| {
-        let on_choose = rows.on_select.clone();
-        move || on_choose.emit(at)
-    };
-    let onclick = rows.map(choose).map(|choose| Callback::from(move |_: MouseEvent| choose()));
-    let onkeydown = rows.map(choose).map(|choose| {
-        Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
-                event.prevent_default();
-                choose();
-            }
-        })
-    });
-    let [[x, y], [width, height]] = hit_area.map(|pair| pair.map(|n| n.to_string()));
-    html! {
-        <g key={at} class={format!("crash-row row{at}")} role={rows.map(|_| "button")} tabindex={rows.map(|_| "0")}
-            aria-pressed={chosen} {onclick} {onkeydown}>
-            { rows.map(|_| html! { <title>{ title_text }</title> }).unwrap_or_default() }
-            <rect class="reach" {x} {y} {width} {height} rx="6" />
-            { parts }
-        </g>
     }
 }
 

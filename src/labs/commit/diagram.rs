@@ -10,8 +10,9 @@ use super::strings;
 use super::view_model::{Reveal, shown_events};
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
+use crate::viz::crash_points::surface_button;
 use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, pressable, rounded_rect, straight, stroke};
+use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, rounded_rect, straight, stroke};
 
 // Times, as x coordinates of the wide picture. Pairs are for A and B.
 const START: i32 = 88;
@@ -48,9 +49,9 @@ impl Frame {
         }
     }
 
-    /// Returns the position of a crash point, on the coordinator's lane or level with it on another.
-    pub fn crash_point(self, crash: Option<usize>, lane: i32) -> [i32; 2] {
-        self.at(time_of(crash), lane)
+    /// Returns the position of a crash point on the coordinator's lane.
+    pub fn crash_point(self, crash: Option<usize>) -> [i32; 2] {
+        self.at(time_of(crash), 0)
     }
 
     /// Returns the first value in a wide picture, and the second in an upright one.
@@ -143,13 +144,6 @@ impl Diagram<'_> {
                 { self.ending(B) }
             </>
         }
-    }
-
-    /// Renders the crash. After the last step it harms nothing, and is not red.
-    pub fn crash_mark(&self) -> Html {
-        let at = self.frame.crash_point(self.run.crash(), 0);
-        let tone = if self.run.crash().is_some() { Tone::Red } else { Tone::Ink };
-        html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
     }
 
     fn events(&self) -> &[CommitEvent] {
@@ -280,7 +274,7 @@ impl Diagram<'_> {
         let label = html! {
             <><circle class="touch-target" cx={x.to_string()} cy={y.to_string()} r="16" />{ pill([x, y], Tone::Ink, name) }</>
         };
-        let vote = button(strings::REFUSE.to_owned(), !is_yes, on_press.clone(), label);
+        let vote = surface_button(strings::REFUSE.to_owned(), !is_yes, on_press.clone(), label);
         html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
     }
 
@@ -337,10 +331,4 @@ impl Diagram<'_> {
         let (at, scale, name_at) = self.frame.pick(([636, 130], ".6", [636, 172]), ([150, 395], ".42", [150, 427]));
         html! { <>{ avatar(0, at, scale, expression) }{ text("", name_at, SMALL, "Ana") }</> }
     }
-}
-
-/// Renders a toggle button on a drag surface. The surface would capture its pointer, and with it the click.
-pub fn button(name: String, is_pressed: bool, on_press: Callback<()>, content: Html) -> Html {
-    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    html! { <g {onpointerdown}>{ pressable(name, Some(is_pressed), on_press, content) }</g> }
 }

@@ -47,8 +47,7 @@ pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
 pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
 pub const AGREEMENT: &str = "Agreement: no bank contradicts the decision in the coordinator’s log";
 
-/// The accessible names of the picture's controls.
-pub const HANDLE: &str = "Crash point";
+/// The accessible name of bank B's vote in the picture.
 pub const REFUSE: &str = "Bank B votes no";
 
 /// Says what follows the coordinator's crash.

@@ -18,6 +18,7 @@ use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
 use crate::ui::format::{fixed, percent_number, plain_percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
+use crate::viz::crash_points::crash_mark;
 use crate::viz::primitives::guarantee_list;
 use crate::viz::sketch;
 
@@ -63,7 +64,8 @@ fn main_idea_tab() -> Html {
     let draw = |crash| {
         let run = config.execute(Some(crash));
         let diagram = Diagram { frame: Frame::UPRIGHT, run: &run, reveal: Reveal::Everything, is_view_of_b: false };
-        let content = html! { <>{ diagram.render(None) }{ diagram.crash_mark() }</> };
+        let content =
+            html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), true) }</> };
         html! {
             <div>
                 <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>

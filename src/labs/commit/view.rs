@@ -9,14 +9,13 @@ use super::tabs::{self, CommitTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
 use crate::lab_kit::controls::basic_fields;
-use crate::lab_kit::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::crash_drag::use_crash_drag;
 use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_emphasis;
-use crate::viz::sketch;
 
 lazy_view! { static LAZY_TABS: CommitTabProps = commit_tabs::commit_tabs(tabs::render_tabs); }
 
@@ -50,59 +49,19 @@ pub fn CommitLab() -> Html {
 /// Renders the picture on a drag surface. While a question is open, it has no controls.
 #[hook]
 fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html {
-    let surface = use_drag_surface();
-    // During a drag, whether it has moved the crash yet. All its moves are one undo step.
-    let drag = use_mut_ref(|| None::<bool>);
-    let (crash, is_open) = (session.config.crash(), vm.reveal == Reveal::Everything);
+    let is_open = vm.reveal == Reveal::Everything;
     let is_movable = is_open && !embed::locks("point") && (session.config.has_crash || !embed::locks("crash"));
-    let move_crash = {
-        let session = session.clone();
-        move |to: Option<usize>, is_gesture: bool| {
-            if is_movable && to != crash {
-                session.change(is_gesture, move |config| config.set_point(to));
-            }
-        }
+    let (for_crash, for_vote) = (session.clone(), session.clone());
+    let move_crash = move |(index, is_gesture): (usize, bool)| {
+        for_crash.change(is_gesture, move |config| config.set_point(CRASH_POINTS[index].1));
     };
-    let on_pointer = {
-        let move_crash = move_crash.clone();
-        Callback::from(move |Pointer { phase, at, event }| {
-            let has_moved = match phase {
-                Phase::Down => index_in(&event, svg::HANDLE).map(|_| false),
-                Phase::Move => *drag.borrow(),
-                Phase::Up | Phase::Cancel => None,
-            };
-            let to = svg::nearest_point(is_narrow, at);
-            drag.replace(has_moved.map(|has_moved| has_moved || to != crash));
-            has_moved.into_iter().for_each(|has_moved| move_crash(to, has_moved));
-        })
-    };
-    let onkeydown = {
-        let move_crash = move_crash.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if let Some(to) = index_in(&event, svg::HANDLE).and_then(|_| point_after_key(crash, &event)) {
-                event.prevent_default();
-                move_crash(to, false);
-            }
-        })
-    };
-    let session = session.clone();
-    let toggle_vote = move |()| session.change(false, |config| config.plan.has_refusal ^= true);
+    let toggle_vote = move |()| for_vote.change(false, |config| config.plan.has_refusal ^= true);
+    let on_move = is_movable.then(|| Callback::from(move_crash));
     let controls = is_open.then(|| Controls {
-        on_point: is_movable.then(|| Callback::from(move |to| move_crash(to, false))),
+        on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false))),
         on_vote: (!embed::locks("refuse")).then(|| Callback::from(toggle_vote)),
     });
-    surface.view(svg::render(vm, is_narrow, controls.as_ref()), sketch::size(is_narrow), on_pointer, onkeydown)
-}
-
-/// Returns the crash point to which a key moves the handle, or `None` for any other key.
-fn point_after_key(crash: Option<usize>, event: &KeyboardEvent) -> Option<Option<usize>> {
-    let last = CRASH_POINTS.len() - 1;
-    let index = match event.key().as_str() {
-        "Home" => 0,
-        "End" => last,
-        _ => crash.unwrap_or(last).saturating_add_signed(sketch::arrow_step(event)? as isize).min(last),
-    };
-    Some(CRASH_POINTS[index].1)
+    use_crash_drag(svg::render(vm, is_narrow, controls.as_ref()), &svg::crash_points(vm, is_narrow), on_move)
 }
 
 fn controls(session: &CommitSession) -> Html {

@@ -2,35 +2,38 @@
 
 use faultline_model::delivery_semantics::{DeliveryEventKind as Kind, DeliveryRun, KeyScope, Plan, Step};
 
-use super::strings::{charged, unit};
+use super::strings::charged;
 
-/// Returns the index of the first run whose number of charges is furthest from one, unless all charge once.
-pub fn focus(runs: &[DeliveryRun]) -> Option<usize> {
-    let worst = runs.iter().map(|run| run.n_paid.abs_diff(1)).max().filter(|worst| *worst > 0)?;
-    runs.iter().position(|run| run.n_paid.abs_diff(1) == worst)
-}
-
-/// Explains the runs in one sentence, which may link to the glossary.
-pub fn caption(plan: &Plan, runs: &[DeliveryRun]) -> String {
-    let Some(run) = focus(runs).map(|at| &runs[at]) else { return exactly_once(plan, runs).to_owned() };
-    let when = match run.crash {
-        Some(at) => format!("After a crash before “{}”", unit(&plan.units()[at])),
-        None => "Even without a crash".to_owned(),
+/// Explains `run`, which is one of `runs`. The text may link to the glossary.
+pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
+    let cause = match run.n_paid {
+        0 => cause_of_loss(run),
+        1 => cause_of_one_charge(run),
+        _ => cause_of_duplicate(plan, run, &runs[0]),
     };
-    let cause = if run.n_paid == 0 { cause_of_loss(run) } else { cause_of_duplicate(plan, run, &runs[0]) };
-    format!("{when}, Ana is {}: {cause}.", charged(run.n_paid))
+    let elsewhere = match () {
+        () if run.n_paid != 1 || runs.len() == 1 => "",
+        () if runs.iter().all(|other| other.n_paid == 1) => " Every crash point is safe.",
+        () => " Not every crash point is safe.",
+    };
+    format!("Ana is {}: {cause}.{elsewhere}", charged(run.n_paid))
 }
 
-fn exactly_once(plan: &Plan, runs: &[DeliveryRun]) -> &'static str {
-    match plan.tied {
-        _ if runs.len() == 1 => "No consumer crashes, so Ana is charged once.",
-        Some([Step::Pay, Step::Note]) => {
-            "Ana is always charged once: the charge and its [key](term:idempotency-key) commit together, so a duplicate is skipped."
-        }
-        Some([Step::Pay, Step::Confirm]) => {
-            "Ana is always charged once: the charge and the ack commit together, so only unpaid messages are redelivered."
-        }
-        _ => "With these settings, Ana is charged once at every crash point.",
+fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
+    let has = |kind| run.events.iter().any(|event| event.what == kind);
+    let has_first = |kind| run.events.iter().any(|event| event.server == 0 && event.what == kind);
+    if has(Kind::PutAside) {
+        "no ack arrives in time, so the message ends up in the [dead-letter queue](term:dead-letter-queue)"
+    } else if has(Kind::Undone) {
+        "two consumers have the message at once, and the slower one gives way"
+    } else if !has_first(Kind::Did(Step::Pay)) {
+        "A never charges her, so the queue redelivers and another consumer does"
+    } else if has(Kind::Known { is_error: false }) {
+        "the message is redelivered, but the next consumer finds its [key](term:idempotency-key) and skips the charge"
+    } else if has_first(Kind::Did(Step::Confirm)) {
+        "A charges her, and its ack makes the queue delete the message"
+    } else {
+        "A charges her, and no later consumer gets that far"
     }
 }
 
@@ -76,14 +79,19 @@ mod tests {
             ("order=note-pay-done", "the key was stored first"),
             ("work=40s", "outlasts the visibility timeout"),
             ("work=40s", "times"),
-            ("tie=pay-note", "always charged once"),
+            ("tie=pay-note", "finds its [key](term:idempotency-key) and skips the charge. Every crash point is safe"),
+            ("crashes=0", "its ack makes the queue delete the message"),
+            ("row=1", "another consumer does. Not every crash point is safe"),
+            ("tie=pay-note&work=40s&crashes=0", "the slower one gives way"),
             ("tie=pay-note&number=try", "has a new key"),
             ("tie=pay-note&wait=25h", "has expired"),
             ("tie=pay-note&error=kept", "the error was stored"),
-            ("tie=pay-note&crashes=20", "dead-letter queue"),
+            ("tie=pay-note&crashes=20&row=1", "dead-letter queue"),
         ] {
-            let plan = OnceConfig::from_query(query).0.plan;
-            let caption = caption(&plan, &table(&plan));
+            let row = if query.contains("row=") { "" } else { "&row=2" };
+            let (config, _) = OnceConfig::from_query(&format!("{query}{row}"));
+            let runs = table(&config.plan);
+            let caption = caption(&config.plan, &runs, config.selected_run(&runs));
             assert!(caption.contains(expected), "{query}: {caption}");
         }
     }

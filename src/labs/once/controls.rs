@@ -5,8 +5,6 @@ use yew::prelude::*;
 
 use super::settings::OnceConfig;
 use super::strings;
-use super::svg::icon;
-use super::view_model::StepStatus;
 use crate::lab_kit::controls::{field, wrapper_classes};
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
@@ -39,17 +37,7 @@ pub fn steps(session: &OnceSession) -> Html {
 
 /// Renders a group of steps that run atomically as one card.
 fn card(steps: &[Step]) -> Html {
-    let width = 36 * steps.len() as i32;
-    let step_icon = |(at, step): (usize, &Step)| icon(*step, [18 + 36 * at as i32, 18], 30, StepStatus::Done);
-    html! {
-        <span class="step-card">
-            <svg class="people-picture" viewBox={format!("0 0 {width} 36")} width={width.to_string()} height="36"
-                aria-hidden="true">
-                { for steps.iter().enumerate().map(step_icon) }
-            </svg>
-            { dynamic_text(strings::unit(steps)) }
-        </span>
-    }
+    html! { <span class="step-card">{ dynamic_text(strings::unit(steps)) }</span> }
 }
 
 /// Renders the button that swaps two cards. It stays in position, so it keeps the focus.

@@ -2,8 +2,8 @@
 //! message queue and may crash between any two steps. The lab shows how idempotency keys, deduplication and atomic
 //! transactions decide how often the customer is charged.
 //!
-//! The runs use no randomness: the lab tries every crash point and shows one row for each. `settings` maps the
-//! configuration to the query string, `view_model` computes each row, `strings`, `caption` and `report` hold the
+//! The runs use no randomness: the lab tries every crash point and draws the run of one. `settings` maps the
+//! configuration to the query string, `view_model` decides what is drawn, `strings`, `caption` and `report` hold the
 //! text, and `challenge` checks goals. These modules are pure.
 //! `svg`, `controls`, `view` and the lazy-loaded `tabs` are Yew.
 
@@ -26,6 +26,7 @@ use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
 use settings::OnceConfig;
+use view_model::{PictureVm, Reveal};
 
 const LAB: Lab = content::rows::ONCE;
 
@@ -47,7 +48,7 @@ impl LabSpec for OnceConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        svg::render(&self.plan, &table(&self.plan), props.viewport.is_narrow, None, false)
+        svg::render(&PictureVm::new(self, &table(&self.plan), Reveal::Everything), props.viewport.is_narrow, None)
     }
 
     fn summary(&self) -> RunSummary {

@@ -21,10 +21,9 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     let n_safe = n_safe_orders(plan);
     let n_safe = if n_safe == 0 { "none".to_owned() } else { n_safe.to_string() };
     lines.push(format!("Orders of separate steps that always charge once: {n_safe} of 6"));
-    if let Some(run) = config.selected_run(runs) {
-        lines.push(format!("{}, step by step:", crash_point(plan, run)));
-        lines.extend(run.events.iter().map(|it| format!("{}: {}", it.at, event(plan, it))));
-    }
+    let run = config.selected_run(runs);
+    lines.push(format!("{}, step by step:", crash_point(plan, run)));
+    lines.extend(run.events.iter().map(|it| format!("{}: {}", it.at, event(plan, it))));
     lines.join("\n").replace('\u{a0}', " ")
 }
 

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting,
-    fingerprint_field, lens, row, state_row,
+    fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
@@ -34,7 +34,7 @@ pub struct OnceConfig {
     pub plan: Plan,
     /// Percentage of messages and acknowledgements that are lost. Used only by the probabilities tab.
     pub loss: u8,
-    /// Index of the row whose event log is shown.
+    /// Index of the run in the picture: 0 for no crash, then one for each crash point.
     pub row: u8,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
@@ -58,9 +58,15 @@ impl Default for OnceConfig {
 }
 
 impl OnceConfig {
-    /// Returns the selected run, or the last one if a change of settings has left fewer rows.
-    pub fn selected_run<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
-        runs.get(usize::from(self.row)).or(runs.last())
+    /// Returns the selected run of the plan's table, or the last one if a change of settings has left fewer.
+    pub fn selected_run<'a>(&self, runs: &'a [DeliveryRun]) -> &'a DeliveryRun {
+        &runs[usize::from(self.row).min(runs.len() - 1)]
+    }
+
+    /// Selects a run. If it has a crash, at least one consumer crashes.
+    pub fn select(&mut self, row: u8) {
+        self.row = row;
+        self.plan.crashes = self.plan.crashes.max(u8::from(row > 0));
     }
 }
 
@@ -117,7 +123,7 @@ impl Config for OnceConfig {
         row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
         row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
         row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }),
-        state_row("row", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
+        row("row", strings::ROW_LABEL, &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 
     fingerprint_field!(trace);

@@ -5,7 +5,7 @@ use faultline_model::delivery_semantics::{
 };
 use faultline_model::tick::Tick;
 
-pub const VISUALISATION: &str = "Charges at each crash point";
+pub const VISUALISATION: &str = "The queue, its consumers and the crash";
 pub const CONTROLS: &str = "Story and controls";
 pub const EVENT_LOG: &str = "Event log";
 pub const EVENT_LOG_HINT: &str = "Choose a crash point here or in the picture.";
@@ -32,13 +32,26 @@ pub const RETENTION_LABEL: &str = "Keys expire after";
 pub const RETENTION_HINT: &str = "A duration, or “forever”. Stripe keeps idempotency keys for at least 24 h.";
 pub const TRIES_LABEL: &str = "Deliveries before dead-lettering";
 pub const CRASHES_LABEL: &str = "Consumers that crash at the same point";
+pub const ROW_LABEL: &str = "Crash before step number (0: no crash)";
 pub const LOSS_LABEL: &str = "Message loss (%)";
 
 pub const AT_MOST_ONCE: &str = "At-most-once: Ana is never charged twice";
 pub const AT_LEAST_ONCE: &str = "At-least-once: no payment is lost";
 
-/// Shown in place of the outcomes while the story asks for a prediction.
-pub const ASKING: &str = "Each row is the same payment, with consumer A crashing at a different point.";
+/// The caption while a question is open.
+pub const ASKING: &str = "The queue delivers Ana’s payment to consumer A, which takes these steps in order.";
+/// The label of the time that the message spends in the queue.
+pub const KEPT: &str = "message kept until an ack";
+
+pub const MAIN_IDEA: &str = "Exactly-once is at-least-once delivery plus an idempotent consumer";
+pub const MAIN_IDEA_TEXT: [&str; 2] = [
+    "A [queue](term:message-queue) that gets no ack cannot tell whether the work was done. If it redelivers, delivery is \
+     [at-least-once](term:at-least-once). If it does not, delivery is [at-most-once](term:at-most-once).",
+    "So redeliver, and make duplicates harmless. Here A stores an [idempotency key](term:idempotency-key) in the same \
+     *transaction* as the charge, and then crashes. B finds the key and only acknowledges.",
+];
+pub const MAIN_IDEA_NOTE: &str =
+    "This works only if every delivery has the same key, and the key is kept until the last redelivery.";
 
 /// Names the steps that form a transaction.
 pub fn transaction(steps: Option<[Step; 2]>) -> &'static str {
@@ -77,15 +90,6 @@ pub fn step_name(step: Step) -> &'static str {
     }
 }
 
-/// Returns a step's description.
-pub fn step_description(step: Step) -> &'static str {
-    match step {
-        Step::Pay => "Charge Ana",
-        Step::Note => "Store the payment’s key",
-        Step::Confirm => "Acknowledge (ack)",
-    }
-}
-
 /// Names a group of steps that run atomically.
 pub fn unit(steps: &[Step]) -> String {
     steps.iter().map(|step| step_name(*step)).collect::<Vec<_>>().join(" + ")
@@ -106,42 +110,36 @@ pub fn paid(n: u8) -> String {
     }
 }
 
-/// Names a run's crash point.
-pub fn crash_point(plan: &Plan, run: &DeliveryRun) -> String {
-    run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
+/// Names a crash point, given the index of the unit that the crash prevents.
+pub fn crash_point(plan: &Plan, crash: Option<usize>) -> String {
+    crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
 }
 
-/// Formats one run: `Crash before store key: twice`.
+/// Formats one run: `Crash before store key: charged twice`.
 pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
-    format!("{}: {}", crash_point(plan, run), paid(run.n_paid))
+    format!("{}: {}", crash_point(plan, run.crash), charged(run.n_paid))
 }
 
-/// Describes the visualisation for screen readers.
-pub fn describe(plan: &Plan, runs: &[DeliveryRun]) -> String {
-    let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
-    format!("How many times Ana is charged. {}.", lines.join(". "))
+/// Describes the picture for screen readers: its events, and the outcome of `run` unless a question hides it.
+pub fn describe(plan: &Plan, events: &[Event], run: Option<&DeliveryRun>) -> String {
+    let events: Vec<String> = events.iter().map(|it| event(plan, it)).collect();
+    let outcome = run.map_or("The outcome is hidden".to_owned(), |run| format!("Ana is {}", charged(run.n_paid)));
+    format!("A queue, its consumers and their database. {} {outcome}.", events.join(" "))
 }
 
-/// Returns the note below a row's last server, whose index is `last`.
-pub fn last_server_note(run: &DeliveryRun, last: u8) -> String {
-    let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
-    let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
-    let has_charged = |server| {
-        run.events.iter().any(|event| event.server == server && event.what == DeliveryEventKind::Did(Step::Pay))
+/// Names the idempotency key of the delivery with this index.
+pub fn key(scope: KeyScope, delivery: u8) -> String {
+    format!("key {}", if scope == KeyScope::Try { delivery + 1 } else { 1 })
+}
+
+/// Sums up the consumers between the first and the one with the index `last`, if there are any.
+pub fn consumers_between(last: u8, n_charges: u8) -> String {
+    let names = match last {
+        0 | 1 => return String::new(),
+        2 => server(1).to_string(),
+        _ => format!("{} to {}", server(1), server(last - 1)),
     };
-    let action = if (1..last).all(has_charged) { "charged Ana" } else { "received it" };
-    let note = match last {
-        0 if run.crash.is_some() => "Not redelivered".to_owned(),
-        1 if is_early => "A was still working".to_owned(),
-        0 | 1 => String::new(),
-        2 => format!("B also {action}"),
-        n => format!("B to {} also {action}", server(n - 1)),
-    };
-    match run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside) {
-        true if note.is_empty() => "Then dead-lettered".to_owned(),
-        true => format!("{note}; dead-lettered"),
-        false => note,
-    }
+    format!("Not drawn: {names}, with {n_charges} charge{}", if n_charges == 1 { "" } else { "s" })
 }
 
 /// Returns the two guarantees, at-most-once and at-least-once, each with the runs that violate it.
@@ -180,7 +178,7 @@ pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
         DeliveryEventKind::Known { is_error: true } => {
             format!("{name} finds the key with a stored error, and returns that error.")
         }
-        DeliveryEventKind::Did(Step::Pay) => format!("{name} charges Ana 80."),
+        DeliveryEventKind::Did(Step::Pay) => format!("{name} charges Ana £80."),
         DeliveryEventKind::Did(Step::Note) => format!("{name} stores the key."),
         DeliveryEventKind::Did(Step::Confirm) => format!("{name} acknowledges the message."),
         DeliveryEventKind::Failed => format!("{name} tries to charge Ana, but the charge fails."),
@@ -235,11 +233,11 @@ pub fn charged(n: u8) -> String {
 
 /// Describes the challenge condition that every run charges `n` times.
 pub fn goal_always(n: u8) -> String {
-    format!("Ana is charged {} in every row", paid(n))
+    format!("Ana is charged {} at every crash point", paid(n))
 }
 
 pub fn goal_sometimes(n: u8) -> String {
-    format!("In at least one row, Ana is {}", charged(n))
+    format!("At some crash point, Ana is {}", charged(n))
 }
 
 pub fn goal_crashes(n: u8) -> String {

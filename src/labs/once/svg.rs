@@ -1,268 +1,314 @@
-//! SVG table of delivery runs, with one row per crash point, read from left to right.
+//! The picture of one run: the queue, the first and the last consumer that get the message, and their database.
 //!
-//! Solid cards are completed steps and empty ones are not. A jagged line marks a crash, and the steps it prevented are
-//! hatched.
+//! Time runs to the right, or downwards on a phone, and is not to scale.
 
-use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
+use faultline_model::delivery_semantics::Step;
 use yew::prelude::*;
 
-use super::caption::focus;
 use super::strings;
-use super::view_model::{RowVm, ServerVm, StepStatus, row, transaction_start};
-use crate::viz::avatar::{Expression, face};
-use crate::viz::primitives::{RowSelection, crash_mark, selectable_row, server_box, text};
+use super::view_model::{ConsumerVm, Lookup, PictureVm, PointVm, Removal, StepStatus};
+use crate::ui::icon;
+use crate::viz::avatar::{Expression, avatar};
+use crate::viz::crash_points::{CrashPoint, CrashPoints, crash_mark};
+use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, disc, glyph, lines, rect, straight, stroke};
 
-/// Dimensions of one layout, in SVG units.
-struct Geometry {
-    width: i32,
-    height: i32,
-    /// Height of the header. `pitch` is the distance between rows.
-    head: i32,
-    pitch: i32,
-    /// X coordinates of the centres of both servers. `ana` is that of the customer.
-    servers: [i32; 2],
-    ana: i32,
-    /// Width and height of a server's box. `first_card` is the offset of its first card from the left edge.
-    server: [i32; 2],
-    first_card: i32,
-    /// Distance between cards. `card` is a card's size.
-    step: i32,
-    card: i32,
-    /// Font sizes of headings and notes, server names, and the number of charges.
-    font_sizes: [i32; 3],
-    /// Offset from Ana's centre to her first payment card. `paid_max` is the number of cards that fit.
-    paid: i32,
-    paid_max: u8,
-    /// SVG transform that scales Ana's avatar.
-    scale: &'static str,
+// Times, as x coordinates of the wide picture.
+const START: i32 = 92;
+/// The start of the last consumer's box.
+const REDELIVERY: i32 = 348;
+/// The arrival of an ack from an earlier consumer, after the last delivery.
+const LATE_ACK: i32 = 446;
+const END: i32 = 586;
+/// The times after the start of a consumer's box at which it gets the message, and at which its steps begin.
+const DELIVERED: i32 = 13;
+const FIRST_STEP: i32 = 28;
+const STEP: i32 = 68;
+
+/// The direction of time, and the positions across it.
+struct Frame {
+    is_upright: bool,
+    queue: i32,
+    /// The edges of the consumers' boxes that face the queue and the database.
+    consumers: [i32; 2],
+    database: i32,
 }
 
-const WIDE: Geometry = Geometry {
-    width: 900,
-    height: 560,
-    head: 44,
-    pitch: 129,
-    servers: [158, 458],
-    ana: 668,
-    server: [262, 84],
-    first_card: 92,
-    step: 67,
-    card: 43,
-    font_sizes: [17, 32, 23],
-    paid: 54,
-    paid_max: 3,
-    scale: "scale(.92)",
-};
-const NARROW: Geometry = Geometry {
-    width: 390,
-    height: 330,
-    head: 26,
-    pitch: 76,
-    servers: [74, 214],
-    ana: 306,
-    server: [130, 44],
-    first_card: 44,
-    step: 34,
-    card: 25,
-    font_sizes: [13, 21, 16],
-    paid: 22,
-    paid_max: 2,
-    scale: "scale(.56)",
-};
+const WIDE: Frame = Frame { is_upright: false, queue: 40, consumers: [100, 166], database: 230 };
+const UPRIGHT: Frame = Frame { is_upright: true, queue: 36, consumers: [116, 190], database: 262 };
 
-/// Renders the table of runs. Rows are clickable if `rows` is given. The outcomes are left out if `is_asking`.
-pub fn render(
-    plan: &Plan,
-    runs: &[DeliveryRun],
-    is_narrow: bool,
-    rows: Option<&RowSelection>,
-    is_asking: bool,
-) -> Html {
-    let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let Geometry { width, height, head, servers, server, ana, .. } = *geometry;
-    let heads = [
-        (servers[0] - server[0] / 2, "First consumer"),
-        (servers[1] - server[0] / 2, "Next consumer"),
-        (ana - geometry.card * 6 / 7, "Ana is charged"),
-    ];
-    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(plan, runs) };
-    let focus = focus(runs).filter(|_| !is_asking);
-    let has_next = runs.len() > 1 || runs.iter().any(|run| row(plan, run).last.is_some());
-    let heads = heads.into_iter().filter(|(x, _)| has_next || *x != heads[1].0);
-    html! {
-        <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
-            aria-label={description} viewBox={format!("0 0 {width} {height}")}>
-            { for heads.map(|(x, name)| geometry.text("start soft", [x, head - 10], 0, name)) }
-            { for runs.iter().enumerate().map(|(at, run)| geometry.row(plan, run, at, rows, focus == Some(at), is_asking)) }
-            { if runs.len() == 1 { geometry.legend(plan) } else { geometry.no_crash_between(plan, runs.len()) } }
-        </svg>
-    }
-}
-
-/// Renders a step's icon of the given size, centred on a point. The acknowledgement is round.
-pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, status: StepStatus) -> Html {
-    let (at, corner) = (-size / 2, if step == Step::Confirm { size / 2 } else { 3 });
-    let rect = |class: &'static str| {
-        let [at, size, corner] = [at, size, corner].map(|n| n.to_string());
-        html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx={corner} /> }
+/// Renders the picture. With `on_point`, its crash points are controls.
+pub fn render(vm: &PictureVm, is_narrow: bool, on_point: Option<&Callback<usize>>) -> Html {
+    let (frame, points) = (if is_narrow { &UPRIGHT } else { &WIDE }, crash_points(vm, is_narrow));
+    let content = html! {
+        <>
+            { points.pointer() }
+            { frame.lanes() }
+            { frame.message(vm) }
+            { frame.consumer(vm, &vm.first) }
+            { frame.sequel(vm) }
+            { frame.removal(vm) }
+            { frame.result(vm) }
+            { points.render("row", on_point) }
+        </>
     };
-    let transform = format!("translate({x} {y})");
-    let scaled = |percent: i32| size * percent / 100;
-    match (status, step) {
-        (StepStatus::NotDone, _) => html! { <g {transform}>{ rect("free") }</g> },
-        (_, Step::Pay) => html! {
-            <g class={if status == StepStatus::Failed { "value failed" } else { "value" }} {transform}>
-                { rect("") }
-                <text y={scaled(20).to_string()} font-size={scaled(53).to_string()}>{ "80" }</text>
-            </g>
-        },
-        (_, Step::Note) => {
-            let (x, y) = (scaled(26), scaled(20));
-            html! {
-                <g class="value" {transform}>
-                    { rect("") }
-                    <path class="written" d={format!("M{} {}H{x}M{} 0H{x}M{} {y}H{}", -x, -y, -x, -x, scaled(8))} />
-                </g>
-            }
-        }
-        (_, Step::Confirm) => {
-            let tick = [-19, 2, -5, 16, 21, -15].map(|n| scaled(n).to_string()).join(" ");
-            html! {
-                <g class="word saved" {transform}>
-                    <circle r={scaled(46).to_string()} /><path d={format!("M{tick}")} />
-                </g>
-            }
-        }
-    }
+    sketch::picture(sketch::size(is_narrow), vm.description.clone(), on_point.is_some(), content)
 }
 
-impl Geometry {
-    fn text(&self, class: &'static str, position: [i32; 2], size: usize, content: impl Into<AttrValue>) -> Html {
-        text(class, position, self.font_sizes[size], content)
+/// Places the crash points on the edge of the first consumer's box.
+pub fn crash_points(vm: &PictureVm, is_upright: bool) -> CrashPoints {
+    let frame = if is_upright { &UPRIGHT } else { &WIDE };
+    let place = |PointVm { before, n_paid, label, name, .. }: &PointVm| CrashPoint {
+        at: frame.at(gap_time(&vm.first, before.unwrap_or(vm.first.steps.len())), frame.consumers[1]),
+        is_crash: before.is_some(),
+        label: label.clone(),
+        tone: n_paid.map_or(Tone::Ghost, |n| if n == 1 { Tone::Good } else { Tone::Bad }),
+        name: name.clone(),
+    };
+    CrashPoints { points: vm.points.iter().map(place).collect(), chosen: vm.chosen, is_upright }
+}
+
+fn start_of(consumer: &ConsumerVm) -> i32 {
+    if consumer.index == 0 { START } else { REDELIVERY }
+}
+
+/// Returns the time just before a consumer's step with this index.
+fn gap_time(consumer: &ConsumerVm, step: usize) -> i32 {
+    start_of(consumer) + FIRST_STEP + STEP * step as i32
+}
+
+fn step_time(consumer: &ConsumerVm, step: Step) -> Option<i32> {
+    Some(gap_time(consumer, consumer.steps.iter().position(|(own, _)| *own == step)?) + STEP / 2)
+}
+
+/// Returns when a consumer's ack reaches the queue.
+fn ack_time(consumer: &ConsumerVm) -> Option<i32> {
+    if consumer.is_ack_late { Some(LATE_ACK) } else { step_time(consumer, Step::Confirm) }
+}
+
+/// Returns when the message leaves the queue, unless that is hidden.
+fn removal_time(vm: &PictureVm) -> Option<i32> {
+    Some(match vm.removal? {
+        Removal::Ack(index) => {
+            let mut drawn = std::iter::once(&vm.first).chain(&vm.last);
+            drawn.find(|consumer| consumer.index == index).and_then(ack_time).unwrap_or(LATE_ACK)
+        }
+        Removal::DeadLetter => END - 10,
+    })
+}
+
+impl Frame {
+    fn pick<T>(&self, wide: T, upright: T) -> T {
+        if self.is_upright { upright } else { wide }
     }
 
-    fn middle(&self, at: usize) -> i32 {
-        self.head + self.pitch * at as i32 + self.server[1] / 2 + self.pitch / 10
+    fn at(&self, time: i32, across: i32) -> [i32; 2] {
+        self.pick([time, across], [across, 38 + (time - START) * 68 / 100])
     }
 
-    fn row(
-        &self,
-        plan: &Plan,
-        run: &DeliveryRun,
-        at: usize,
-        rows: Option<&RowSelection>,
-        is_focus: bool,
-        is_asking: bool,
-    ) -> Html {
-        let (vm, y) = (row(plan, run), self.middle(at));
-        let hit_area = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 4]];
-        let below_last = [self.servers[1], y + self.server[1] / 2 + self.font_sizes[0] + 3];
-        let [[x, top], [width, height]] = hit_area.map(|pair| pair.map(|n| n.to_string()));
-        let content = html! {
-            <>
-                if is_focus {
-                    <rect class="focus" {x} y={top} {width} {height} rx="6" />
-                }
-                <path class="cable" d={format!("M{} {y}H{}", self.servers[0], self.ana)} />
-                { self.server(plan, &vm.first, [self.servers[0], y]) }
-                if is_asking {
-                    { self.text("soft halo", [self.ana + self.card / 3, y + self.font_sizes[1] / 3], 1, "?") }
-                } else {
-                    <g class="later">
-                        { vm.last.as_ref().map(|last| self.server(plan, last, [self.servers[1], y])).unwrap_or_default() }
-                        { self.text("soft halo", below_last, 0, vm.note.clone()) }
-                        { self.payments(&vm, y) }
-                    </g>
-                }
-            </>
+    fn middle(&self) -> i32 {
+        self.consumers[0].midpoint(self.consumers[1])
+    }
+
+    fn line(&self, class: &'static str, from: [i32; 2], to: [i32; 2], tone: Tone) -> Html {
+        let ([x0, y0], [x1, y1]) = (self.at(from[0], from[1]), self.at(to[0], to[1]));
+        stroke(class, format!("M{x0} {y0}L{x1} {y1}"), tone)
+    }
+
+    /// Renders an arrow across the picture, with its label on the earlier side.
+    fn labelled_arrow(&self, time: i32, [from, to]: [i32; 2], tone: Tone, label: &str) -> Html {
+        let [x, y] = self.at(time, from.midpoint(to));
+        let (class, at) = self.pick(("end haloed", [x - 6, y + 4]), ("haloed", [x, y - 6]));
+        let line = straight(self.at(time, from), self.at(time, to));
+        html! { <g>{ arrow("", line, tone) }{ text(class, at, SMALL, label.to_owned()) }</g> }
+    }
+
+    fn lanes(&self) -> Html {
+        let name_at = |across| self.pick([44, across], [across, 16]);
+        let lane = |name, across| {
+            html! {
+                <g>
+                    { self.line("", [START - 4, across], [END, across], Tone::Ink) }
+                    <g class="server">{ server_box_with_overshoot(name_at(across), [self.pick(76, 64), 24], 2) }</g>
+                    { lines("", name_at(across), 13, name) }
+                </g>
+            }
         };
-        selectable_row(at, rows, strings::line(plan, run), hit_area, content)
+        html! {
+            <>
+                { lane("Queue", self.queue) }
+                { lines("", name_at(self.middle()), 13, "Consumers") }
+                { lane("Database", self.database) }
+            </>
+        }
     }
 
-    fn server(&self, plan: &Plan, vm: &ServerVm, [x, y]: [i32; 2]) -> Html {
-        let [width, height] = self.server;
-        let (left, right) = (x - width / 2, x + width / 2);
-        let position = |at: usize| left + self.first_card + self.step * at as i32;
-        let card =
-            |(at, (step, status)): (usize, &(Step, StepStatus))| icon(*step, [position(at), y], self.card, *status);
-        let name_at = [left + self.first_card / 4 + self.font_sizes[1] / 8, y + self.font_sizes[1] / 3];
-        let crash_x = vm.crash_at.map(|crash_at| position(crash_at) - self.step / 2);
+    /// Renders the message, and the time for which the queue keeps it.
+    fn message(&self, vm: &PictureVm) -> Html {
+        let from = START + DELIVERED;
+        let until = removal_time(vm).unwrap_or(REDELIVERY - 24);
+        let ([x, y], [_, outer_y]) = (self.at(from, self.queue), self.at(from, self.queue - 22));
+        let note = match self.is_upright {
+            true => html! {
+                <g transform={format!("translate({} {}) rotate(90)", x - 24, y + 16)}>
+                    { text("start doubt haloed", [0, 0], SMALL, strings::KEPT) }
+                </g>
+            },
+            false => text("start doubt haloed", [x - 13, outer_y + 2], SMALL, strings::KEPT),
+        };
         html! {
-            <g class={if vm.is_idle { "server idle" } else { "server" }}>
-                { server_box([x, y], self.server) }
-                { self.text("", name_at, 1, vm.name.to_string()) }
-                { transaction_start(plan).map(|at| self.transaction_border([position(at), y])).unwrap_or_default() }
-                { for vm.steps.iter().enumerate().map(card) }
-                { crash_x.map(|crash_x| crash_mark([crash_x, y], [right, height])).unwrap_or_default() }
+            <g>
+                { self.line("locked", [from, self.queue], [until, self.queue], Tone::Lit) }
+                { rect([x - 13, y - 9], [26, 18], Tone::Ink) }
+                { stroke("", format!("M{} {}l11 9l11-9", x - 11, y - 7), Tone::Ink) }
+                { note }
             </g>
         }
     }
 
-    /// Renders the border around the two steps of a transaction, given the position of the first.
-    fn transaction_border(&self, [x, y]: [i32; 2]) -> Html {
-        let (edge, height) = (self.card / 2 + self.card / 7, self.card + self.card / 3);
+    /// Renders what follows the first delivery: the timeout and the last delivery, or that there is none.
+    fn sequel(&self, vm: &PictureVm) -> Html {
+        let centre = self.at(REDELIVERY.midpoint(END), self.middle());
+        let Some(last) = &vm.last else {
+            let label = if vm.n_paid.is_some() { "not redelivered" } else { "?" };
+            return chip(centre, [104, 40], Tone::Ghost, 13, label);
+        };
+        let timeout = self.at(REDELIVERY + DELIVERED, self.queue);
+        let label = format!("no ack in\n{}", vm.visibility_timeout);
+        let note_at = self.pick([REDELIVERY.midpoint(END), 264], [150, 425]);
         html! {
-            <rect class="tied" x={(x - edge).to_string()} y={(y - height / 2).to_string()}
-                width={(self.step + 2 * edge).to_string()} height={height.to_string()} rx="5" />
+            <g>
+                { self.consumer(vm, last) }
+                { chip(timeout, [self.pick(76, 58), 32], Tone::Ink, SMALL, &label) }
+                { text("soft haloed", note_at, SMALL, vm.note.clone()) }
+            </g>
         }
     }
 
-    /// Renders Ana and her payments.
-    fn payments(&self, vm: &RowVm, y: i32) -> Html {
-        let (mood, paid_class) =
-            if vm.n_paid == 1 { (Expression::Good, "start good") } else { (Expression::Bad, "start bad") };
-        let (size, left) = (self.card, self.ana + self.paid);
-        let card = |at: i32| {
-            let position = [left + size / 2 + at * (size + size / 6), y - size / 3];
-            html! { <g key={at} class={(at > 0).then_some("lost")}>{ icon(Step::Pay, position, size, StepStatus::Done) }</g> }
-        };
-        // If the charges do not all fit, the last place counts the rest.
-        let n_cards = if vm.n_paid > self.paid_max { self.paid_max - 1 } else { vm.n_paid };
-        let rest = (n_cards < vm.n_paid).then(|| {
-            let at = [left + i32::from(n_cards) * (size + size / 6), y - size / 3 + self.font_sizes[2] / 3];
-            self.text(paid_class, at, 2, format!("+{}", vm.n_paid - n_cards))
+    /// Renders one delivery: the consumer's box with its steps, and its messages to the queue and the database.
+    fn consumer(&self, vm: &PictureVm, consumer: &ConsumerVm) -> Html {
+        let ([near, far], start) = (self.consumers, start_of(consumer));
+        let ([left, top], [right, bottom]) =
+            (self.at(start, near), self.at(gap_time(consumer, consumer.steps.len()), far));
+        let (centre, size) = ([left.midpoint(right), top.midpoint(bottom)], [right - left, bottom - top]);
+        let is_first = consumer.index == 0;
+        let (name, gap) = if is_first { ("deliver", self.pick(10, 14)) } else { ("redeliver", self.pick(17, 30)) };
+        let lookup = consumer.lookup.map(|lookup| {
+            let label = match lookup {
+                Lookup::Missing => "no key",
+                Lookup::Found => "key found",
+                Lookup::FoundError => "error found",
+            };
+            self.labelled_arrow(start + DELIVERED - 5, [self.database - 3, far + 3], Tone::Grey, label)
+        });
+        let crash = consumer.crash_at.map(|step| {
+            let time = gap_time(consumer, step);
+            // The first consumer's crash is drawn with the crash points.
+            let mark = (!is_first).then(|| crash_mark(self.at(time, far), true));
+            html! { <>{ self.line("thick", [time, near], [time, far], Tone::Red) }{ for mark }</> }
         });
         html! {
-            <>
-                <g class={classes!("person", "ana", mood.class())} transform={format!("translate({} {y})", self.ana)}>
-                    <g transform={self.scale}>{ face(0, mood) }</g>
-                </g>
-                { for (0..i32::from(n_cards)).map(card).chain(rest) }
-                { if vm.n_paid == 0 { self.nothing_paid([left, y - size / 3 - size / 2]) } else { Html::default() } }
-                { self.text(paid_class, [left, y + size / 3 + self.font_sizes[2] * 5 / 6], 2, strings::paid(vm.n_paid)) }
-            </>
+            <g>
+                <g class="server">{ server_box_with_overshoot(centre, size, 2) }</g>
+                { lines("", self.at(start + DELIVERED + 1, self.middle()), 16, &strings::server(consumer.index).to_string()) }
+                <g>{ for vm.transaction.map(|first| self.transaction(consumer, first)) }</g>
+                { self.labelled_arrow(start + DELIVERED, [self.queue + gap, near - 3], Tone::Pen, name) }
+                <g>{ for lookup }</g>
+                <g>{ for consumer.steps.iter().map(|(step, status)| self.step(consumer, *step, *status)) }</g>
+                <g>{ for crash }</g>
+            </g>
         }
     }
 
-    /// Renders the empty slot of a lost payment.
-    fn nothing_paid(&self, [x, y]: [i32; 2]) -> Html {
-        let [x, y, size] = [x, y, self.card].map(|n| n.to_string());
-        html! { <rect class="free none" {x} {y} width={size.clone()} height={size} rx="3" /> }
+    /// Renders the border around the two steps of a transaction, given the index of the first.
+    fn transaction(&self, consumer: &ConsumerVm, first: usize) -> Html {
+        let [near, far] = self.consumers;
+        let [left, top] = self.at(gap_time(consumer, first) + 2, near + 4);
+        let [right, bottom] = self.at(gap_time(consumer, first + 2) - 2, far - 4);
+        let label_at = self.pick([left.midpoint(right), top + 9], [left.midpoint(right), top.midpoint(bottom)]);
+        html! {
+            <g class={Tone::Wash.class()}>
+                { rect([left, top], [right - left, bottom - top], Tone::Wash) }
+                { lines("toned", label_at, SMALL, "transaction") }
+            </g>
+        }
     }
 
-    /// Renders the legend of the step icons, which is shown when there is only one row.
-    fn legend(&self, plan: &Plan) -> Html {
-        let is_wide = self.width > 600;
-        let steps = plan.units().into_iter().flatten().enumerate();
-        let entry = |(at, step): (usize, Step)| {
-            let at = at as i32;
-            let size = self.card * 2;
-            let (position, text) = match is_wide {
-                true => ([170 + 280 * at, 330], [170 + 280 * at, 330 + size]),
-                false => ([72, 140 + 68 * at], [112, 146 + 68 * at]),
-            };
-            let class = if is_wide { "" } else { "start" };
-            let label = self.text(class, text, 2, strings::step_description(step));
-            html! { <g key={at}>{ icon(step, position, size, StepStatus::Done) }{ label }</g> }
+    /// Renders a step, and its effect on the queue or the database.
+    fn step(&self, consumer: &ConsumerVm, step: Step, status: StepStatus) -> Html {
+        let (name, time) = (strings::step_name(step), step_time(consumer, step).unwrap_or_default());
+        let (tone, label) = match status {
+            StepStatus::Done => (Tone::Pen, name.to_owned()),
+            StepStatus::Duplicate => (Tone::Red, name.to_owned()),
+            StepStatus::Failed => (Tone::Bad, format!("{name}\nfails")),
+            StepStatus::RolledBack => (Tone::Ghost, format!("{name}\nundone")),
+            StepStatus::NotDone => (Tone::Ghost, name.to_owned()),
         };
-        html! { <g class="meaning">{ for steps.map(entry) }</g> }
+        let is_done = matches!(status, StepStatus::Done | StepStatus::Duplicate);
+        let effect = match step {
+            Step::Pay if is_done => {
+                Some(self.write(time, if tone == Tone::Red { Tone::Bad } else { Tone::Wash }, "−£80"))
+            }
+            Step::Note => consumer.record.as_ref().map(|record| self.write(time, Tone::Wash, record)),
+            Step::Confirm if is_done => Some(self.ack(time, consumer)),
+            _ => None,
+        };
+        let at = self.at(time, self.middle() + self.pick(3, 0));
+        html! { <g>{ chip(at, [58, 29], tone, SMALL, &label) }<g>{ for effect }</g></g> }
     }
 
-    /// Renders a note in place of the crash point that a transaction eliminates.
-    fn no_crash_between(&self, plan: &Plan, n_rows: usize) -> Html {
-        let unit = plan.units().into_iter().find(|unit| unit.len() > 1);
-        let Some(unit) = unit.filter(|_| n_rows < 4) else { return Html::default() };
-        let sentence = format!("No crash can split “{}”.", strings::unit(&unit));
-        self.text("start soft", [self.servers[0] - self.server[0] / 2, self.middle(n_rows)], 2, sentence)
+    /// Renders a write to the database.
+    fn write(&self, time: i32, tone: Tone, record: &str) -> Html {
+        let line = straight(self.at(time, self.consumers[1] + 3), self.at(time, self.database - self.pick(13, 25)));
+        html! { <>{ arrow("", line, tone) }{ chip(self.at(time, self.database), [46, 22], tone, SMALL, record) }</> }
+    }
+
+    fn ack(&self, time: i32, consumer: &ConsumerVm) -> Html {
+        let (from, to) = (self.consumers[0] - 3, self.queue + 12);
+        if !consumer.is_ack_late {
+            return self.labelled_arrow(time, [from, to], Tone::Grey, "ack");
+        }
+        let bend = self.at(LATE_ACK, from - self.pick(6, 24));
+        arrow("dashed", [self.at(time, from), self.at(time, from - 14), bend, self.at(LATE_ACK, to)], Tone::Grey)
+    }
+
+    /// Renders the moment at which the message leaves the queue.
+    fn removal(&self, vm: &PictureVm) -> Html {
+        let Some((removal, time)) = vm.removal.zip(removal_time(vm)) else { return Html::default() };
+        let at = self.at(time, self.queue);
+        let Removal::Ack(index) = removal else {
+            return html! { <g>{ disc(at, 10, Tone::Bad) }{ glyph(icon::CROSS, at, Tone::Bad) }</g> };
+        };
+        let label = (time == LATE_ACK).then(|| {
+            let label_at = self.pick([at[0] - 12, at[1] - 20], [at[0] - 6, at[1] + 24]);
+            text("start haloed", label_at, SMALL, format!("{}’s late ack", strings::server(index)))
+        });
+        html! { <g>{ disc(at, 10, Tone::Wash) }{ glyph(icon::TICK, at, Tone::Pen) }<g>{ for label }</g></g> }
+    }
+
+    /// Renders the final states of the queue and of Ana's account.
+    fn result(&self, vm: &PictureVm) -> Html {
+        let (queue, queue_tone) = match vm.removal.filter(|_| vm.n_paid.is_some()) {
+            None => ("?", Tone::Ghost),
+            Some(Removal::Ack(_)) => ("message\ndeleted", Tone::Ink),
+            Some(Removal::DeadLetter) => ("dead-letter\nqueue", Tone::Glow),
+        };
+        let (tone, expression) = match vm.n_paid {
+            None => (Tone::Ghost, Expression::Calm),
+            Some(1) => (Tone::Pen, Expression::Good),
+            Some(_) => (Tone::Bad, Expression::Bad),
+        };
+        let account = vm.n_paid.map_or("?".to_owned(), |n| strings::charged(n).replacen(' ', "\n", 1));
+        let place = |across| self.pick([638, across], [across, 396]);
+        let size = self.pick([84, 40], [68, 34]);
+        let (ana_at, scale, name_at) = self.pick(([638, 126], ".6", [638, 168]), ([326, 384], ".5", [326, 421]));
+        html! {
+            <g>
+                { chip(place(self.queue), size, queue_tone, self.pick(13, SMALL), queue) }
+                { chip(place(self.database), size, tone, 13, &account) }
+                { avatar(0, ana_at, scale, expression) }
+                { text("", name_at, SMALL, "Ana") }
+            </g>
+        }
     }
 }

@@ -2,19 +2,22 @@
 
 use std::rc::Rc;
 
-use faultline_model::delivery_semantics::{DeliveryRun, ORDERS, Plan};
+use faultline_model::delivery_semantics::table as runs_of;
+use faultline_model::delivery_semantics::{DeliveryRun, ORDERS, Plan, Step};
 use faultline_model::maths::delivery::{deliveries, redelivery_probability, sample_deliveries, sample_redeliveries};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::{OnceConfig, TRANSACTIONS};
-use super::{fingerprint, report, strings};
+use super::view_model::{PictureVm, Reveal};
+use super::{fingerprint, report, strings, svg};
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
 use crate::ui::format::{fixed, percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
@@ -28,8 +31,6 @@ const N_MESSAGES: u32 = 50_000;
 pub struct OnceTabProps {
     pub session: Session<OnceConfig>,
     pub runs: Rc<Vec<DeliveryRun>>,
-    /// Called with the index of the row that the user selects.
-    pub on_select: Callback<usize>,
     pub layout: LabLayout,
 }
 
@@ -37,6 +38,7 @@ static TABS: TabSet<OnceTabProps> = TabSet {
     sections: &[
         section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, strings::EVENT_LOG, event_log_tab),
+        section(Tab::Theory, MAIN_IDEA, |props| main_idea_tab(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
         section(Tab::Theory, strings::REDELIVERY, |props| {
             redelivery_tab(&props.session, props.layout.is_open(Tab::Theory))
@@ -53,9 +55,25 @@ pub fn render_tabs(props: &OnceTabProps) -> Html {
     })
 }
 
-fn guarantees_tab(OnceTabProps { session, runs, .. }: &OnceTabProps) -> Html {
-    let all = strings::guarantees(runs)
-        .map(|(name, violations)| (name, violations.first().map(|run| strings::line(&session.config.plan, run))));
+/// Renders the run in which an idempotent consumer skips a duplicate.
+fn main_idea_tab(is_narrow: bool) -> Html {
+    let mut config = OnceConfig { row: 2, ..OnceConfig::default() };
+    config.plan.tied = Some([Step::Pay, Step::Note]);
+    main_idea(Chapter {
+        part: "",
+        title: strings::MAIN_IDEA,
+        paragraphs: strings::MAIN_IDEA_TEXT.map(str::to_owned).into(),
+        figure: svg::render(&PictureVm::new(&config, &runs_of(&config.plan), Reveal::Everything), is_narrow, None),
+        note: dynamic_text(strings::MAIN_IDEA_NOTE),
+    })
+}
+
+/// Renders the guarantees. They are about every crash point, also while the picture has no crash.
+fn guarantees_tab(props: &OnceTabProps) -> Html {
+    let plan = Plan { crashes: props.session.config.plan.crashes.max(1), ..props.session.config.plan };
+    let runs = runs_of(&plan);
+    let all = strings::guarantees(&runs)
+        .map(|(name, violations)| (name, violations.first().map(|run| strings::line(&plan, run))));
     panel("guarantees", strings::GUARANTEES, vec![guarantee_list(all)])
 }
 
@@ -64,9 +82,9 @@ fn event_log_tab(props: &OnceTabProps) -> Html {
     let (plan, runs) = (&props.session.config.plan, &props.runs);
     let selected = props.session.config.selected_run(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
-        let on_select = props.on_select.clone();
-        let onclick = Callback::from(move |_: MouseEvent| on_select.emit(at));
-        let is_selected = selected.is_some_and(|selected| std::ptr::eq(selected, run)).to_string();
+        let session = props.session.clone();
+        let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.select(at as u8)));
+        let is_selected = std::ptr::eq(selected, run).to_string();
         html! {
             <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::line(plan, run) }</button></li>
         }
@@ -74,7 +92,7 @@ fn event_log_tab(props: &OnceTabProps) -> Html {
     let line = |(at, (when, sentence)): (usize, (String, String))| {
         html! { <li key={at}><span class="when">{ dynamic_text(when) }</span><span>{ dynamic_text(sentence) }</span></li> }
     };
-    let lines = selected.map(|run| strings::run_lines(plan, run)).unwrap_or_default();
+    let lines = strings::run_lines(plan, selected);
     panel(
         "happened",
         strings::EVENT_LOG,
@@ -136,7 +154,7 @@ fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
 }
 
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
-    let keys = ["number", "error", "wait", "work", "keep", "tries"];
+    let keys = ["number", "error", "wait", "work", "keep", "tries", "row"];
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
     panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys), tools])
 }

@@ -1,4 +1,4 @@
-//! Page component of the delivery semantics lab: the table of crash points, with the story and step controls beside it
+//! Page component of the delivery semantics lab: the picture, with the story and step controls beside it
 //! and the tabs below.
 
 use faultline_model::delivery_semantics::table;
@@ -7,15 +7,15 @@ use yew::prelude::*;
 use super::caption::caption;
 use super::controls::steps;
 use super::settings::OnceConfig;
-use super::svg::render;
 use super::tabs::{self, OnceTabProps};
-use super::{fingerprint, strings};
+use super::view_model::{PictureVm, Reveal};
+use super::{fingerprint, strings, svg};
+use crate::lab_kit::crash_drag::use_crash_drag;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::Tab;
+use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
-use crate::viz::primitives::RowSelection;
 
 lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }
 
@@ -26,29 +26,25 @@ pub fn OnceLab() -> Html {
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let config = &session.config;
     let runs = use_memo(config.plan, table);
-    // Animate the rows when they change, but not on the first render.
-    let initial_plan = use_state(|| config.plan);
-    let on_select = {
-        let (session, open) = (session.clone(), layout.open_tab.clone());
-        Callback::from(move |row: usize| {
-            session.update_view_state(move |config| config.row = row as u8);
-            open.set(Some(Tab::Run));
+    let (reveal, caption) = match layout.is_asking() {
+        true if layout.mode.has_view("any-point") => (Reveal::PlanOnly, strings::ASKING.to_owned()),
+        true => (Reveal::UpToCrash, strings::ASKING.to_owned()),
+        false => (Reveal::Everything, caption(&config.plan, &runs, config.selected_run(&runs))),
+    };
+    let (vm, is_narrow) = (PictureVm::new(config, &runs, reveal), layout.viewport.is_narrow);
+    let is_locked = embed::locks("row") || config.plan.crashes == 0 && embed::locks("crashes");
+    let on_move = (reveal == Reveal::Everything && !is_locked).then(|| {
+        let (session, rows): (_, Vec<u8>) = (session.clone(), vm.points.iter().map(|point| point.row).collect());
+        Callback::from(move |(index, is_gesture): (usize, bool)| {
+            let row = rows[index];
+            session.change(is_gesture, move |config| config.select(row));
         })
-    };
-    let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
-    let rows = RowSelection { selected, on_select: on_select.clone() };
-    let props = OnceTabProps { session: session.clone(), runs: runs.clone(), on_select, layout: layout.clone() };
-    let is_asking = layout.is_asking();
-    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(&config.plan, &runs) };
-    let stage = html! {
-        <>
-            <div key={format!("{:?}", config.plan.order)}
-                class={classes!("squared", (*initial_plan != config.plan).then_some("changed"))}>
-                { render(&config.plan, &runs, layout.viewport.is_narrow, (!is_asking).then_some(&rows), is_asking) }
-            </div>
-            <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
-        </>
-    };
+    });
+    let on_point = on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false)));
+    let picture = svg::render(&vm, is_narrow, on_point.as_ref());
+    let picture = use_crash_drag(picture, &svg::crash_points(&vm, is_narrow), on_move);
+    let props = OnceTabProps { session: session.clone(), runs: runs.clone(), layout: layout.clone() };
+    let stage = html! { <>{ picture }<p class="stage-caption" role="status">{ with_terms(&caption) }</p></> };
     let controls = steps(&session);
     let page = PageSlots {
         class: "once simulated",

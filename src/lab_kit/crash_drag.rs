@@ -1,0 +1,50 @@
+//! Pointer and keyboard input for a picture with [`CrashPoints`].
+
+use yew::prelude::*;
+
+use super::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
+use crate::viz::crash_points::CrashPoints;
+use crate::viz::sketch;
+
+/// The attribute of the parts at which a drag of the crash can begin.
+const HANDLE: &str = "data-handle";
+
+/// Wraps a picture whose crash can be dragged. `on_move` receives the index of the new point, and whether the move
+/// continues a drag and so belongs to its undo step. Without it, the crash is fixed.
+#[hook]
+pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callback<(usize, bool)>>) -> Html {
+    let surface = use_drag_surface();
+    // During a drag, whether it has moved the crash yet.
+    let drag = use_mut_ref(|| None::<bool>);
+    let (chosen, axis) = (points.chosen.unwrap_or_default(), usize::from(points.is_upright));
+    let stops: Vec<i32> = points.points.iter().map(|point| point.at[axis]).collect();
+    let (last, on_move) = (stops.len() - 1, on_move.unwrap_or_default());
+    let on_pointer = {
+        let on_move = on_move.clone();
+        Callback::from(move |Pointer { phase, at, event }| {
+            let has_moved = match phase {
+                Phase::Down => index_in(&event, HANDLE).map(|_| false),
+                Phase::Move => *drag.borrow(),
+                Phase::Up | Phase::Cancel => None,
+            };
+            let to = (0..=last).min_by_key(|index| stops[*index].abs_diff(at[axis])).unwrap_or(chosen);
+            drag.replace(has_moved.map(|has_moved| has_moved || to != chosen));
+            if let Some(has_moved) = has_moved.filter(|_| to != chosen) {
+                on_move.emit((to, has_moved));
+            }
+        })
+    };
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let to = match event.key().as_str() {
+            "Home" => Some(0),
+            "End" => Some(last),
+            _ => sketch::arrow_step(&event).map(|by| chosen.saturating_add_signed(by as isize).min(last)),
+        };
+        let Some(to) = index_in(&event, HANDLE).and(to) else { return };
+        event.prevent_default();
+        if to != chosen {
+            on_move.emit((to, false));
+        }
+    });
+    surface.view(picture, sketch::size(points.is_upright), on_pointer, onkeydown)
+}

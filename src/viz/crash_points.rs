@@ -1,0 +1,116 @@
+//! The crash points of a picture: a crash to drag between them, and the verdict of each.
+//!
+//! A lab that draws them imports `static/css/crash_points.css`, and gets their input from `lab_kit::crash_drag`.
+
+use yew::prelude::*;
+
+use super::primitives::text;
+use super::sketch::{
+    Handle, SMALL, Tone, arrow, chip, disc, draggable, glyph, grips, lines, pressable, rounded_rect, straight, stroke,
+};
+use crate::ui::icon;
+
+/// A point at which a server can crash.
+pub struct CrashPoint {
+    pub at: [i32; 2],
+    /// Whether a crash here prevents any step. The point after the last step stands for no crash.
+    pub is_crash: bool,
+    /// The verdict, in one or two short lines.
+    pub label: String,
+    pub tone: Tone,
+    /// The point and its verdict in full, for screen readers.
+    pub name: String,
+}
+
+/// All crash points in order of time, which runs to the right or, if `is_upright`, downwards.
+pub struct CrashPoints {
+    pub points: Vec<CrashPoint>,
+    /// The index of the point whose run is drawn, unless a question hides it.
+    pub chosen: Option<usize>,
+    pub is_upright: bool,
+}
+
+impl CrashPoints {
+    /// Renders the dotted line from the crash to its verdict. It belongs behind the rest of the picture.
+    pub fn pointer(&self) -> Html {
+        let line = |point: &CrashPoint| {
+            let ([x0, y0], [x1, y1]) = (point.at, self.verdict_position(point));
+            stroke("thin dotted", format!("M{x0} {y0}L{x1} {y1}"), Tone::Ink)
+        };
+        html! { <g>{ for self.chosen.map(|at| line(&self.points[at])) }</g> }
+    }
+
+    /// Renders the points, their verdicts and the crash. With `on_choose`, they are the control of `setting`.
+    pub fn render(&self, setting: &'static str, on_choose: Option<&Callback<usize>>) -> Html {
+        let crash = |at: usize| match (on_choose, &self.points[at]) {
+            (Some(_), _) => self.handle(at),
+            (None, point) => crash_mark(point.at, point.is_crash),
+        };
+        html! {
+            <g data-setting={on_choose.map(|_| setting)}>
+                { self.headings() }
+                <g>{ for (0..self.points.len()).map(|at| self.point(at, on_choose)) }</g>
+                <g>{ for self.chosen.map(crash) }</g>
+            </g>
+        }
+    }
+
+    fn verdict_position(&self, &CrashPoint { at: [x, y], .. }: &CrashPoint) -> [i32; 2] {
+        if self.is_upright { [326, y] } else { [x, 295] }
+    }
+
+    fn headings(&self) -> Html {
+        if self.is_upright {
+            return lines("soft", [326, 14], SMALL, "If it fails\nhere:");
+        }
+        html! {
+            <>
+                { lines("soft", [38, 295], SMALL, "If it\nfails here:") }
+                { text("end soft", [622, 307], SMALL, "time") }
+                { arrow("", straight([628, 303], [678, 303]), Tone::Plain) }
+            </>
+        }
+    }
+
+    fn point(&self, index: usize, on_choose: Option<&Callback<usize>>) -> Html {
+        let (point, is_chosen) = (&self.points[index], self.chosen == Some(index));
+        let ([x, y], dot) = (self.verdict_position(point), disc(point.at, 4, Tone::Plain));
+        let outline = is_chosen.then(|| rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
+        let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], point.tone, SMALL, &point.label) }</> };
+        let Some(on_choose) = on_choose else { return html! { <g>{ dot }{ verdict }</g> } };
+        let [cx, cy] = point.at.map(|n| n.to_string());
+        html! {
+            <g>
+                { dot }
+                <circle class="touch-target crash-dot" data-handle="0" {cx} {cy} r="12" />
+                { surface_button(point.name.clone(), is_chosen, on_choose.reform(move |()| index), verdict) }
+            </g>
+        }
+    }
+
+    fn handle(&self, index: usize) -> Html {
+        let CrashPoint { at, is_crash, ref name, .. } = self.points[index];
+        let handle = Handle {
+            index: 0,
+            label: "Crash point".to_owned(),
+            range: 1..=self.points.len() as i32,
+            value: index as i32 + 1,
+            value_text: name.clone(),
+            at,
+        };
+        let degrees = if self.is_upright { 90 } else { 0 };
+        draggable(handle, html! { <>{ crash_mark(at, is_crash) }{ grips(at, 15, degrees) }</> })
+    }
+}
+
+/// Renders a crash. One that prevents no step is not red.
+pub fn crash_mark(at: [i32; 2], is_crash: bool) -> Html {
+    let tone = if is_crash { Tone::Red } else { Tone::Ink };
+    html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
+}
+
+/// Renders a toggle button on a drag surface. The surface would capture its pointer, and with it the click.
+pub fn surface_button(name: String, is_pressed: bool, on_press: Callback<()>, content: Html) -> Html {
+    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+    html! { <g {onpointerdown}>{ pressable(name, Some(is_pressed), on_press, content) }</g> }
+}

@@ -49,6 +49,7 @@ pub mod share;
 pub(crate) mod sim;
 mod step_text;
 mod story;
+pub mod switch_field;
 pub mod tabs;
 pub mod theory;
 pub mod timeline_page;

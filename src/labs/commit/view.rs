@@ -10,9 +10,9 @@ use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
 use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::crash_drag::use_crash_drag;
-use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::switch_field::switch_field;
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_emphasis;
@@ -67,8 +67,7 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
 fn controls(session: &CommitSession) -> Html {
     let labelled = |label: &'static str, name: fn(bool) -> &'static str, value: bool, on_choose: Callback<bool>| {
         let on_choose = on_choose.reform(|index: usize| index == 1);
-        let switch = switch(label, &[name(false), name(true)], Some(value.into()), Some(on_choose));
-        html! { <div class="commit-switch"><span aria-hidden="true">{ label }</span>{ switch }</div> }
+        switch_field(label, &[name(false), name(true)], Some(value.into()), on_choose)
     };
     let (config, for_vote, for_view) = (&session.config, session.clone(), session.clone());
     let on_vote = Callback::from(move |is_no| for_vote.change(false, move |config| config.plan.has_refusal = is_no));

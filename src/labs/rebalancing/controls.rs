@@ -9,9 +9,9 @@ use yew::prelude::*;
 use super::photos;
 use super::settings::{KINDS, KeySet, N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::lab_kit::controls::{field, session_tools, wrapper_classes};
-use crate::lab_kit::editor_controls::switch;
+use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
+use crate::lab_kit::switch_field::setting_switch;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{choice_name, parse_integer};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -22,42 +22,22 @@ type RebalancingSession = Session<RebalancingConfig>;
 /// Renders the controls for the photos: the scheme, the change and the number of virtual nodes.
 pub fn photo_controls(session: &RebalancingSession) -> Html {
     let config = &session.config;
-    let schemes =
-        photos::SCHEMES.map(|kind| (strings::scheme_short(kind).to_owned(), choice_name(kind, KINDS).to_owned()));
+    let schemes = photos::SCHEMES.map(|kind| (choice_name(kind, KINDS), strings::scheme_short(kind)));
     // A similar run would give a prediction's answer away. A lecturer's own question can be adjusted.
     let is_frozen = session.mode().is_asking() && session.mode().own_prompt().is_none();
     let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
     let changes = [&[][..], &[photos::JOIN], &[Change::Remove(leaving)]].map(write_changes);
-    let changes = strings::photo_changes(leaving).into_iter().zip(changes).collect();
+    let names = strings::photo_changes(leaving);
+    let changes: Vec<(&str, &str)> =
+        changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
     html! {
-        <div class="photo-controls">
+        <div class="photo-controls inline-switches">
             <fieldset class="fields" disabled={is_frozen}>
-                { option_switch(session, ["scheme", strings::SCHEME], schemes.to_vec(), choice_name(config.kind, KINDS)) }
-                <div class="deeds">{ option_switch(session, ["do", strings::SERVERS], changes, &write_changes(&config.changes)) }</div>
+                { setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)) }
+                <div class="deeds">{ setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes)) }</div>
                 <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset>
             </fieldset>
             <div class="tools">{ session_tools(session, strings::RESET) }</div>
-        </div>
-    }
-}
-
-/// Renders a row of buttons for the setting `key`. Each option is a name and a value in its URL form.
-fn option_switch(
-    session: &RebalancingSession,
-    [key, label]: [&'static str; 2],
-    options: Vec<(String, String)>,
-    current: &str,
-) -> Html {
-    let (names, values): (Vec<String>, Vec<String>) = options.into_iter().unzip();
-    let (names, current) =
-        (names.iter().map(String::as_str).collect::<Vec<_>>(), values.iter().position(|it| it == current));
-    let class = wrapper_classes(session, key);
-    let session = session.clone();
-    let on_choose =
-        Callback::from(move |nth: usize| session.set(key, InputValue { text: values[nth].clone(), is_gesture: false }));
-    html! {
-        <div {class} data-setting={key} data-key={key}>
-            <div class="switch-field"><span aria-hidden="true">{ label }</span>{ switch(label, &names, current, Some(on_choose)) }</div>
         </div>
     }
 }

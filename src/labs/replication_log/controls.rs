@@ -5,11 +5,10 @@ use yew::prelude::*;
 use super::scripts::{EXAMPLES, Example};
 use super::settings::{LOG_FORMATS, LogConfig, VERSIONS};
 use super::strings;
-use crate::lab_kit::controls::{basic_fields, wrapper_classes};
-use crate::lab_kit::editor_controls::switch;
+use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::session::Session;
-use crate::platform::query_values::Choices;
-use crate::ui::text_field::InputValue;
+use crate::lab_kit::switch_field::setting_switch;
+use crate::platform::query_values::{Choices, choice_name};
 use crate::ui::widgets::select;
 
 /// Renders the controls. They are disabled during a question, because another setting would reveal its outcome.
@@ -28,26 +27,13 @@ pub fn controls(session: &Session<LogConfig>) -> Html {
 /// Renders a setting as a row of buttons.
 fn choice<T: Copy + PartialEq>(
     session: &Session<LogConfig>,
-    [key, label]: [&'static str; 2],
+    key_and_label: [&'static str; 2],
     choices: Choices<T>,
     current: T,
     name: fn(T) -> &'static str,
 ) -> Html {
-    let names: Vec<&str> = choices.iter().map(|(_, value)| name(*value)).collect();
-    let on_choose = {
-        let session = session.clone();
-        Callback::from(move |nth: usize| {
-            session.set(key, InputValue { text: choices[nth].0.into(), is_gesture: false })
-        })
-    };
-    html! {
-        <div class={wrapper_classes(session, key)} data-setting={key}>
-            <div class={"log-choice"}>
-                <span aria-hidden="true">{ label }</span>
-                { switch(label, &names, choices.iter().position(|(_, value)| *value == current), Some(on_choose)) }
-            </div>
-        </div>
-    }
+    let options: Vec<(&str, &str)> = choices.iter().map(|(word, value)| (*word, name(*value))).collect();
+    setting_switch(session, key_and_label, &options, choice_name(current, choices))
 }
 
 /// Renders the list of example scripts.

@@ -12,9 +12,9 @@ use super::tabs::{self, SavedTabProps};
 use super::view_model::Snapshot;
 use super::{cuts, fingerprint, strings};
 use crate::lab_kit::controls::basic_fields;
-use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::switch_field::switch_field;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::{dynamic_text, select};
@@ -78,12 +78,7 @@ fn moment_switch(session: &Session<SavedConfig>) -> Html {
             session.change(false, move |config| config.set_moment(MOMENTS[nth].1));
         }
     });
-    html! {
-        <div class="moments" data-setting="moment">
-            <span aria-hidden="true">{ strings::MOMENT_LABEL }</span>
-            { switch(strings::MOMENT_LABEL, &names, current, Some(on_choose)) }
-        </div>
-    }
+    html! { <div data-setting="moment">{ switch_field(strings::MOMENT_LABEL, &names, current, on_choose) }</div> }
 }
 
 /// Renders the button that shows the next disk state that this power cut can leave.

@@ -9,6 +9,7 @@ use super::panels::{sorted_verdicts, verdict_lines};
 use super::strings;
 use crate::ui::table::{Row, table, text};
 use crate::ui::widgets::{hint, panel};
+use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::verdicts::verdicts_with;
 
@@ -45,7 +46,7 @@ fn result_cell(stats: &ClientStats, operation: &Operation, first: &ClientStats) 
 pub fn conflicts_panel(systems: &[NamedStats]) -> Html {
     let render_system = |(name, stats): &NamedStats| {
         let sentences = stats.conflicts.iter().map(|conflict| strings::conflict(conflict, stats.operations()));
-        let mut sentences: Vec<String> = sentences.collect();
+        let mut sentences: Vec<String> = sentences.map(|text| Names::LETTERS.replace_ids(&text)).collect();
         if sentences.is_empty() {
             sentences.push(strings::NO_CONFLICT.to_owned());
         }

@@ -153,7 +153,13 @@ mod tests {
             let config: BalancingConfig = scene::parse(&step.scene.query);
             BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
         });
-        expect![[""]].assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
+        expect![[r#"
+            Draws server 10 at random. It does not look at the queues.
+            It is the turn of server 6. It does not look at the queues.
+            Draws servers 2 and 4: 4 shows fewer requests. Its load data is up to date.
+            Draws servers 2 and 4: 4 shows fewer requests. Its load data is up to date.
+            Compares all: none shows fewer than server 4. Its data is 709 ms old. Sent to server 4 since: 88.
+            Draws servers 2 and 4: 2 shows fewer requests. Its data is 709 ms old. Sent to server 2 since: 15."#]].assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 
     #[test]

@@ -16,7 +16,7 @@ use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, strai
 
 /// Highest mean response time that Ana is happy with.
 const ACCEPTABLE_MEAN: Tick = Tick(600_000);
-const LOAD_SIZE: [i32; 2] = [38, 19];
+const LOAD_SIZE: [i32; 2] = [38, 18];
 
 /// Inputs of the picture.
 pub struct Scene<'a> {
@@ -43,7 +43,7 @@ struct Geometry {
 
 const WIDE: Geometry =
     Geometry { balancer: [124, 6, 262, 300], port: [124, 172], reason: [276, 19], legend: [124, 315] };
-const NARROW: Geometry = Geometry { balancer: [16, 98, 114, 408], port: [16, 272], reason: [16, 72], legend: [6, 424] };
+const NARROW: Geometry = Geometry { balancer: [16, 92, 120, 331], port: [16, 230], reason: [16, 68], legend: [6, 346] };
 
 /// Renders the picture.
 pub fn render(scene: &Scene) -> Html {
@@ -67,7 +67,9 @@ pub fn render(scene: &Scene) -> Html {
             { ana(scene) }
         </g>
     };
-    sketch::picture(sketch::size(is_narrow), description(scene, &balancer, &queues), false, content)
+    // On a phone it is lower than other pictures, because the player needs room too.
+    let (width, height) = queues.layout.size;
+    sketch::picture([width as i32, height as i32], description(scene, &balancer, &queues), false, content)
 }
 
 fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
@@ -157,8 +159,8 @@ fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
         html! { <g key={nth}>{ text("", [right - 13, *y as i32 + 5], 14, (nth + 1).to_string()) }</g> }
     };
     let (class, heading) = match () {
-        () if setup.is_failing => ("end red", "1 returns errors".to_owned()),
-        () if setup.slowness > 1 => ("end red", format!("1 is {}× slower", setup.slowness)),
+        () if setup.is_failing => ("end red", "server 1: errors".to_owned()),
+        () if setup.slowness > 1 => ("end red", format!("server 1: {}× slower", setup.slowness)),
         () => ("end soft", "servers".to_owned()),
     };
     html! {

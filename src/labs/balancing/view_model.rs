@@ -159,7 +159,8 @@ mod tests {
             Draws servers 2 and 4: 4 shows fewer requests. Its load data is up to date.
             Draws servers 2 and 4: 4 shows fewer requests. Its load data is up to date.
             Compares all: none shows fewer than server 4. Its data is 709 ms old. Sent to server 4 since: 88.
-            Draws servers 2 and 4: 2 shows fewer requests. Its data is 709 ms old. Sent to server 2 since: 15."#]].assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
+            Draws servers 2 and 4: 2 shows fewer requests. Its data is 709 ms old. Sent to server 2 since: 15."#]]
+        .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 
     #[test]

@@ -56,11 +56,11 @@ const WIDE_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
     ..WIDE
 };
 const NARROW_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
-    size: (358.0, 430.0),
-    left: 132.0,
+    size: (358.0, 350.0),
+    left: 136.0,
     right: 282.0,
-    top: 138.0,
-    bottom: 406.0,
+    top: 130.0,
+    bottom: 330.0,
     servers: (286.0, 338.0),
     cell: 15.0,
     ..NARROW

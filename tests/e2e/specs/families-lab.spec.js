@@ -59,6 +59,7 @@ test("in a live run, a partition applies from the playhead on, and the link repl
   await expect(lab.picture).toContainText("stale leader");
   const description = await lab.picture.getAttribute("aria-label");
   await page.goto(await lab.share.link());
+  await lab.waitUntilLoaded();
   await expect(lab.picture).toHaveAttribute("aria-label", description);
   await expect(lab.fingerprintWarning).toBeHidden();
 });

@@ -22,6 +22,14 @@ pub struct CrashPoint {
     pub name: String,
 }
 
+impl CrashPoint {
+    /// Returns a name that includes the visible label, so that voice control finds the button (WCAG 2.5.3).
+    fn button_name(&self) -> String {
+        let label = self.label.replace('\n', " ");
+        if self.name.contains(&label) { self.name.clone() } else { format!("{} ({label})", self.name) }
+    }
+}
+
 /// All crash points in order of time, which runs to the right or, if `is_upright`, downwards.
 pub struct CrashPoints {
     pub points: Vec<CrashPoint>,
@@ -76,14 +84,16 @@ impl CrashPoints {
         let (point, is_chosen) = (&self.points[index], self.chosen == Some(index));
         let ([x, y], dot) = (self.verdict_position(point), disc(point.at, 4, Tone::Plain));
         let outline = is_chosen.then(|| rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
-        let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], point.tone, SMALL, &point.label) }</> };
+        // The space keeps the words of two lines apart for assistive technology.
+        let label = point.label.replace('\n', " \n");
+        let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], point.tone, SMALL, &label) }</> };
         let Some(on_choose) = on_choose else { return html! { <g>{ dot }{ verdict }</g> } };
         let [cx, cy] = point.at.map(|n| n.to_string());
         html! {
             <g>
                 { dot }
                 <circle class="touch-target crash-dot" data-handle="0" {cx} {cy} r="12" />
-                { surface_button(point.name.clone(), is_chosen, on_choose.reform(move |()| index), verdict) }
+                { surface_button(point.button_name(), Some(is_chosen), on_choose.reform(move |()| index), verdict) }
             </g>
         }
     }
@@ -109,8 +119,8 @@ pub fn crash_mark(at: [i32; 2], is_crash: bool) -> Html {
     html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
 }
 
-/// Renders a toggle button on a drag surface. The surface would capture its pointer, and with it the click.
-pub fn surface_button(name: String, is_pressed: bool, on_press: Callback<()>, content: Html) -> Html {
+/// Renders a button on a drag surface. The surface would capture its pointer, and with it the click.
+pub fn surface_button(name: String, is_pressed: Option<bool>, on_press: Callback<()>, content: Html) -> Html {
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    html! { <g {onpointerdown}>{ pressable(name, Some(is_pressed), on_press, content) }</g> }
+    html! { <g {onpointerdown}>{ pressable(name, is_pressed, on_press, content) }</g> }
 }

@@ -274,7 +274,7 @@ impl Diagram<'_> {
         let label = html! {
             <><circle class="touch-target" cx={x.to_string()} cy={y.to_string()} r="16" />{ pill([x, y], Tone::Ink, name) }</>
         };
-        let vote = surface_button(strings::REFUSE.to_owned(), !is_yes, on_press.clone(), label);
+        let vote = surface_button(strings::vote_button(name), None, on_press.clone(), label);
         html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
     }
 

@@ -47,8 +47,10 @@ pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
 pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
 pub const AGREEMENT: &str = "Agreement: no bank contradicts the decision in the coordinator’s log";
 
-/// The accessible name of bank B's vote in the picture.
-pub const REFUSE: &str = "Bank B votes no";
+/// Returns the accessible name of bank B's vote in the picture.
+pub fn vote_button(vote: &str) -> String {
+    format!("Change bank B’s vote from {vote}")
+}
 
 /// Says what follows the coordinator's crash.
 pub fn recovery(recovery: Recovery) -> &'static str {

@@ -27,7 +27,7 @@ test("the story drives the picture, and its crash and steps work by keyboard", a
   await lab.tabs.showAll();
   await chargedTwice.press("Enter");
   await expect(lab.region("Event log")).toContainText("A crashes before “store key”.");
-  await expect(lab.region("Event log")).toContainText("B charges Ana 80.");
+  await expect(lab.region("Event log")).toContainText("B charges Ana £80.");
   await expect(lab.verdicts.violated("At-most-once")).toHaveCount(1);
   await lab.slider("Crash point").press("ArrowRight");
   await lab.expectParameter("row", "3");

@@ -62,19 +62,20 @@ impl Picture<'_> {
     /// Renders a block in memory, its way down, and the block on the disk.
     fn column(&self, column: &Column) -> Html {
         let (block, flush) = (column.block, self.snapshot.flush(column.block));
-        let below = html! { <>{ for flush.map(|flush| self.fall(column, flush)) }{ self.stored(column) }</> };
-        let below = match (&self.on_toggle, flush) {
+        let fall = html! { <>{ for flush.map(|flush| self.fall(column, flush)) }</> };
+        let fall = match (&self.on_toggle, flush) {
             (Some(on_toggle), Some(flush @ (Flush::Arrived | Flush::Pending))) => {
-                let label = strings::block_arrived(self.snapshot, block);
-                // A press between the tag and the block counts too.
-                let (top, left) = (column.tag_y, column.x - column.width / 2);
-                let reach = format!("M{left} {top}h{}V{}H{left}Z", column.width, self.geometry.stored_y());
-                let content = html! { <><path class="reach" d={reach} />{ below }</> };
-                pressable(label, Some(flush == Flush::Arrived), on_toggle.reform(move |()| block), content)
+                let label =
+                    format!("{}: {}", strings::block(self.snapshot, block), strings::flush(flush, self.moment()));
+                // A press anywhere from the tag to the foot of the block counts.
+                let (left, bottom) = (column.x - column.width / 2, self.geometry.stored_y() + BLOCK_HEIGHT / 2);
+                let reach = format!("M{left} {}h{}V{bottom}H{left}Z", column.tag_y, column.width);
+                let content = html! { <><path class="reach" d={reach} />{ fall }</> };
+                pressable(label, None, on_toggle.reform(move |()| block), content)
             }
-            _ => below,
+            _ => fall,
         };
-        html! { <>{ self.cached(column) }{ below }</> }
+        html! { <>{ self.cached(column) }{ self.stored(column) }{ fall }</> }
     }
 
     /// Renders a block in the page cache. The pages are there from the start, and the log once it is written.
@@ -93,13 +94,13 @@ impl Picture<'_> {
         let [top, bottom] = [self.geometry.cached_y() + 21, self.geometry.stored_y() - 21];
         let whole_way = |class| arrow(class, straight([x, top], [x, bottom]), Tone::Pen);
         let half_way = stroke("thin dashed", format!("M{x} {top}V{tag_y}"), Tone::Plain);
-        let (line, tone, word) = match flush {
-            _ if self.is_asking => (half_way, Tone::Plain, "?"),
-            Flush::Synced => (whole_way("thick"), Tone::Wash, "fsynced"),
-            Flush::Arrived => (whole_way("thin dashed"), Tone::Lit, "arrived"),
-            Flush::Pending if self.moment() == Moment::Before => (half_way, Tone::Lit, "not yet"),
-            Flush::Pending => (half_way, Tone::Lit, "too late"),
+        let (line, tone) = match flush {
+            _ if self.is_asking => (half_way, Tone::Plain),
+            Flush::Synced => (whole_way("thick"), Tone::Wash),
+            Flush::Arrived => (whole_way("thin dashed"), Tone::Lit),
+            Flush::Pending => (half_way, Tone::Lit),
         };
+        let word = if self.is_asking { "?" } else { strings::flush(flush, self.moment()) };
         html! {
             <g class={tone.class()}>
                 { line }

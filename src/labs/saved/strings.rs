@@ -8,7 +8,7 @@ use faultline_model::storage::power_cut::{
 
 use super::payment::{self, TOTAL};
 use super::settings::{Moment, SavedConfig};
-use super::view_model::{Snapshot, tally};
+use super::view_model::{Flush, Snapshot, tally};
 use crate::ui::format::{self, fixed, format_thousands};
 
 pub const VISUALISATION: &str = "Memory and disk at a power cut";
@@ -115,15 +115,23 @@ pub fn next_outcome(index: usize, n_outcomes: usize) -> String {
     }
 }
 
-/// Returns the accessible name of a block's tag.
-pub fn block_arrived(snapshot: &Snapshot, block: Block) -> String {
-    let owner = block.page().map(|page| payment::accounts(snapshot.plan.n_pages, page)[0].owner);
-    let name = match owner {
+/// Names a block's latest write.
+pub fn block(snapshot: &Snapshot, block: Block) -> String {
+    match block.page().map(|page| payment::accounts(snapshot.plan.n_pages, page)[0].owner) {
         Some(owner) => format!("{owner}’s {}", if block.is_log() { "log record" } else { "page" }),
         None if block.cached_after(snapshot.done()) == Some(true) => "The commit record".to_owned(),
         None => "The clearing of the log".to_owned(),
-    };
-    format!("{name} reached the disk")
+    }
+}
+
+/// Returns the text of a block's tag.
+pub fn flush(flush: Flush, moment: Moment) -> &'static str {
+    match flush {
+        Flush::Synced => "fsynced",
+        Flush::Arrived => "arrived",
+        Flush::Pending if moment == Moment::Before => "not yet",
+        Flush::Pending => "too late",
+    }
 }
 
 /// Says what recovery finds and does.

@@ -23,7 +23,7 @@ test("the story is followed by hand, in the picture and with its controls", asyn
   await expect(stage).not.toContainText(/can tear|arrived|too late|= \d/);
   await story.follow("70, 100 or 130");
   await expect(stage).toContainText("50 + 20 = 70");
-  await stage.getByRole("button", { name: "Ben’s page reached the disk" }).click();
+  await stage.getByRole("button", { name: "Ben’s page: too late" }).click();
   await expect(stage).toContainText("50 + 50 = 100");
   await expect(story.currentStep).toHaveText("3");
 
@@ -50,7 +50,7 @@ test("the picture works by keyboard, and the tabs follow it", async ({ page }) =
   await lab.expectParameter("order", "log-saved-pages-forcelog-forcepages-clear");
   await expect(fsync).toBeFocused();
   await lab.stage.getByRole("slider", { name: "Power cut" }).press("ArrowRight");
-  await lab.stage.getByRole("button", { name: "Ben’s page reached the disk" }).press("Enter");
+  await lab.stage.getByRole("button", { name: "Ben’s page: too late" }).press("Enter");
   await lab.expectParameter("row", "2");
   await lab.expectParameter("arrived", "page2");
   await expect(lab.stage).toContainText("80 + 50 = 130");

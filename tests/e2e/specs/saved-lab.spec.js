@@ -68,3 +68,12 @@ test("the picture works by keyboard, and the tabs follow it", async ({ page }) =
     await expect(lab.button("Move down: write the pages")).toBeFocused();
   });
 });
+
+test("an embed can lock the power cut", async ({ page }) => {
+  const lab = await openLab(page, "saved", "embed=1&lock=row&row=2");
+  const cut = lab.stage.getByRole("slider", { name: "Power cut" });
+  await cut.press("ArrowRight");
+  await lab.tabs.open("This run");
+  await lab.embed.expectLocked("Position of the power cut");
+  await expect(cut).toHaveAttribute("aria-valuenow", "3");
+});

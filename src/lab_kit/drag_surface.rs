@@ -12,6 +12,9 @@ use crate::platform::browser;
 /// Marks the parts that a finger drags, instead of scrolling the page.
 const DRAGGABLE: &str = ".draggable";
 
+/// Marks the buttons that handle their own clicks.
+const BUTTON: &str = ".takes-click";
+
 /// The stage of a press or a drag.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
@@ -89,7 +92,8 @@ impl DragSurface {
             Callback::from(move |event: PointerEvent| {
                 let Some(wrapper) = node.cast::<Element>().filter(|_| event.is_primary()) else { return };
                 match phase {
-                    Phase::Down if event.button() != 0 => return,
+                    // Capturing the pointer would take the click away from a button.
+                    Phase::Down if event.button() != 0 || closest(&event, BUTTON).is_some() => return,
                     Phase::Down => drop(wrapper.set_pointer_capture(event.pointer_id())),
                     Phase::Move if !wrapper.has_pointer_capture(event.pointer_id()) => return,
                     _ => {}

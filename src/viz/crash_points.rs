@@ -93,7 +93,7 @@ impl CrashPoints {
             <g>
                 { dot }
                 <circle class="touch-target crash-dot" data-handle="0" {cx} {cy} r="12" />
-                { surface_button(point.button_name(), Some(is_chosen), on_choose.reform(move |()| index), verdict) }
+                { pressable(point.button_name(), Some(is_chosen), on_choose.reform(move |()| index), verdict) }
             </g>
         }
     }
@@ -117,10 +117,4 @@ impl CrashPoints {
 pub fn crash_mark(at: [i32; 2], is_crash: bool) -> Html {
     let tone = if is_crash { Tone::Red } else { Tone::Ink };
     html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
-}
-
-/// Renders a button on a drag surface. The surface would capture its pointer, and with it the click.
-pub fn surface_button(name: String, is_pressed: Option<bool>, on_press: Callback<()>, content: Html) -> Html {
-    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    html! { <g {onpointerdown}>{ pressable(name, is_pressed, on_press, content) }</g> }
 }

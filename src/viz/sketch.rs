@@ -171,7 +171,7 @@ pub fn pressable(label: String, is_pressed: Option<bool>, on_press: Callback<()>
         }
     });
     html! {
-        <g class="pressable" role="button" tabindex="0" aria-label={label}
+        <g class="pressable takes-click" role="button" tabindex="0" aria-label={label}
             aria-pressed={is_pressed.map(|is_pressed| is_pressed.to_string())} {onclick} {onkeydown}>
             { content }
         </g>

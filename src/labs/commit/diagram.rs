@@ -10,9 +10,8 @@ use super::strings;
 use super::view_model::{Reveal, shown_events};
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
-use crate::viz::crash_points::surface_button;
 use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, rounded_rect, straight, stroke};
+use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, pressable, rounded_rect, straight, stroke};
 
 // Times, as x coordinates of the wide picture. Pairs are for A and B.
 const START: i32 = 88;
@@ -274,7 +273,7 @@ impl Diagram<'_> {
         let label = html! {
             <><circle class="touch-target" cx={x.to_string()} cy={y.to_string()} r="16" />{ pill([x, y], Tone::Ink, name) }</>
         };
-        let vote = surface_button(strings::vote_button(name), None, on_press.clone(), label);
+        let vote = pressable(strings::vote_button(name), None, on_press.clone(), label);
         html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
     }
 

@@ -8,6 +8,7 @@ use super::strings;
 use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
+use crate::platform::embed;
 use crate::platform::query_values::{Choices, choice_name};
 use crate::ui::widgets::select;
 
@@ -18,7 +19,10 @@ pub fn controls(session: &Session<LogConfig>) -> Html {
         <fieldset class="log-controls" disabled={session.mode().is_asking()}>
             { choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button) }
             { basic_fields(session, "", &["lag"]) }
-            { choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version) }
+            // `log=upgrade` sets the version too, so a lock on `log` covers it.
+            <fieldset disabled={embed::locks("log")}>
+                { choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version) }
+            </fieldset>
             <div class="setting" data-setting="script">{ examples(session) }</div>
         </fieldset>
     }

@@ -1,7 +1,6 @@
 //! The picture with its input: dragging the power cut and the steps, and pressing the tags.
 
 use faultline_model::storage::power_cut::Block;
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::geometry::Geometry;
@@ -64,7 +63,7 @@ pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow:
 /// Applies a pointer event, and returns the drag that is then in progress.
 fn follow(session: &Session<SavedConfig>, geometry: &Geometry, held: Option<Drag>, pointer: &Pointer) -> Option<Drag> {
     let drag = match pointer.phase {
-        Phase::Down => grab(&pointer.event)?,
+        Phase::Down => Drag { handle: index_in(&pointer.event, HANDLE)?, has_moved: false },
         Phase::Move => held?,
         Phase::Up | Phase::Cancel => return None,
     };
@@ -75,16 +74,6 @@ fn follow(session: &Session<SavedConfig>, geometry: &Geometry, held: Option<Drag
     }
     session.change(drag.has_moved, move |config| move_handle(config, handle, to));
     Some(Drag { has_moved: true, ..drag })
-}
-
-/// Starts a drag if a handle is pressed. Otherwise the surface gives the pointer back, so that a tag gets its click.
-fn grab(event: &PointerEvent) -> Option<Drag> {
-    let handle = index_in(event, HANDLE);
-    if handle.is_none() {
-        let surface = event.target_dyn_into::<Element>()?.closest(".drag-surface").ok()??;
-        surface.release_pointer_capture(event.pointer_id()).ok()?;
-    }
-    Some(Drag { handle: handle?, has_moved: false })
 }
 
 /// Returns the index of a handle's step, or of the step that the power cut follows.

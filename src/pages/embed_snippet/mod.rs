@@ -32,7 +32,7 @@ const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "
 const IFRAME_KEYS: [&str; 12] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "card", "store", "course", "fit"];
 /// Keys of a lab URL that are passed through but are not lockable settings.
-const PASS_THROUGH_KEYS: [&str; 4] = ["at", "keys", "load", "trace"];
+const PASS_THROUGH_KEYS: [&str; 7] = ["at", "keys", "load", "photo", "run", "view", "trace"];
 
 /// Elements that can be hidden in every lab. They are listed before the lab's own.
 const SHARED_HIDEABLE: [EmbedOption; 3] =

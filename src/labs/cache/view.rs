@@ -18,6 +18,7 @@ use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerender
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::tabs::Tab;
+use crate::platform::embed;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::format;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -184,9 +185,10 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Html {
     let (None, &CacheRun::ColdStart(ColdStartOutcome { rate, .. })) = (session.config.rate(), run) else {
         return placeholder();
     };
+    let is_locked = embed::locks("traffic") || embed::locks("busy");
     let (note, session) = (strings::traffic_follows(&session.config), session.clone());
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
-    html! { <div><p class="hint">{ note }</p>{ button(strings::HOLD_TRAFFIC, on_hold) }</div> }
+    html! { <div><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div> }
 }
 
 /// Renders the Zipf slider, which needs its own control because it counts steps while the URL holds a decimal.

@@ -44,3 +44,13 @@ test("a presented question hides the hit ratios until it is answered", async ({ 
   await page.keyboard.press("PageDown");
   await expect(lab.picture).toContainText(/8\d\.\d\s%/);
 });
+
+test("a smaller cache keeps the traffic once it is held, and an embed can lock it", async ({ page }) => {
+  const lab = await openLab(page, "cache", "room=2000");
+  await lab.button("Hold the traffic fixed").click();
+  await lab.expectParameter("traffic", "1040");
+  await lab.slider("Cache size, in photos").fill("4");
+  await expect(lab.caption).toContainText("Even the warm cache is too small for this traffic. Of 1,040 requests");
+  await lab.open("embed=1&traffic=1040&lock=traffic");
+  await lab.embed.expectLocked("Traffic: requests per second");
+});

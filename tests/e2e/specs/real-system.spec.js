@@ -14,7 +14,7 @@ test("one press leads from a lost write to the same loss on PostgreSQL", async (
   await lab.button("Watch PostgreSQL lose one").click();
   await expect(section).toContainText(/Recorded on PostgreSQL \d+/);
   await expect(section.getByRole("img", { name: /recorded cluster/ })).toContainText("lost write");
-  await expect(current).toContainText("Ben’s read of x returned 1");
+  await expect(current).toContainText("Ben’s read of x from B returned 1");
   await expect(section.getByRole("combobox")).toBeFocused();
   await section.getByRole("button", { name: "Previous step" }).click();
   await expect(current).toContainText("B is promoted");
@@ -39,7 +39,7 @@ test("a named configuration sets the lab's settings, and follows them", async ({
   await page.getByRole("checkbox", { name: /Pre-vote/ }).uncheck();
   await expect(named).toHaveValue("with your own settings");
   await lab.tabs.open("On a real system");
-  await expect(lab.tabs.panel("On a real system")).toContainText("Cleo’s read of x returned 1");
+  await expect(lab.tabs.panel("On a real system")).toContainText("Cleo’s read of x from A returned 1");
   await lab.tabs.panel("On a real system").getByRole("link", { name: "Open this run as a history" }).click();
   await expect(lab.heading).toHaveText("Consistency models");
   await lab.expectParameter("h", expect.stringMatching(/W\(x\)2\?.*R\(x\)1/s));

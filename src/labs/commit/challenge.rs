@@ -1,6 +1,6 @@
 //! Challenge conditions of the two-phase commit lab: atomicity, blocking and where the decision is stored.
 
-use faultline_model::two_phase_commit::{CommitRun, DecisionStore, table};
+use faultline_model::two_phase_commit::{CommitRun, DecisionStore, Plan, table};
 
 use super::settings::{CRASH_POINTS, CommitConfig};
 use super::strings;
@@ -11,13 +11,16 @@ use crate::platform::query_values::parse_choice;
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
     // The table ignores a restart, which ends a wait but does not prevent it.
     let runs = table(&config.plan);
+    // A guarantee must hold for either vote. Aborting on a timeout is only safe if B always votes no.
+    let either_vote = [false, true].map(|has_refusal| table(&Plan { has_refusal, ..config.plan }));
     let (label, is_met) = match name {
         "waiting_max" => {
             let max = value.parse().ok()?;
-            (strings::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
+            let is_rare = either_vote.iter().all(|runs| runs.iter().filter(|run| run.has_waiting()).count() <= max);
+            (strings::goal_waiting(max), is_rare)
         }
         "crash" => (strings::CRASH_LABEL.to_owned(), config.has_crash),
-        "together" => (strings::ATOMICITY.to_owned(), runs.iter().all(CommitRun::is_atomic)),
+        "together" => (strings::GOAL_ATOMIC.to_owned(), either_vote.iter().flatten().all(CommitRun::is_atomic)),
         "half" => (strings::GOAL_NOT_ATOMIC.to_owned(), !runs.iter().all(CommitRun::is_atomic)),
         "half_here" => (strings::GOAL_NOT_ATOMIC_HERE.to_owned(), !config.execute(config.crash()).result().is_atomic()),
         "crash_point" => {
@@ -28,4 +31,16 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
         _ => return None,
     };
     Some(Condition { text: label, is_met })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn a_no_vote_does_not_make_guessing_safe() {
+        let config = CommitConfig::from_query("silence=abort&refuse=on").0;
+        assert!(!condition("together", "yes", &config).unwrap().is_met);
+    }
 }

@@ -20,10 +20,12 @@ const CRASHES: [i32; 6] = [104, 178, 252, 340, 400, 460];
 const PREPARED: [i32; 2] = [141, 215];
 const LOGGED: i32 = 296;
 const TOLD: [i32; 2] = [386, 446];
+const TAKEOVER: i32 = 504;
 const TIMEOUT: i32 = 506;
 const ANSWERED: i32 = 520;
 const RECOVERY: i32 = 554;
-const RESOLVED: i32 = 568;
+/// The time that the decision of a replica or a restarted coordinator takes to reach a bank.
+const RESOLVING: i32 = 14;
 const END: i32 = 580;
 
 /// The number of coins that stand for the payments that wait for a lock.
@@ -180,10 +182,23 @@ impl Diagram<'_> {
         chip(self.frame.at(LOGGED, 0), size, tone, SMALL, &format!("log:{gap}{record}"))
     }
 
-    /// Returns when a bank decides alone. If its peer then asks it, that must be earlier than the question.
+    /// Returns when a bank decides alone: before its peer asks it, and after a replica has taken over.
     fn timeout(&self) -> i32 {
         let is_asked = self.events().iter().any(|event| matches!(event, CommitEvent::AskPeer { .. }));
-        if is_asked { TOLD[1] } else { TIMEOUT }
+        match (is_asked, self.has_takeover()) {
+            (true, _) => TOLD[1],
+            (_, true) => RECOVERY,
+            _ => TIMEOUT,
+        }
+    }
+
+    /// Returns when the coordinator's work resumes. A replica beats the banks' timeouts, and a restart does not.
+    fn recovery(&self) -> i32 {
+        if self.has_takeover() { TAKEOVER } else { RECOVERY }
+    }
+
+    fn has_takeover(&self) -> bool {
+        self.events().iter().any(|event| matches!(event, CommitEvent::TakeOver(_)))
     }
 
     /// Returns when and how a bank settles the transaction, among the events that are shown.
@@ -195,7 +210,7 @@ impl Diagram<'_> {
             CommitEvent::Tell(to, decision) if to == bank => Some((TOLD[bank as usize], decision)),
             CommitEvent::Timeout(own, decision) if own == bank => Some((self.timeout(), decision)),
             CommitEvent::AskPeer { from, answer } if from == bank => Some((ANSWERED, answer?)),
-            CommitEvent::Resolve(to, decision) if to == bank => Some((RESOLVED, decision)),
+            CommitEvent::Resolve(to, decision) if to == bank => Some((self.recovery() + RESOLVING, decision)),
             _ => None,
         })
     }
@@ -236,7 +251,7 @@ impl Diagram<'_> {
     }
 
     fn event(&self, event: CommitEvent, on_vote: Option<&Callback<()>>) -> Html {
-        let recovery = |label: &str| chip(self.frame.at(RECOVERY, 0), [64, 32], Tone::Ink, SMALL, label);
+        let recovery = |label: &str| chip(self.frame.at(self.recovery(), 0), [64, 32], Tone::Ink, SMALL, label);
         let has_logged = || self.events().iter().any(|event| matches!(event, CommitEvent::Log(_)));
         match event {
             CommitEvent::Prepare(to) => self.message(Route::prepare(to), 42, "PREPARE"),
@@ -253,7 +268,7 @@ impl Diagram<'_> {
             CommitEvent::Restart(_) if has_logged() => recovery("restarts,\nreads log"),
             CommitEvent::Restart(decision) => recovery(&format!("restarts,\nlogs {}", strings::verb(decision))),
             CommitEvent::Resolve(to, decision) => {
-                let route = Route { times: [RECOVERY, RESOLVED], lanes: [0, lane(to)] };
+                let route = Route { times: [self.recovery(), self.recovery() + RESOLVING], lanes: [0, lane(to)] };
                 self.message(route, 56, strings::message(decision))
             }
             _ => Html::default(),

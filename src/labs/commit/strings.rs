@@ -182,6 +182,7 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
 }
 
 pub const GOAL_ALONE: &str = "The coordinator has no replicas";
+pub const GOAL_ATOMIC: &str = "Both banks commit or neither does, at every crash point and however B votes";
 pub const GOAL_NOT_ATOMIC: &str = "At some crash point, one bank commits and the other aborts";
 pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
 

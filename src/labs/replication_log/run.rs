@@ -1,7 +1,7 @@
 //! Runs the replication-log model and fingerprints its result.
 
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::replication_log::{Column, Options, ReplayOutcome, Replication, Row, replicate};
+use faultline_model::replication_log::{Column, Options, ReplayOutcome, Replication, Row, Table, replicate};
 
 use super::settings::LogConfig;
 
@@ -14,11 +14,16 @@ pub fn replication(config: &LogConfig) -> Replication {
 }
 
 /// Counts the rows in which a follower differs from the leader. B is follower 1.
+///
+/// A row that has another id on each replica counts once.
 pub fn n_differing_rows(outcome: &ReplayOutcome, follower: u8) -> u64 {
     let differences = outcome.differences.iter().filter(|difference| difference.replica == follower);
-    let mut ids: Vec<u8> = differences.map(|difference| difference.row).collect();
-    ids.dedup();
-    ids.into_iter().map(|id| u64::from(outcome.leader.weight(id))).sum()
+    let ids: Vec<u8> = differences.map(|difference| difference.row).collect();
+    let n_held = |table: &Table| {
+        let held = table.rows().iter().filter(|row| ids.contains(&row.id));
+        held.map(|row| u64::from(outcome.leader.weight(row.id))).sum::<u64>()
+    };
+    n_held(&outcome.leader).max(n_held(&outcome.followers[usize::from(follower) - 1]))
 }
 
 /// Returns a short hash of the log and of every cell in every table.

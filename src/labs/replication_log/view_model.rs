@@ -123,7 +123,7 @@ impl LogPicture {
         };
         LogPicture {
             request: last.map(|entry| split_sql(&entry.sql)),
-            servers: [Server::leader(config, last), Server::follower(config, last, is_asking)],
+            servers: [Server::leader(config, last), Server::follower(config, &run.entries[..shown.end], is_asking)],
             heading: [title, strings::log_contents(config.format).to_owned()],
             size: if hides_entries { UNKNOWN.to_owned() } else { strings::bytes(run.n_bytes()) },
             is_large: !hides_entries && run.n_bytes() > LARGE_BYTES,
@@ -168,9 +168,9 @@ impl Server {
         }
     }
 
-    fn follower(config: &LogConfig, last: Option<&Entry>, is_asking: bool) -> Server {
-        let last_logged = last.filter(|entry| !is_asking && !entry.records.is_empty());
-        let applied = last_logged.and_then(|entry| entry.follower.as_ref());
+    fn follower(config: &LogConfig, entries: &[Entry], is_asking: bool) -> Server {
+        let last_logged = entries.iter().rfind(|entry| !is_asking && !entry.records.is_empty());
+        let (last, applied) = (entries.last(), last_logged.and_then(|entry| entry.follower.as_ref()));
         let prefix = match config.format.has_statements() {
             // A skewed clock may be behind A's, although B applies the entry later.
             _ if config.lag_s == 0 => "its clock:",
@@ -396,6 +396,18 @@ mod tests {
             assert!(picture.lines.iter().all(|line| line.effects[1].description() == UNKNOWN));
             assert!(!format!("{picture:?}").contains("Wrong") && picture.is_consistent.is_none(), "{}", prediction.id);
         }
+    }
+
+    #[test]
+    fn a_row_with_another_id_counts_once() {
+        let picture = picture("script=T1: insert author=ana;rollback T1;insert author=ben", Concealed::Nothing);
+        assert_eq!(picture.verdict[0], "1 row differs on B");
+    }
+
+    #[test]
+    fn b_is_not_waiting_if_the_last_statement_logged_nothing() {
+        let picture = picture("log=row&lag=3s&script=insert author=ana;delete where author=ben", Concealed::Nothing);
+        assert_eq!(picture.servers[1].status.0, "copied it at 12:00:04");
     }
 
     #[test]

@@ -100,10 +100,11 @@ pub fn select(
         let select: HtmlSelectElement = event.target_unchecked_into();
         on_select.emit(select.value());
     });
-    // Keyed by index, so that the browser does not rebuild the list when only a value changes.
+    // Browsers ignore `selected` on an option that the user has chosen before, so an option is replaced when that changes.
+    // The others are keyed by index, and stay when only their values change.
     let option = |(at, (value, text)): (usize, (String, String))| {
         let is_selected = value == selected;
-        html! { <option key={at} {value} selected={is_selected}>{ text }</option> }
+        html! { <option key={2 * at + usize::from(is_selected)} {value} selected={is_selected}>{ text }</option> }
     };
     html! {
         <label class="field">

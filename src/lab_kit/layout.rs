@@ -200,6 +200,7 @@ impl LabLayout {
         html! {
             <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={self.mode_name()}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
+                data-stale={page.is_stale.then_some("")}
                 data-view={self.mode.shown().map(|shown| shown.view.join(" ")).filter(|view| !view.is_empty())}
                 onkeydown={undo_keys(&self.on_move)}>
                 { warnings }

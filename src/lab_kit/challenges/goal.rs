@@ -55,8 +55,8 @@ impl GoalView<'_> {
     fn checks(&self) -> Html {
         let check = |(requirement, condition): &(Requirement, Condition)| {
             let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
+                _ if self.is_pending => ("open", "○", "Checking: "),
                 (true, _) => ("met", "✓", "Done: "),
-                (false, true) if self.is_pending => ("open", "○", "Checking: "),
                 (false, true) => ("broken", "✗", "No longer true: "),
                 (false, false) => ("open", "○", "To do: "),
             };
@@ -67,7 +67,7 @@ impl GoalView<'_> {
                 </li>
             }
         };
-        html! { <ul class="checks">{ for self.judgement.conditions.iter().map(check) }</ul> }
+        html! { <ul class="checks" aria-busy={self.is_pending.to_string()}>{ for self.judgement.conditions.iter().map(check) }</ul> }
     }
 
     /// Renders the progress of a goal that must be met several times in a row.

@@ -82,6 +82,11 @@ pub const fn goal_section<V>(view: RenderFn<V>) -> Section<V> {
 }
 
 impl<V> Section<V> {
+    /// Leaves a section out of a live run, whose requests are not among its steps.
+    pub const fn finite_only(self) -> Self {
+        Section { is_also_live: false, ..self }
+    }
+
     /// Shows a section of "This run" in a live run too.
     pub const fn also_live(self) -> Self {
         Section { is_also_live: true, ..self }

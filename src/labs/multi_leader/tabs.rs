@@ -53,7 +53,9 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         goal_section(|page| shorter_run(page, &SEARCH)),
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
-        section(Tab::Theory, "Version vectors · Topologies", comparisons_tab),
+        section(Tab::Theory, "Version vectors", |page| comparison_panel(&page.session)),
+        section(Tab::Theory, "Topologies", |page: &SimPage<MultiConfig>| client_only(|| topologies(page.config())))
+            .finite_only(),
         section(
             Tab::Settings,
             "Example · Topology · Network",
@@ -71,10 +73,6 @@ pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
 fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
     let (config, run) = (page.config(), full_run(page));
     html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
-}
-
-fn comparisons_tab(page: &SimPage<MultiConfig>) -> Html {
-    html! { <div class="panels">{ comparison_panel(&page.session) }{ client_only(|| topologies(page.config())) }</div> }
 }
 
 /// Renders the menu of actions at the playhead.

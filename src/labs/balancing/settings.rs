@@ -58,7 +58,7 @@ pub struct BalancingConfig {
     pub per_s: Option<u32>,
     /// Mean service time of a request.
     pub service: Tick,
-    /// Client timeout. Requests that exceed it are highlighted.
+    /// The age from which a request is highlighted. It does not fail.
     pub timeout: Tick,
     /// Maximum age of the load information that the balancer uses.
     pub staleness: Tick,

@@ -16,7 +16,7 @@ pub const NEXT_REQUEST: &str = "Next request";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
-pub const TIMEOUT: &str = "Client timeout";
+pub const TIMEOUT: &str = "Mark requests older than";
 pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
 pub const STALENESS: &str = "Maximum age of the load data";
 pub const FAULT: &str = "Server 1";
@@ -115,7 +115,7 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
 // --- Guarantees
 
 const STABLE: &str = "Every queue is stable";
-const NO_ERRORS: &str = "No request fails";
+const NO_ERRORS: &str = "No server returns errors";
 const BEATS_RANDOM: &str = "The algorithm beats random assignment";
 
 /// Returns a verdict for each guarantee of a policy.

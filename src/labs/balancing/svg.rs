@@ -28,6 +28,8 @@ pub struct Scene<'a> {
     pub is_narrow: bool,
     /// Whether the mean response time is hidden.
     pub is_asking: bool,
+    /// Whether the requests are hidden too, because their queues would answer the question.
+    pub hides_requests: bool,
 }
 
 /// Positions of everything but the queues, in SVG units.
@@ -49,9 +51,14 @@ const NARROW: Geometry = Geometry { balancer: [16, 92, 120, 331], port: [16, 230
 pub fn render(scene: &Scene) -> Html {
     let &Scene { result, at, timeout, is_narrow, .. } = scene;
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let queues =
+    let mut queues =
         queue_view_model(&result.setup, &result.outcome, at, timeout, QueueGeometry::behind_balancer(is_narrow));
-    let balancer = BalancerView::new(result, at);
+    let mut balancer = BalancerView::new(result, at);
+    if scene.hides_requests {
+        (queues.cards, queues.overflow) = (Vec::new(), Vec::new());
+        (balancer.earlier, balancer.reason) = Default::default();
+        balancer.servers.fill_with(|| (Role::Ignored, None));
+    }
     let [reason, remark] = balancer.reason.clone();
     let [x, y] = geometry.reason;
     let card = |(nth, it): (usize, &Card)| card(nth, it, Some(it.arrived) == balancer.latest);
@@ -73,6 +80,9 @@ pub fn render(scene: &Scene) -> Html {
 }
 
 fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
+    if scene.hides_requests {
+        return "A load balancer and its servers, before any request is shown.".to_owned();
+    }
     let outcome = if scene.is_asking { String::new() } else { strings::outcome(scene.result) };
     let (n_served, n_waiting) = (queues.n_served, queues.n_waiting);
     format!(

@@ -37,9 +37,12 @@ pub fn BalancingLab() -> Html {
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
+    let hides_requests = is_asking && !page.layout.mode.is_story();
     let draw = {
         let run = run.clone();
-        Callback::from(move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking }))
+        Callback::from(move |at| {
+            render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking, hides_requests })
+        })
     };
     let next = {
         let run = run.clone();
@@ -50,7 +53,7 @@ pub fn BalancingLab() -> Html {
         setup: &result.setup,
         // Each policy has a separate run, so it needs a separate identity.
         run_id: Rc::as_ptr(&run) as usize + rule as usize,
-        view_key: format!("{timeout} {is_narrow}"),
+        view_key: format!("{timeout} {is_narrow} {hides_requests}"),
         at,
         draw,
         step: Some(Step { label: strings::NEXT_REQUEST, next }),

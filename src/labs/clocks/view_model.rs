@@ -16,7 +16,7 @@ pub struct Scene<'a> {
     pub stamps: Vec<Timestamp>,
     /// The timestamps to write beside the events.
     pub stamp: Stamp,
-    /// Empty outside the cut view.
+    /// Empty outside the cut view, and while the markers' cut is hidden.
     pub cut: Vec<u8>,
     pub crossings: Crossings,
     pub markers: Vec<Marker>,
@@ -32,6 +32,8 @@ impl<'a> Scene<'a> {
         let mut cut = if view == View::Cut { config.padded_cut() } else { Vec::new() };
         let (mut markers, mut overtaking) = (Vec::new(), None);
         match cut.first().filter(|_| config.has_markers).map(|start| diagram.snapshot(0, *start)) {
+            // The cut that the markers find is a result.
+            Some(Ok(_)) if !shows_results => cut.clear(),
             Some(Ok(snapshot)) => (cut, markers) = (snapshot.cut, snapshot.markers),
             Some(Err(problem)) => overtaking = Some(problem),
             None => {}

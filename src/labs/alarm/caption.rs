@@ -4,6 +4,7 @@ use faultline_model::alerting::{AlertOutcome, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
+use super::strings::window_name;
 use super::windows::{charted_rule, mean_ppm};
 use crate::lab_kit::prometheus_rules::long_window;
 use crate::ui::format::{exact_percent, short_duration};
@@ -13,7 +14,7 @@ use crate::ui::format::{fixed_against, format_thousands, nonzero_percent, rounde
 pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
     let Some([from, until]) = metrics.incident.filter(|[from, _]| *from <= at) else {
         let paged = match metrics.pages.iter().filter(|[start, _]| *start <= at).count() {
-            0 => return "The error rate is within the [SLO](term:slo), so Ana is not paged.".to_owned(),
+            0 => return "The error rate is within the [SLO](term:slo). So far, Ana has not been paged.".to_owned(),
             1 => "once".to_owned(),
             n => format!("{n} times"),
         };
@@ -23,11 +24,11 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     };
     let detection = metrics.detection_time.filter(|after| from + *after <= at);
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
-        let (after, window) = (short_duration(after), if settings.has_short { "short window" } else { "long window" });
+        let (after, window) = (short_duration(after), last_window(settings, outcome, until + reset));
         return match at < until + reset {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(
-                "Ana was paged after {after}. The alert reset {} after the errors, once they had left its {window}.",
+                "Ana was paged after {after}. The alert reset {} after the errors, once they had left {window}.",
                 short_duration(reset)
             ),
         };
@@ -40,6 +41,23 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
             format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
         }
         None => format!("{burn}. No paging rule reaches its threshold in this run, so Ana sleeps on."),
+    }
+}
+
+/// Names the window that kept the alert firing until `at`.
+fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
+    let rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
+    let last = rules.filter(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until)).next_back();
+    match last.map(|(rule, _)| rule) {
+        Some(rule) if settings.has_short => {
+            format!(
+                "the short window ({}) of the rule for the last {}",
+                window_name(rule.short),
+                window_name(rule.long)
+            )
+        }
+        Some(rule) => format!("the window of the rule for the last {}", window_name(rule.long)),
+        None => "its window".to_owned(),
     }
 }
 
@@ -101,7 +119,7 @@ mod tests {
     #[test]
     fn caption_names_the_cause() {
         for (query, expected) in [
-            ("at=5m", "so Ana is not paged"),
+            ("at=5m", "Ana has not been paged"),
             ("at=620s", "has reached its threshold yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),
@@ -110,7 +128,11 @@ mod tests {
                 "error rate of 1.44 % over an hour is a [burn rate](term:burn-rate) of 14.4",
             ),
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),
-            ("errors=10m 100%25; 20m 0%25&six=off", "reset 4.9 min after the errors, once they had left its short"),
+            (
+                "errors=10m 100%25; 20m 0%25&six=off",
+                "reset 4.9 min after the errors, once they had left the short window (5",
+            ),
+            ("errors=10m 100%25; 20m 0%25", "short window (30 minutes) of the rule for the last 6 hours"),
         ] {
             let config = AlarmConfig::from_query(query).0;
             let outcome = outcome(&config.run);

@@ -22,9 +22,9 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
         }
         "rings_on_max" => {
             // An alert has no reset time if it stopped early, but also if the errors never stop.
-            let has_ended = metrics.incident.is_some_and(|[_, until]| until < settings.end);
-            let is_met =
-                has_ended && metrics.detection_time.is_some() && metrics.reset_time.unwrap_or_default() <= minutes()?;
+            let is_met = metrics.has_ended
+                && metrics.detection_time.is_some()
+                && metrics.reset_time.unwrap_or_default() <= minutes()?;
             (strings::goal_reset_time(value, minutes()?, metrics), is_met)
         }
         "nothing_max" => {

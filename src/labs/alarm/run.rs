@@ -35,6 +35,8 @@ pub struct AlertMetrics {
     /// Time for which the alert kept firing after the incident. `None` if it had already stopped or the incident never
     /// ends.
     pub reset_time: Option<Tick>,
+    /// Whether the incident ends before the run does.
+    pub has_ended: bool,
     /// Intervals during which a paging alert fired.
     pub pages: Vec<[Tick; 2]>,
     /// Number of pages that started outside the incident.
@@ -48,7 +50,8 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
     let (incident, end) = (settings.incident_span(), settings.end);
     let pages: Vec<[Tick; 2]> = outcome.pages().into_iter().map(|page| page.map(|at| at.min(end))).collect();
     let detection_time = incident.and_then(|[from, _]| first_after(&pages, from));
-    let reset_time = incident.filter(|[_, until]| *until < end).and_then(|[_, until]| {
+    let has_ended = incident.is_some_and(|[_, until]| until < end);
+    let reset_time = incident.filter(|_| has_ended).and_then(|[_, until]| {
         let last = pages.iter().find(|[from, to]| *from <= until && *to > until)?;
         Some(last[1] - until)
     });
@@ -56,7 +59,7 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
     let n_false_alerts = pages.iter().filter(is_false_alert).count();
     let (failed, budget) = (outcome.counts.n_failed(end), settings.budget_millionths().max(1));
     let used_permille = (failed * 1_000_000_000 + budget / 2) / budget;
-    AlertMetrics { incident, detection_time, reset_time, pages, n_false_alerts, used_permille }
+    AlertMetrics { incident, detection_time, reset_time, has_ended, pages, n_false_alerts, used_permille }
 }
 
 /// Number of evenly spaced playback stops.

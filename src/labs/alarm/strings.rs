@@ -214,7 +214,7 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
         ),
     };
     let reset = match metrics.reset_time {
-        _ if metrics.detection_time.is_none() => VerdictStatus::NotTested,
+        _ if metrics.detection_time.is_none() || !metrics.has_ended => VerdictStatus::NotTested,
         Some(after) => status_of(after <= RESET_TIME_MAX),
         None => VerdictStatus::Holds,
     };
@@ -222,9 +222,9 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     let mut lines = vec![
         line("A serious incident triggers a page", detection, finding, metrics.incident.map(|[_, until]| until)),
         line(
-            "The alert resets soon after the errors stop",
+            "The alert resets within 30 minutes of the last error",
             reset,
-            format!("Reset time: {}.", metrics.reset_time.map_or_else(|| "none".to_owned(), short_duration)),
+            format!("Time for which it kept firing: {}.", reset_time(metrics)),
             metrics.incident.map(|[_, until]| until),
         ),
         line(
@@ -239,7 +239,13 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
 }
 
 fn reset_time(metrics: &AlertMetrics) -> String {
-    metrics.reset_time.map_or_else(|| "not at all".to_owned(), short_duration)
+    match metrics.reset_time {
+        Some(after) => short_duration(after),
+        None if metrics.incident.is_some() && !metrics.has_ended => {
+            "unknown, because the errors have not stopped".to_owned()
+        }
+        None => "none".to_owned(),
+    }
 }
 
 /// Returns the rows of the results table as (name, value).
@@ -371,11 +377,17 @@ pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
 }
 
 pub fn goal_false_alerts(max: &str, now: usize) -> String {
-    format!("At most {max} false alarms (now {now})")
+    match max {
+        "0" => format!("There is no false alarm (now {now})"),
+        _ => format!("There are at most {max} false alarms (now {now})"),
+    }
 }
 
 pub fn goal_pages(max: &str, now: usize) -> String {
-    format!("At most {max} pages (now {now})")
+    match max {
+        "0" => format!("Ana is never paged (pages now: {now})"),
+        _ => format!("Ana is paged at most {max} times (now {now})"),
+    }
 }
 
 pub fn goal_used(min: &str, now: u64) -> String {

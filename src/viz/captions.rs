@@ -122,6 +122,7 @@ pub fn action_caption(action: &Action, names: Names) -> String {
         }
         Action::Partition(links) if is_one_link(links) => format!("The link {} is cut", between(links, names)),
         Action::Heal(Some(links)) if is_one_link(links) => format!("The link {} works again", between(links, names)),
+        Action::Partition(links @ Links::From(..)) => format!("Messages {} are now lost", between(links, names)),
         Action::Partition(links) => format!("The network is partitioned {}", between(links, names)),
         Action::Heal(None) => "The network heals".to_owned(),
         Action::Heal(Some(links)) => format!("The network heals {}", between(links, names)),

@@ -128,6 +128,11 @@ impl Verdict {
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
         let is_served = answered().count() > 0 && homes.all(|(client, _)| answered().any(|it| it.client == client));
+        // In a finite run, earlier successes say nothing about a request that meets a fault and is still waiting.
+        let last = judged.first().map_or(Tick::ZERO, |it| it.returned);
+        let is_open =
+            responses.homes.is_empty() && instant.has_changed_since(last) && instant.latest_pending().is_some();
+        let is_served = is_served && !is_open;
         let corner = |harmed: Option<&Response>, is_tested: bool, is_given_up: bool| match harmed {
             Some(response) => Corner::Lost(response.client, response.reply),
             None if !is_tested => Corner::Untested,
@@ -248,6 +253,13 @@ mod tests {
             assert!(matches!(at(172).unwrap().consistency, Lost(..)), "{query}");
             assert!(!matches!(at(45).unwrap().consistency, Lost(..)), "{query}");
         }
+    }
+
+    #[test]
+    fn a_request_that_waits_after_a_fault_leaves_availability_open() {
+        let config = scene::parse("do=0 write c0 r0 x=1;30 slow r1 60;30 slow r2 60;40 write c0 r0 x=2");
+        let run = super::super::view::finite_run(&(config, false)).run;
+        assert_eq!([29, 40, 92].map(|ms| corners(&run, ms)[0].2), [Kept, Untested, Lost(0, Reply::Refused)]);
     }
 
     #[test]

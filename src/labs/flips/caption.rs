@@ -30,14 +30,18 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         (0, lost) => format!("{lost} of 8 characters lost"),
         (n, lost) => format!("{} flipped and {lost} of 8 characters lost", bits(n)),
     };
+    let corrects = |code| results.iter().any(|result| result.code == code && result.outcome == CheckOutcome::Repaired);
     let mut failed = results.iter().filter(|result| result.outcome.is_silent_corruption());
     // The codes are listed weakest first, and the strongest one that fails is the most instructive.
     if let Some(strongest) = failed.next_back() {
         let n_failed = 1 + failed.count();
         let accept = if n_failed == 1 { "code accepts" } else { "codes accept" };
-        return format!("With {damage}, {n_failed} {accept} a corrupt message. {}", cause_of_miss(strongest.code));
+        let rescue = if corrects(Code::ReedSolomon) { " Reed–Solomon corrects the error." } else { "" };
+        return format!(
+            "With {damage}, {n_failed} {accept} a corrupt message. {}{rescue}",
+            cause_of_miss(strongest.code)
+        );
     }
-    let corrects = |code| results.iter().any(|result| result.code == code && result.outcome == CheckOutcome::Repaired);
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",

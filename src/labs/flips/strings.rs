@@ -27,7 +27,7 @@ pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const PATTERNS: &str = "All error patterns";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits. A range \
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
-pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected", "Missed or miscorrected"];
+pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];
 pub const LONG: &str = "Long messages";
 pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC detects every error with that many flipped bits. \
     Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C.";

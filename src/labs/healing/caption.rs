@@ -3,6 +3,7 @@
 use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot};
 use faultline_model::tick::Tick;
 
+use super::run::fails_empty_node;
 use super::strings::{ONLY_NODE_DOWN, no_recovery_reason, pods};
 use super::view_model::{Activity, activity_in};
 use crate::ui::format::percent_from_permille;
@@ -15,6 +16,9 @@ pub fn caption(settings: &Settings, outcome: &KubernetesOutcome, at: Tick) -> St
         return format!(
             "The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails."
         );
+    }
+    if fails_empty_node(settings, outcome) {
+        return "There are more nodes than pods, and the node that failed held none.".to_owned();
     }
     match outcome.moments.get(second as usize).filter(|_| second < u32::from(settings.end_s)) {
         Some(snapshot) if snapshot.failed > 0 || activity_in(settings, snapshot).is_some() => {
@@ -124,6 +128,7 @@ mod tests {
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
             ("trouble=update&ready=off", "readiness probe"),
             ("trouble=bug", "crash loop"),
+            ("pods=9&nodes=10", "the node that failed held none"),
             ("nodes=1&at=5m", "Kubernetes evicts no pods"),
             ("nodes=1", "The only node is down"),
         ] {

@@ -2,6 +2,7 @@
 
 use faultline_model::kubernetes::{KubernetesOutcome, Settings};
 
+use super::run::fails_empty_node;
 use super::settings::INCIDENTS;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
@@ -24,7 +25,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Kuberne
         }
         "happens" => {
             let incident = parse_choice(value, INCIDENTS).ok()?;
-            (strings::goal_incident(incident), settings.trouble == incident)
+            (strings::goal_incident(incident), settings.trouble == incident && !fails_empty_node(settings, outcome))
         }
         "busy_min" => (strings::goal_busy(value), u32::from(settings.busy_permille) >= 10 * number()?),
         "times_min" => (strings::goal_load_factor(value), u32::from(settings.load_times) >= number()?),

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::{KubernetesOutcome, Settings, run};
+use faultline_model::kubernetes::{Incident, KubernetesOutcome, Settings, run};
 
 use super::settings::seconds;
 use super::strings;
@@ -24,4 +24,9 @@ pub fn outcome(settings: &Settings) -> Rc<KubernetesOutcome> {
 pub fn trace_index(settings: &Settings, outcome: &KubernetesOutcome) -> Rc<TraceIndex> {
     let stops = outcome.events.iter().map(|event| (seconds(event.at_s), strings::event(&event.what)));
     event_list::index_from_events(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
+}
+
+/// Returns whether the incident is the failure of a node without pods, which harms nobody.
+pub fn fails_empty_node(settings: &Settings, outcome: &KubernetesOutcome) -> bool {
+    settings.trouble == Incident::Silent && outcome.n_working_min() >= usize::from(settings.n_pods)
 }

@@ -196,7 +196,7 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Load, _) if settings.target_percent.is_none() => {
-            "No autoscaler adds pods. You can choose one under Settings."
+            "The load has risen beyond what the pods can carry, and no autoscaler adds more. You can choose one under Settings."
         }
         (Incident::Update, Version::Broken) => {
             "The new pods never become ready, so the update stalls. Kubernetes does not roll back by itself."
@@ -314,7 +314,11 @@ pub fn pods(n: usize) -> String {
 // --- Challenge conditions
 
 pub fn goal_downtime(max: u32, now_ms: u32) -> String {
-    format!("Equivalent full downtime of at most {max} s (now {})", downtime_against(now_ms, max))
+    let now = downtime_against(now_ms, max);
+    match max {
+        0 => format!("No request fails (now as many as in {now} of downtime)"),
+        _ => format!("No more requests fail than in {max} s of downtime (now {now})"),
+    }
 }
 
 pub fn goal_healed(max: &str, now: Option<u32>) -> String {
@@ -326,7 +330,10 @@ pub fn goal_answered(max: &str, now: Option<u32>) -> String {
 }
 
 pub fn goal_incident(required: Incident) -> String {
-    format!("Incident: {}", incident(required))
+    match required {
+        Incident::Silent => "The node that fails holds at least one pod".to_owned(),
+        _ => format!("Incident: {}", incident(required)),
+    }
 }
 
 pub fn goal_busy(min: &str) -> String {

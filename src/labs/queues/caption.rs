@@ -15,9 +15,11 @@ pub fn caption(run: &QueuesRun) -> String {
     let service = setup.service.0 as f64;
     // With a slow server, the mean service time depends on how many requests that server takes.
     let parts = match setup.slowness {
+        // The sample's own service times vary a little, so a short wait would not add up.
+        1 if mean < service * 1.01 => ", with hardly any wait in the queue".to_owned(),
         1 => format!(
             ": {} in the queue plus {} of service",
-            format::response_time((mean - service).max(0.0)),
+            format::response_time(mean - service),
             format::response_time(service)
         ),
         n => format!(", with one server {n} times slower than normal"),

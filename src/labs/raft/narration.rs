@@ -201,7 +201,7 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
         }
         (OpStatus::Ok, Some(commit)) => {
             format!(
-                "{} of {n} servers have {request} as entry {index}, so leader {leader} commits it.",
+                "Leader {leader} committed {request} as entry {index} as soon as {} of {n} servers had it.",
                 commit.n_holders
             )
         }

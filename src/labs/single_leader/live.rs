@@ -114,7 +114,10 @@ impl LiveLab for LeaderConfig {
             0 if self.followers == 1 => "Asynchronous, and no failover: one follower is no majority of two.".to_owned(),
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
             acks if acks < self.followers => {
-                "Semi-synchronous: new writes take longer, but survive a leader crash.".to_owned()
+                format!(
+                    "Semi-synchronous: an acknowledged write is on {} servers, and is lost only if all of them fail.",
+                    acks + 1
+                )
             }
             _ => "Synchronous: every follower must confirm, so after one crash every write times out.".to_owned(),
         }

@@ -33,6 +33,9 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
                 remedy(settings, outcome)
             )
         }
+        ServerState::Healthy if outcome.recovery == Recovery::NeverDown && settings.trouble_for == Tick::ZERO => {
+            "There is no outage yet: its duration is 0.".to_owned()
+        }
         ServerState::Healthy if outcome.recovery == Recovery::NeverDown => {
             "The incident was too short or too mild to cause a lasting outage.".to_owned()
         }

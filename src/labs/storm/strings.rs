@@ -325,9 +325,9 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
         ("Circuit breaker", "Circuit breaker", breaker),
-        ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
+        ("Time to recover, by a formula that ignores chance", "Closed form, recovered", closed_form(settings)),
         (
-            "Shortest outage that starts a storm, by formula",
+            "Shortest outage that starts a storm, on average (by chance, a slightly shorter one can too)",
             "Closed form, shortest outage that starts a storm",
             format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
         ),

@@ -56,6 +56,7 @@ impl NarratedNote for Note {
             Note::ReadFails { key, n_answers, r } => {
                 format!("{server} gives up on the read of {key}: {n_answers} of the {r} required replicas answered")
             }
+            Note::StandsIn { key, .. } => format!("{server} holds a hint of {key} for a replica that it cannot reach"),
             _ => return None,
         })
     }

@@ -49,6 +49,8 @@ pub struct Round {
     missed: Option<MissedWrite>,
     /// Whether the latest write before this request ended without a quorum, so that only some servers may have it.
     follows_failed_write: bool,
+    /// Whether a write of another value was in progress during this request.
+    overlaps_write: bool,
 }
 
 #[derive(Clone)]
@@ -132,7 +134,13 @@ impl QuorumTrace<'_> {
         let follows_failed_write =
             write.is_some_and(|it| !it.outcome.is_done() && it.returned.is_some_and(|at| at <= operation.invoked));
         let value = self.value_of(operation);
-        Round { operation: operation.clone(), coordinator, n_needed, replies, value, missed, follows_failed_write }
+        let overlaps_write =
+            self.trace.operations.iter().take_while(|it| Some(it.invoked) <= operation.returned).any(|it| {
+                let is_unfinished = it.returned.is_none_or(|at| at > operation.invoked);
+                is_unfinished && it.action.is_write() && it.key == operation.key && self.value_of(it) != value
+            });
+        let operation = operation.clone();
+        Round { operation, coordinator, n_needed, replies, value, missed, follows_failed_write, overlaps_write }
     }
 
     /// Returns a coordinating replica's reply to itself, for which it sends no message.

@@ -95,10 +95,13 @@ fn conflict(lane: &LaneFrame) -> Option<String> {
 }
 
 fn failure(lane: &LaneFrame) -> Option<String> {
-    let (who, client) = find(lane, Status::is_failure)?;
+    let (_, client) = find(lane, Status::is_failure)?;
+    let alike = lane.clients.iter().flatten().filter(|other| other.status == client.status);
+    let owners: Vec<String> = alike.map(|other| format!("{}’s", client_name(other.operation().client))).collect();
+    let requests = format!("{} {}", join_words(&owners, "and"), if owners.len() > 1 { "requests" } else { "request" });
     Some(match client.status {
-        Status::TimedOut => format!("{who}’s request timed out"),
-        _ => format!("{who}’s request did not reach a [quorum](term:quorum)"),
+        Status::TimedOut => format!("{requests} timed out"),
+        _ => format!("{requests} did not reach a [quorum](term:quorum)"),
     })
 }
 

@@ -32,7 +32,7 @@ pub const ADD_TEA: &str = "Add tea to the cart";
 pub const READ_CART: &str = "Read the cart";
 
 pub const COMPARED: &str = "Results";
-pub const COMPARED_HINT: &str = "Counted over the whole run, in each design. Adding to a cart reads it first, so an addition can count as a stale read. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
+pub const COMPARED_HINT: &str = "Counted over the whole run, in each design. Of an even number of answers, the median is the slower middle one. Adding to a cart reads it first, so an addition can count as a stale read. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
 pub const MEASURE: &str = "Measure";
 
 pub const SETTINGS: &str = "Settings";
@@ -144,9 +144,12 @@ pub fn value(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, mea
 /// leaderless replication.
 fn downtime(config: &FamiliesConfig, strategy: Family, recording: &dyn Recording) -> String {
     let n_needed = if strategy == Family::SingleLeader { config.acks + 1 } else { 1 };
+    let [in_run, later] =
+        [Tick::ZERO, Tick::SECOND].map(|more| without_able_leader(recording, n_needed, recording.end() + more));
     match leadership_intervals(recording).is_empty() {
         true => "needs no leader".to_owned(),
-        false => duration(without_able_leader(recording, n_needed, recording.end())),
+        false if later > in_run => "still none at the end".to_owned(),
+        false => duration(in_run),
     }
 }
 

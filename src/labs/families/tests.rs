@@ -169,3 +169,11 @@ fn a_case_keeps_its_name_in_links() {
     let without_b = with_server(&partition, 1, false);
     assert_eq!([Case::of(&without_b), Case::of(&with_server(&without_b, 1, true))], [None, Some(Case::Partition)]);
 }
+
+#[test]
+fn a_hint_that_its_holder_has_overwritten_does_not_save_a_write() {
+    let steps = "0 crash r1;5 partition r0 c0 | r1 r2 c1 c2;10 add c0 cart=milk;340 add c1 cart=eggs;460 heal";
+    let config = crate::lab_kit::page_state::scene::parse(&format!("between=20ms&acks=2&r=1&w=1&do={steps}"));
+    let [.., leaderless] = super::run::FamiliesRun::compute(&config).sides;
+    assert_eq!(leaderless.n_violations(faultline_model::checks::Property::NoAckedWriteLost), 1);
+}

@@ -51,23 +51,27 @@ impl GoalView<'_> {
         }
     }
 
-    /// Renders the conditions that the student must bring about, and those that they have broken.
+    /// Renders the conditions that the student must bring about, and then those that must stay true.
     fn checks(&self) -> Html {
         let check = |(requirement, condition): &(Requirement, Condition)| {
             let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
                 _ if self.is_pending => ("open", "○", "Checking: "),
-                (true, _) => ("met", "✓", "Done: "),
+                (true, true) => ("kept", "✓", "Still true: "),
+                (true, false) => ("met", "✓", "Done: "),
                 (false, true) => ("broken", "✗", "No longer true: "),
                 (false, false) => ("open", "○", "To do: "),
             };
             html! {
-                <li key={requirement.name.clone()} {class} hidden={condition.is_met && requirement.is_kept} data-condition={requirement.to_option()}>
+                <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
                     <span aria-hidden="true">{ sign }</span>
                     <span><span class="hidden-name">{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
                 </li>
             }
         };
-        html! { <ul class="checks" aria-busy={self.is_pending.to_string()}>{ for self.judgement.conditions.iter().map(check) }</ul> }
+        let of_kind = |is_kept| self.judgement.conditions.iter().filter(move |(it, _)| it.is_kept == is_kept);
+        html! {
+            <ul class="checks" aria-busy={self.is_pending.to_string()}>{ for of_kind(false).chain(of_kind(true)).map(check) }</ul>
+        }
     }
 
     /// Renders the progress of a goal that must be met several times in a row.

@@ -259,8 +259,8 @@ function challenges(page) {
     title: region.locator(".where h2"),
     text: region.locator(".say"),
     hint: region.locator(".nudge"),
-    /** The checks on screen. A condition that held at the start is among them only while it is broken. */
-    conditions: region.locator(".checks > li:not([hidden])"),
+    /** What is to be done. A condition that held at the start is among these only while it is broken. */
+    conditions: region.locator(".checks > li:is(:not([data-kept]), .broken)"),
     metConditions: region.locator(".checks > .met"),
     /** The announcement that the goal is reached, by the student or by "Show me". */
     reached: region.getByText(/^(Goal reached\.|One way to do it)$/),

@@ -7,7 +7,7 @@ export function presenter({ page }) {
     next: page.locator("[data-hall=next]"),
     pollOptions: page.locator(".ballot .text"),
     correctOption: page.locator(".ballot .right .text"),
-    challengeConditions: page.locator(".checks > li:not([hidden])"),
+    challengeConditions: page.locator(".checks > li:is(:not([data-kept]), .broken)"),
     layoutProblems: (minFontSize) => layoutProblems(page, minFontSize),
 
     /** Starts watching the poll. The returned function tells whether the answer has been shown since, however briefly. */

@@ -171,6 +171,7 @@ fn corner_text(corner: Corner, network: Network, kept: [&str; 2]) -> (&'static s
         Reply::LostWrite => ("’s", "write is gone"),
         Reply::Conflicting => ("’s", "result conflicts"),
         Reply::Refused => ("", "was refused"),
+        Reply::Failed => ("’s", "write failed"),
         Reply::TimedOut => (" got", "no answer"),
         Reply::Stale | Reply::Correct => (" got", "a stale value"),
     };

@@ -24,6 +24,8 @@ pub enum Reply {
     /// No single copy could have given this answer together with the earlier ones.
     Conflicting,
     Refused,
+    /// The write found no majority, but may still take effect.
+    Failed,
     TimedOut,
 }
 
@@ -123,7 +125,7 @@ impl Verdict {
         };
         let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
         let inconsistent = inconsistent.or_else(|| judged.iter().find(|it| it.reply == Reply::Conflicting));
-        let refused = judged.iter().find(|it| it.reply == Reply::Refused);
+        let refused = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed));
         let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));

@@ -60,7 +60,8 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
     for operation in experiment.recording.operations() {
         let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
         let reply = match &operation.outcome {
-            Outcome::Refused { .. } | Outcome::Failed { .. } => Reply::Refused,
+            Outcome::Refused { .. } => Reply::Refused,
+            Outcome::Failed { .. } => Reply::Failed,
             outcome if outcome.is_answer() => Reply::Correct,
             _ => Reply::TimedOut,
         };
@@ -106,7 +107,12 @@ fn lost_at(config: &CapConfig, system: &SideRun, write: OpId, mut kept: Tick, mu
 fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
         let (side_run, config) = (side.clone(), config.clone());
-        let stored_at = Rc::new(move |at| side_run.stored_at(&config, at));
+        // This lab does not teach hinted handoff, and hints would look like further values.
+        let stored_at = Rc::new(move |at| {
+            let mut replicas = side_run.stored_at(&config, at);
+            replicas.iter_mut().for_each(|(values, _)| values.retain(|value| !value.is_hint));
+            replicas
+        });
         let styles = if matches!(side.side, Side::Cp | Side::Strong) { CONSENSUS } else { LEADERLESS };
         System::new(strings::side(side.side), side.stats.experiment.clone(), styles, stored_at)
     };

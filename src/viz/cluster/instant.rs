@@ -152,8 +152,11 @@ impl<'a> Instant<'a> {
             let is_incidental = follows_fault && matches!(self.run.kind, RunKind::Live { .. });
             return !is_incidental && self.pending(panel, client).is_some();
         }
-        // A question that pauses on a client's result starts from that result.
-        let is_premise = panel.requests.latest_of(client, self.at).is_some_and(|it| it.returned == Some(self.at));
+        // A question that pauses on a client's result starts from that result, as it does from a scenario's writes.
+        let is_premise = panel
+            .requests
+            .latest_of(client, self.at)
+            .is_some_and(|it| it.returned == Some(self.at) || self.run.kind == RunKind::Finite && !it.is_read());
         !follows_fault
             && !is_premise
             && panel.requests.next_after(self.at).is_some_and(|next| next.is_read() && next.client == client)

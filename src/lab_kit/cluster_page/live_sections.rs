@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::lab_kit::live::{Guarantee, LiveStrings};
 use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{dynamic_text, panel};
+use crate::ui::widgets::{dynamic_text, hint, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
@@ -170,5 +170,9 @@ fn log(view: &LiveRunView) -> Html {
         html! { <li><span class="time">{ dynamic_text(format_time_rounded(*at)) }</span><span>{ with_terms(sentence) }</span></li> }
     };
     let latest = &entries[entries.len().saturating_sub(N_ENTRIES)..];
-    panel("log-panel", LOG, vec![html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> }])
+    let content = match latest.is_empty() {
+        true => hint("No fault, change or result so far."),
+        false => html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> },
+    };
+    panel("log-panel", LOG, vec![content])
 }

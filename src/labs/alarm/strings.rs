@@ -244,7 +244,7 @@ fn reset_time(metrics: &AlertMetrics) -> String {
         None if metrics.incident.is_some() && !metrics.has_ended => {
             "unknown, because the errors have not stopped".to_owned()
         }
-        None => "none".to_owned(),
+        None => "not at all".to_owned(),
     }
 }
 
@@ -330,9 +330,9 @@ pub fn pages_closed_form(settings: &Settings) -> String {
 
 // --- Mean or percentile
 
-pub const SLOW: &str = "Would a latency alert have fired?";
-pub const SLOW_HINT: &str = "Suppose that those requests took 2 s instead of 10 ms, rather than failing. An alert on the mean or \
-    the median can miss that, whereas an alert on a high percentile catches it.";
+pub const SLOW: &str = "What a latency alert would see";
+pub const SLOW_HINT: &str = "Suppose that those requests took 2 s instead of 10 ms, rather than failing. A percentile rises only \
+    if enough requests are slow. Any measure notices a total outage, but only a high percentile notices a low error rate.";
 pub const SLOW_HEAD: [&str; 2] = ["Response time at the worst moment", "Value"];
 
 /// Returns the mean and percentiles of latency when `slow_ppm` of a million requests take 2 s and the rest take 10 ms.

@@ -160,7 +160,7 @@ impl Snapshot<'_> {
         let [x, y, width, height] = cache;
         let columns = (width - 16) / pitch;
         let rows = (height - 56) / pitch;
-        let (n, capacity) = (columns * rows, self.config.cache_size.min(self.config.n_keys).max(1));
+        let (n, capacity) = (columns * rows, self.config.cache_size.max(1));
         let n_full = (u64::from(self.second.cached) * n as u64).div_ceil(capacity.into()).min(n as u64) as i32;
         let left = x + (width - columns * pitch + 4) / 2;
         let position = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];

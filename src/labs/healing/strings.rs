@@ -257,7 +257,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
     let all = [
         ("Equivalent full downtime", seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1), String::new()),
-        ("No request fails", after(outcome.errors_end_after_s()), answered),
+        ("Failures stop, counted from the incident", after(outcome.errors_end_after_s()), answered),
         ("Desired number of pods restored", after(outcome.converged_after_s()), restored),
         ("Recovered by", recovered_by(settings, outcome).to_owned(), String::new()),
         (

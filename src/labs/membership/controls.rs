@@ -86,7 +86,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
                 </tbody>
             </table>
             <p class="working">
-                <b>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</b>
+                <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
                 <span>{ reason }</span>
             </p>
         </>

@@ -87,12 +87,9 @@ pub fn observe(
                 (Event::Overdue, Verdict::Alive) => {
                     (Verdict::Suspected, Some(format!("{who}’s heartbeat is overdue, so the monitor suspects {who}.")))
                 }
-                (Event::Lost, Verdict::Alive) => (
-                    verdict,
-                    Some(format!(
-                        "One of {who}’s heartbeats was lost on the way, but a single loss is no reason to suspect {who}."
-                    )),
-                ),
+                (Event::Lost, Verdict::Alive) => {
+                    (verdict, Some(format!("One of {who}’s recent heartbeats was lost on the way.")))
+                }
                 (Event::Overdue | Event::Lost, _) => continue,
                 (Event::Declared(change), _) => {
                     let (change, (crashed, is_down)) = (&views.changes[change], last_transition(steps, server, at));

@@ -165,7 +165,7 @@ fn histogram(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Ht
     let (place, class) =
         if is_narrow { ((left - 8.0, top + 56.0), "end wrong") } else { ((bars.1 + 16.0, top), "start wrong") };
     html! {
-        <g>
+        <g class="gaps">
             { for (1..=GAP_MAX).map(column) }
             <path class="cable" d={format!("M{} {}H{}", coord(bars.0), coord(base), coord(bars.1))} />
             { note("end soft", (left - 8.0, top), &about) }

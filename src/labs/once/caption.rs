@@ -12,6 +12,9 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
         _ => cause_of_duplicate(plan, run, &runs[0]),
     };
     let elsewhere = match () {
+        () if run.n_paid > 1 && run.events.iter().any(|event| event.what == Kind::PutAside) => {
+            " Then the queue gives up, and moves it to the [dead-letter queue](term:dead-letter-queue)."
+        }
         () if run.n_paid != 1 || runs.len() == 1 => "",
         () if runs.iter().all(|other| other.n_paid == 1) => " Every crash point is safe.",
         () => " Not every crash point is safe.",

@@ -35,6 +35,6 @@ pub fn theory(run: &QueuesRun) -> Html {
             format!("Mean response time of one server, S = {}", response_time(service.0 as f64)),
             UTILISATIONS.into_iter().filter_map(row).collect(),
         ),
-        note: "The M/M/1 queue: random arrivals and random service times. Kleinrock, Queueing Systems, 1975.".into(),
+        note: "The M/M/1 queue: Poisson arrivals and exponential service times. Kleinrock, Queueing Systems, 1975.".into(),
     })
 }

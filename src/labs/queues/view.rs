@@ -62,7 +62,11 @@ pub fn QueuesLab() -> Html {
         progress_bar: bar,
         sidebar_keys: &["busy", "n", "line"],
         working: if is_asking { placeholder() } else { working_box(&working(&run)) },
-        under: if is_asking { placeholder() } else { by_load(&run, curve.output.as_deref(), is_narrow) },
+        under: if is_asking {
+            placeholder()
+        } else {
+            by_load(&run, curve.output.as_deref().filter(|_| curve.is_settled), is_narrow)
+        },
     })
 }
 

@@ -50,6 +50,7 @@ pub const IN_TIME: &str = "goodput";
 pub const OUTAGE: &str = "outage";
 pub const DEGRADED: &str = "incident";
 pub const SENT: &str = "with retries";
+pub const OVERLOADED: &str = "overloaded";
 pub const NO_ANSWERS: &str = "no goodput";
 pub const FEWER_ANSWERS: &str = "reduced goodput";
 pub const AT_CAPACITY: &str = "at capacity";

@@ -285,12 +285,16 @@ fn breaker_open_intervals(settings: &Settings, outcome: &ServiceOutcome) -> Vec<
     spans
 }
 
+/// Returns the mean number of replies in time per second, between two times.
+fn goodput(outcome: &ServiceOutcome, span: [Tick; 2]) -> usize {
+    let [from, to] = span.map(|at| ((at.0 / SLOT.0) as usize).min(outcome.slots.len()));
+    let slots = outcome.slots.get(from..to).unwrap_or_default();
+    slots.iter().map(|slot| slot.n_answered as usize).sum::<usize>() * SLOTS_IN_SECOND / slots.len().max(1)
+}
+
 /// Names what the service achieves from the end of the incident until `until`, while many requests fail.
 fn shortfall(settings: &Settings, outcome: &ServiceOutcome, until: Tick) -> &'static str {
-    let [from, to] = [settings.incident_end(), until].map(|at| ((at.0 / SLOT.0) as usize).min(outcome.slots.len()));
-    let slots = outcome.slots.get(from..to).unwrap_or_default();
-    let goodput =
-        slots.iter().map(|slot| slot.n_answered as usize).sum::<usize>() * SLOTS_IN_SECOND / slots.len().max(1);
+    let goodput = goodput(outcome, [settings.incident_end(), until]);
     match goodput * 100 / settings.capacity_per_s as usize {
         90.. => strings::AT_CAPACITY,
         _ if goodput * 100 <= settings.asked_per_s as usize * 2 => strings::NO_ANSWERS,
@@ -316,7 +320,8 @@ fn notes(
             notes.push((text, (from + to) / 2, y, is_bad));
         }
     };
-    put(strings::IN_TIME, left, begin, middle, false);
+    let copes = goodput(outcome, [Tick::ZERO, settings.trouble_at]) * 10 >= settings.asked_per_s as usize * 8;
+    put(if copes { strings::IN_TIME } else { strings::OVERLOADED }, left, begin, middle, !copes);
     let outage = if settings.trouble == Incident::Stopped { strings::OUTAGE } else { strings::DEGRADED };
     put(outage, begin, end, middle, true);
     // The label goes between the two lines, so it needs room there.

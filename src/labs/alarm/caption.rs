@@ -46,8 +46,8 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
 
 /// Names the window that kept the alert firing until `at`.
 fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
-    let rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
-    let last = rules.filter(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until)).next_back();
+    let mut rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
+    let last = rules.rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
     match last.map(|(rule, _)| rule) {
         Some(rule) if settings.has_short => {
             format!(

@@ -38,7 +38,7 @@ struct Layout {
 }
 
 const WIDE: Layout = Layout {
-    size: [900, 466],
+    size: [900, 418],
     client: [66, 104],
     scale: 110,
     cache: [210, 30, 236, 166],
@@ -47,7 +47,7 @@ const WIDE: Layout = Layout {
     database: [762, 46, 120, 124],
     lane: 112,
     pitch: 19,
-    chart: [66, 258, 816, 172],
+    chart: [66, 232, 816, 154],
     step: 2,
 };
 

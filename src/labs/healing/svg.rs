@@ -162,7 +162,7 @@ impl HealingRenderer {
         let [lines, now] = reveal(playhead, [at, end], [left, right, bars_y, bottom], self.lines(size));
         let time = |(time, x): &(String, i32)| {
             let class = if *x + 20 > right { "end soft" } else { "soft" };
-            html! { <key={*x}>{ text(class, [*x, bottom + if is_tall { 17 } else { 21 }], size - 1, time.clone()) }</> }
+            html! { <key={*x}>{ text(class, [*x, bottom + if is_tall { 17 } else { 21 }], if is_tall { 13 } else { size }, time.clone()) }</> }
         };
         let axis_label = |y: i32, label: &'static str| text("end soft", [left - 9, y], size, label);
         html! {

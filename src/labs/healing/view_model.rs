@@ -21,10 +21,10 @@ pub struct Layout {
 
 pub const WIDE: Layout = Layout {
     width: 900,
-    height: 548,
+    height: 418,
     nodes: [255, 889, 38, 178, 32],
-    bars: [240, 32],
-    chart: [104, 868, 302, 518],
+    bars: [230, 30],
+    chart: [104, 868, 280, 390],
     is_tall: false,
 };
 

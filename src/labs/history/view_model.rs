@@ -168,7 +168,7 @@ impl<'a> Scene<'a> {
         let (rows, shown) = assign_rows(history, &in_view, assessment.and_then(Assessment::conflict));
         let (n_rows, header) = (rows.len().max(2) as i32, if is_interactive { 6 } else { 34 });
         let height = match (is_narrow, is_interactive) {
-            (false, true) => (n_rows * 18 + FOOTER + header).max(364),
+            (false, true) => (n_rows * 18 + FOOTER + header).max(320),
             (true, _) => n_rows * if history.is_long() { 30 } else { 48 } + FOOTER + header,
             (false, false) => n_rows * 66 + FOOTER + header,
         };

@@ -78,7 +78,7 @@ impl LogTable {
             html! {
                 <>
                     { text("start", (left + 12.0, top - 32.0), 18.0, "Logs".to_owned()) }
-                    { text("start soft", (left + 60.0, top - 32.0), 14.0, "Each entry shows the term in which it was created.".to_owned()) }
+                    { text("start soft", (left + 60.0, top - 32.0), 14.0, "Each entry shows its term.".to_owned()) }
                     { legend((left + 12.0, bottom + 17.0)) }
                 </>
             }
@@ -209,8 +209,8 @@ fn legend((x, y): Point) -> Html {
     html! {
         <g>
             { key("log-entry committed", x) }{ label(x + 20.0, "committed") }
-            { key("log-entry", x + 93.0) }{ label(x + 113.0, "not known as committed") }
-            <path class="commit-marker" d={commit_marker((x + 275.0, y - 1.0), 16.0)} />{ label(x + 282.0, "commit index") }
+            { key("log-entry", x + 106.0) }{ label(x + 126.0, "not known yet") }
+            <path class="commit-marker" d={commit_marker((x + 246.0, y - 1.0), 16.0)} />{ label(x + 253.0, "commit index") }
         </g>
     }
 }

@@ -44,7 +44,9 @@ impl StormRenderer {
                 { self.in_flight(&snapshot, flow_offset(at, snapshot.in_flight[1]), flow) }
                 { self.queue(&snapshot) }
                 { self.server(&snapshot) }
-                { ana(self.layout.is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+                <g transform={translate(0, if layout.is_tall { 0 } else { -46 })}>
+                    { ana(layout.is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+                </g>
                 { self.chart(at, playhead) }
             </svg>
         }
@@ -84,7 +86,7 @@ impl StormRenderer {
         };
         let (fresh, stale) = (corners(false), corners(true));
         let (legend, unit_x, small) = if is_tall { ([102, 93], 115, 14) } else { ([236, 26], 254, 16) };
-        let (note_at, note) = if is_tall { ([16, 231], 15) } else { ([228, 298], 18) };
+        let (note_at, note) = if is_tall { ([16, 231], 15) } else { ([320, 206], 17) };
         let hatch_note = if stale.len() > 14 { strings::HATCHED } else { "" };
         let more = if snapshot.n_more > 0 { strings::more(snapshot.n_more) } else { String::new() };
         let more_at = if is_tall { [374, 249] } else { [682, 32] };
@@ -105,7 +107,7 @@ impl StormRenderer {
         let Layout { server: [x, y, width, height], is_tall, .. } = *self.layout;
         let is_down = matches!(snapshot.server, ServerState::Impaired(Incident::Stopped | Incident::Down));
         let (busy, name, size) =
-            if is_tall { ([x + 20, y], [x - 24, y + 8], 34) } else { ([x, y + 16], [x, y - 28], 50) };
+            if is_tall { ([x + 20, y], [x - 24, y + 8], 34) } else { ([x, y + 18], [x, y - 22], 50) };
         let busy_corner = corner(busy, size);
         let (work, class) =
             if snapshot.server == ServerState::Wasting { (vec![busy_corner], "stale") } else { (Vec::new(), "fresh") };

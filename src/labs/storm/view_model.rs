@@ -37,16 +37,16 @@ pub struct Layout {
 
 pub const WIDE: Layout = Layout {
     width: 900,
-    height: 548,
+    height: 418,
     pitch: 27,
     card: 21,
     columns: 17,
-    rows: 8,
+    rows: 5,
     head: 672,
-    top: 56,
+    top: 52,
     port: 160,
-    server: [790, 154, 150, 128],
-    chart: [104, 868, 342, 512],
+    server: [790, 112, 150, 116],
+    chart: [104, 868, 246, 384],
     is_tall: false,
 };
 

@@ -140,7 +140,8 @@ pub fn PracticePage() -> Html {
 
 fn topic_select(params: PracticeParams, navigate: impl Fn(&PracticeParams) + 'static) -> Html {
     let all = std::iter::once((String::new(), "All topics".to_owned()));
-    let options = all.chain(content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
+    let options =
+        all.chain(crate::platform::course_path::topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
     let topic = params.topic.map_or("", |topic| topic.id);
     let on_select = Callback::from(move |id: String| {
         navigate(&PracticeParams { topic: content::topic(&id), template: None, ..params });

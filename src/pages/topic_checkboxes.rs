@@ -4,8 +4,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
+use crate::platform::course_path;
 
-/// Renders a checkbox for each topic, with its card count. `on_toggle` receives the topic and its new state.
+/// Renders a checkbox for each topic, with its card count, in the course's order and followed by the user's own
+/// decks. `on_toggle` receives the topic and its new state.
 pub fn topic_checkboxes(
     topics: &[&'static Topic],
     selected: &[&'static Topic],
@@ -16,10 +18,12 @@ pub fn topic_checkboxes(
         let name = format!("{} ({})", topic.title, content::card_ids(topic.id).len());
         checkbox(topic.id, name, selected.contains(&topic), move |is_on| on_toggle(topic, is_on))
     };
+    let own = topics.iter().copied().filter(|topic| content::is_user_topic(topic));
+    let ordered = course_path::topics().filter(|topic| topics.contains(topic)).chain(own);
     html! {
         <fieldset>
             <legend>{ "Topics" }</legend>
-            { for topics.iter().map(|topics| topic(topics)) }
+            { for ordered.map(topic) }
         </fieldset>
     }
 }

@@ -35,14 +35,15 @@ use crate::app::chunks::Chunk;
 use crate::content::{self, CardKind, TextBundle, Topic};
 use crate::lab_kit::history_link::HISTORY_LAB;
 use crate::lab_kit::real_system::catalogue::EXHIBITS;
+use crate::platform::course_path;
 use crate::platform::route::Route;
 
 /// The labs that offer "Open this run as a history".
 const LABS_WITH_HISTORIES: [&str; 6] = ["cap", "families", "multi_leader", "quorum", "raft", "single_leader"];
 
-/// Returns the listing for all published topics in teaching order, followed by all challenges.
+/// Returns the listing for all published topics in the course's order, followed by all challenges.
 pub fn listing() -> String {
-    content::published_topics().map(topic_course).chain(CHALLENGES.iter().map(challenge_course)).collect()
+    course_path::topics().map(topic_course).chain(CHALLENGES.iter().map(challenge_course)).collect()
 }
 
 fn challenge_course(challenge: &Challenge) -> String {

@@ -20,7 +20,7 @@ const QUERY_MAX = 16_384;
 /** How a page is shown: without the site's head and foot, and with its links left to us. */
 const FRAME = { embed: "1", course: "1", theme: "auto" };
 /** What of a page is ours to show: the way to the whole page; about cards, where one is among them. */
-const HIDDEN = { cards: "open,title,moves,list", write: "open,title,solution", other: "open" };
+const HIDDEN = { cards: "open,title,moves,list", write: "open,title,solution", labs: "open,title", other: "open" };
 /** Where the site stands in the package. */
 const SITE = new URL("site/", document.baseURI);
 
@@ -100,6 +100,20 @@ function nextOpen() {
 
 function goToCard(id) {
   if (id) go(step, `card=${id}`);
+}
+
+/** Returns the move to the next card, step or topic, or null at the end of the package. */
+function following() {
+  const card = step.kind === "cards" && cardIds[cardIds.indexOf(presentCard()) + 1];
+  const [nextStep, nextUnit] = [unit.steps[unit.steps.indexOf(step) + 1], units[units.indexOf(unit) + 1]];
+  if (card) return () => goToCard(card);
+  if (nextStep) return () => go(nextStep);
+  return nextUnit ? () => goToUnit(nextUnit) : null;
+}
+
+function goToUnit(next) {
+  enter(next);
+  go(unit.steps[0]);
 }
 
 // --- What the frame tells
@@ -238,13 +252,14 @@ function show(judged) {
   if (isPassed) words.push("passed");
   else if (isDone) words.push(pass === null ? "completed" : `${Math.round(pass)} % needed to pass`);
   byId("score").textContent = words.join(" · ");
+  byId("score").hidden = step.kind !== "cards" && step.kind !== "task";
+  byId("next").disabled = !following();
   byId("cards").hidden = step.kind !== "cards";
   if (step.kind !== "cards") return;
   const at = cardIds.indexOf(presentCard());
   const mark = { true: "known", false: "not yet known", undefined: "not answered" }[state.answers.get(cardIds[at])];
   byId("place").textContent = `Card ${at + 1} of ${cardIds.length} · ${mark}`;
   byId("previous").disabled = at <= 0;
-  byId("next").disabled = at + 1 >= cardIds.length;
   byId("open-card").disabled = !nextOpen();
 }
 
@@ -272,14 +287,15 @@ function showSteps() {
   const items = unit.steps.map((each) => {
     const button = document.createElement("button");
     button.type = "button";
-    button.textContent = names[each.kind] ?? `Lab: ${each.title}`;
+    const isSeen = state.seen.includes(each.path);
+    button.classList.toggle("seen", isSeen);
+    button.title = names[each.kind] ?? each.title;
+    button.append(
+      span("hidden-name", each.kind in names ? "" : "Lab: "),
+      span("name", button.title),
+      span("hidden-name", isSeen ? " (seen)" : ""),
+    );
     if (each === step) button.setAttribute("aria-current", "step");
-    if (state.seen.includes(each.path)) {
-      const seen = document.createElement("span");
-      seen.className = "seen";
-      seen.textContent = " (seen)";
-      button.append(seen);
-    }
     button.addEventListener("click", () => go(each));
     const item = document.createElement("li");
     item.append(button);
@@ -289,6 +305,18 @@ function showSteps() {
   const at = [...byId("steps").querySelectorAll("button")].indexOf(document.activeElement);
   byId("steps").replaceChildren(...items);
   if (at >= 0) items[at].firstChild.focus();
+  fitSteps();
+}
+
+function span(className, textContent) {
+  return Object.assign(document.createElement("span"), { className, textContent });
+}
+
+/** If the steps' names do not fit the row, only the current step keeps its name. */
+function fitSteps() {
+  const steps = byId("steps");
+  steps.classList.remove("tight");
+  steps.classList.toggle("tight", steps.scrollWidth > steps.clientWidth);
 }
 
 function showTrouble(sentence) {
@@ -311,16 +339,16 @@ function leave() {
 
 async function start() {
   addEventListener("message", on_message);
+  addEventListener("resize", fitSteps);
+  document.fonts.addEventListener("loadingdone", fitSteps);
   byId("previous").addEventListener("click", () => goToCard(cardIds[cardIds.indexOf(presentCard()) - 1]));
-  byId("next").addEventListener("click", () => goToCard(cardIds[cardIds.indexOf(presentCard()) + 1]));
+  byId("next").addEventListener("click", () => following()?.());
   byId("open-card").addEventListener("click", () => goToCard(nextOpen()));
-  byId("unit").addEventListener("change", ({ target }) => {
-    enter(units[target.selectedIndex]);
-    go(unit.steps[0]);
-  });
-  const { said, wayBack, ...known } = await reporter.open();
+  byId("unit").addEventListener("change", ({ target }) => goToUnit(units[target.selectedIndex]));
+  const { said, isKept, wayBack, ...known } = await reporter.open();
   ({ state, rules } = known);
-  byId("saved").textContent = said;
+  byId("saved").textContent = isKept ? "Your answers are kept in your course." : said;
+  byId("saved").classList.toggle("routine", Boolean(isKept));
   if (wayBack) byId("back").href = wayBack;
   byId("back").hidden = !wayBack;
   // On phones a page that is put away may never come back, and is not told either.

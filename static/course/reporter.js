@@ -62,8 +62,7 @@ export class Reporter {
         return { state, rules, wayBack, said: REVIEW };
       }
       if (known.isOver) this.#on_trouble(OVER);
-      const said = known.isOver ? "" : "Your answers are kept in your course.";
-      return { state: this.#join(known.learner, state), rules, wayBack, said };
+      return { state: this.#join(known.learner, state), rules, wayBack, said: "", isKept: !known.isOver };
     } catch (error) {
       this.#link = null;
       this.#on_trouble(`The course system ${why(error)}. Nothing is reported; open this page from your course again.`);

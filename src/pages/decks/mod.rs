@@ -211,7 +211,7 @@ fn templates(
         });
         html! { <button type="button" {onclick}>{ name }</button> }
     };
-    let options = content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
+    let options = crate::platform::course_path::topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
     let on_select = {
         let set_selected = set_selected.clone();
         Callback::from(move |id: String| set_selected.set(content::topic(&id)))

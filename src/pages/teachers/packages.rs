@@ -16,10 +16,11 @@ type Standard = (&'static str, &'static str);
 pub const STANDARDS: [Standard; 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "SCORM 2004")];
 const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
 
-const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. SCORM reports one score, so \
-    Moodle’s default settings give the right grade. cmi5 reports a score for each topic once all its cards are answered.";
+const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery, \
+    because a student can answer a card again after seeing its answer. SCORM reports one score, which Moodle’s \
+    default settings put in the gradebook. cmi5 reports a score for each topic once all its cards are answered.";
 const CMI5_NOTE: &str = "For Moodle, choose SCORM: its SCORM activity rejects cmi5 packages.";
-const TOPIC_NOTE: &str = "The score is the percentage of cards that the student knows.";
+const TOPIC_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery.";
 const CHALLENGES_NOTE: &str = "The programming challenges under Write. One is solved when we find no run that breaks the \
     student’s program, and the SCORM score is the percentage solved. To set a single challenge, open it and choose “Set \
     it as homework”.";

@@ -143,7 +143,7 @@ impl Packager<'_> {
             for course in item.courses {
                 shared.extend(self.site_files(course)?);
             }
-            generated.push((item.launch_file(), self.launch_page(standard, item)?.into_bytes()));
+            generated.push((item.launch_file(), self.launch_page(standard, item, &shared)?.into_bytes()));
         }
         let (name, text) = manifest::render(standard, package, &shared);
         generated.insert(0, (name.to_owned(), text.into_bytes()));
@@ -197,11 +197,14 @@ impl Packager<'_> {
         needed.flat_map(|(_, files)| files.split_whitespace().map(str::to_owned)).collect()
     }
 
-    /// Renders the page that the LMS opens for an item.
-    fn launch_page(&self, standard: Standard, item: &Item) -> Result<String> {
+    /// Renders the page that the LMS opens for an item. It takes the site's style sheet from the package's `files`.
+    fn launch_page(&self, standard: Standard, item: &Item, files: &BTreeSet<String>) -> Result<String> {
+        let styles = files.iter().filter(|path| file_name(path).starts_with("site-") && path.ends_with(".css"));
+        let links: Vec<String> = styles.map(|path| format!("<link rel=\"stylesheet\" href=\"{path}\">")).collect();
         let page = self
             .template
             .replace("%CONNECT%", standard.connect_src())
+            .replace("%SITE_STYLE%", &links.concat())
             .replace("%TITLE%", &html_escape::encode_text(item.title))
             .replace("%DATA%", &launch_data(standard, item));
         ensure!(!page.contains('%'), "{LAUNCH_TEMPLATE} has an unfilled placeholder");

@@ -19,14 +19,14 @@
   };
   /** The parts that pages of every kind have; a lab's own are fetched with its texts. */
   const PARTS = {
-    title: ".lab-head, h1",
+    title: ".lab-head, h1, .bar-title",
     open: ".embed-foot",
     moves: ".session-moves",
     list: ".all-cards",
-    panels: ".drawers",
+    panels: ".drawers, .more-tabs",
   };
   /** What `hide=beside` hides. The challenges are beside the picture too, but have names of their own. */
-  const SIDEBAR = ".beside > :is(.story, .play, .controls), .modes > :not(:last-child)";
+  const SIDEBAR = ".beside > :is(.story, .play), :root:not(:has([data-mode=goal])) .beside > :is(.controls, .further-controls), .controls > :not(.goal-host), .modes > :not(:last-child)";
   /** Those of a challenge to write a program. */
   const PARTS_OF_TASK = { hint: ".hint-of-task", solution: ".solution" };
   /** What a press of a button counts as if its text is asked for. As in src/ui/take.rs. */
@@ -37,6 +37,10 @@
   /** Work that takes longer shows its progress (src/work.rs): what was set before is done by then, or is seen. */
   const WORK_MS = 250;
   const RESULT_MS = 60_000;
+  /** The heights of the sheets, in pixels. A phone's drawings are upright, and its sentences take more lines. */
+  const SHEET = { lab: 600, narrowLab: 720, card: 540 };
+  /** The keys that change a slide, with the matching method of reveal.js. */
+  const PAGING = { PageDown: "next", PageUp: "prev", ArrowRight: "right", ArrowLeft: "left" };
   const CONTROLS = "input, select, textarea, button";
   /** Where the steps of a run are given by acting on the picture. */
   const DEEDS = ".deeds-of-lab, .act, .deeds";
@@ -51,9 +55,10 @@
   const words = new URL(root.dataset.words, document.baseURI);
   const lab = /(?:^|\/)labs\/([a-z_]+)\/(?:index\.html)?$/.exec(location.pathname)?.[1];
   const isTask = /(?:^|\/)write\/(?:index\.html)?$/.test(location.pathname);
+  const isCards = /(?:^|\/)cards\/(?:[a-z-]+\/)?(?:index\.html)?$/.test(location.pathname);
   const inCourse = asked.get("course") === "1";
-  /** The height in pixels into which a lab has to fit; 0 for as much as it needs. */
-  const fit = lab && /^\d{3,4}$/.test(asked.get("fit")) ? Number(asked.get("fit")) : 0;
+  /** The height in pixels into which a lab or card has to fit; 0 for its usual height. */
+  const fit = (lab || isCards) && /^\d{3,4}$/.test(asked.get("fit")) ? Number(asked.get("fit")) : 0;
   const notes = [];
 
   /** The page's own query as it stands now. */
@@ -91,6 +96,25 @@
 
   // The program tells something: `detail` is its own object with a type.
   document.addEventListener("faultline", ({ detail }) => tell(detail.type, detail));
+
+  // Keys go to the frame once it has been clicked, so those that the page has no use for are passed on.
+  addEventListener("keydown", (event) => {
+    const { key, target } = event;
+    const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+    if (!host || !Object.hasOwn(PAGING, key) || isModified || event.defaultPrevented) return;
+    if ("presented" in root.dataset || target.closest?.(".drawer, textarea, [contenteditable]")) return;
+    // On a slide, a remote's Page Down is meant for the slide, even if a slider has the focus.
+    if (target.closest?.("input, select") && !(fit && key.startsWith("Page"))) return;
+    tell("key", { key });
+    if (!fit) return;
+    event.preventDefault();
+    host.postMessage(JSON.stringify({ method: PAGING[key], args: [] }), "*");
+    // This slide is about to be hidden, and a hidden frame would swallow the next key.
+    host.focus();
+  });
+
+  // The program's clock waits while nobody can see it.
+  new IntersectionObserver((seen) => root.toggleAttribute("data-offscreen", !seen.at(-1).isIntersecting)).observe(root);
 
   // ---- The address ----
 
@@ -259,9 +283,9 @@
       }
     }
     for (const key of OURS) if (asked.getAll(key).length > 1) note(key, "it appears twice; the first value is used");
-    if (asked.has("fit") && !fit) note("fit", "expected the height of a lab’s frame in pixels, such as 600; ignored");
+    if (asked.has("fit") && !fit) note("fit", "expected the height of a lab’s or card’s frame in pixels, such as 600; ignored");
     if (asked.get("motion") === "off") root.dataset.still = "";
-    if (!lab && asked.has("card")) root.dataset.single = "";
+    if (!lab && asked.has("card") && !asked.has("cards")) root.dataset.single = "";
     if (asked.get("store") !== "1") root.dataset.unkept = "";
     const { keys, parts } = lab ? await knobs() : { keys: new Map(), parts: new Map() };
     const all = new Map([...Object.entries(PARTS), ...Object.entries(isTask ? PARTS_OF_TASK : {}), ...parts]);
@@ -269,6 +293,8 @@
     lockedLabels = locked.map((key) => keys.get(key));
     if (all.has("beside")) all.set("beside", SIDEBAR);
     const hidden = knownNames("hide", [...all.keys()]).map((name) => all.get(name));
+    if (hidden.includes(PARTS.open)) root.dataset.noLink = "";
+    if (hidden.includes(PARTS.panels)) root.dataset.noTabs = "";
     if (hidden.includes(SIDEBAR)) root.dataset.noSidebar = "";
     if (hidden.includes(".act")) hidden.push(".menu", ".deeds-of-lab");
     // The questions open states of their own, which locks would bend. So do numbers that take the place of locked settings.
@@ -408,9 +434,36 @@
   // ---- The page's life ----
 
   let lastHeight;
+  /** The greatest height of the open story so far, and the width at which it was measured. */
+  let story = { width: 0, height: 0 };
+
+  /** Returns the height of the goal and the warnings above the sheet. */
+  function noticesHeight() {
+    const sheet = document.querySelector(".bench, .page.card-set");
+    return Math.round(Math.max(0, (sheet?.getBoundingClientRect().top ?? 0) + scrollY));
+  }
+
+  /** Returns the height of a lab's or card's sheet with the notices above it, or 0 if the page is no sheet. */
+  function sheetHeight() {
+    const isNarrow = matchMedia("(max-width: 34.99rem)").matches;
+    const labHeight = "medium" in root.dataset ? SHEET[isNarrow ? "narrowLab" : "lab"] : 0;
+    const sheet = lab ? labHeight : isCards && !isNarrow ? SHEET.card : 0;
+    const scale = parseFloat(getComputedStyle(root).fontSize) / 16;
+    return sheet && Math.ceil(sheet * scale) + noticesHeight();
+  }
+
+  /** Returns the page's own height. In a story it never shrinks, so that the host's page does not jump back and forth. */
+  function contentHeight() {
+    const height = Math.ceil(document.body.getBoundingClientRect().height);
+    const holds = root.dataset.app === "ready" && document.querySelector("[data-mode=story]:not(.with-drawer)");
+    if (!holds) return height;
+    story = { width: innerWidth, height: Math.max(height, story.width === innerWidth ? story.height : 0) };
+    return story.height;
+  }
 
   function announceHeight() {
-    const height = fit || Math.ceil(document.body.getBoundingClientRect().height);
+    root.style.setProperty("--notices", `${noticesHeight()}px`);
+    const height = fit || sheetHeight() || contentHeight();
     if (height === lastHeight) return;
     lastHeight = height;
     tell("height", { height });
@@ -496,6 +549,7 @@
     nameCard();
     hideEmptyDrawers();
     showGoal();
+    announceHeight();
     tellState();
   }
 
@@ -526,8 +580,8 @@
     watch();
   }
 
-  // Before the program looks how much room there is.
   if (fit) root.dataset.fit = "";
+  if (lab || isCards) root.dataset.framed = lab ? "lab" : "cards";
   const style = document.createElement("link");
   style.rel = "stylesheet";
   style.href = new URL("./css/embed.css", here);

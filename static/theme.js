@@ -1,5 +1,5 @@
-// Sets the chosen theme before the first paint, so that a dark page does not flash white. Classic and synchronous on
-// purpose. No choice means: as the system does. Storage may be blocked, which throws.
+// Sets the chosen theme and the layout before the first paint, so that the page does not flash. Classic and synchronous
+// on purpose. No choice means: as the system does. Storage may be blocked, which throws.
 //
 // In another site's page (`?embed=1`) the host chooses, nothing is kept unless it allows that (`store=1`), and frame.js
 // does the rest: classic, too, so that it can say what is wrong even where modules are not allowed to load.
@@ -26,6 +26,15 @@
       // The system's theme it is.
     }
   }
+  // Labs have a medium layout (css/medium.css). It is on from 560 to 1,000 px, in any narrower frame, and with `fit`.
+  const isFitted = "embed" in root && /^\d{3,4}$/.test(asked.get("fit"));
+  const widths = "embed" in root ? "(max-width: 62.5rem)" : "(min-width: 35rem) and (max-width: 62.5rem)";
+  const chooseLayout = () => {
+    const isMedium = (isFitted || matchMedia(widths).matches) && !("presented" in root);
+    document.documentElement.toggleAttribute("data-medium", isMedium);
+  };
+  chooseLayout();
+  addEventListener("resize", chooseLayout);
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";

@@ -218,10 +218,7 @@ fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>)
     html! {
         <header class="site-header">
             <Link to={Route::Home} class="brand">
-                <svg viewBox="0 0 30 30" width="30" height="30" aria-hidden="true">
-                    <path class="brand-layers" d="M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27" />
-                    <path class="brand-fault" d="M18 3 12 27" />
-                </svg>
+                { crate::ui::brand::logo() }
                 <span>{ "Faultline" }</span>
             </Link>
             <nav aria-label="Main">{ nav_links(MAIN_LINKS) }</nav>

@@ -9,6 +9,8 @@
 //! Theory · This run · Settings · Share
 //! ```
 //!
+//! The medium layout (`static/css/medium.css`) arranges the same elements as one sheet of fixed height.
+//!
 //! A lab fills the slots in [`PageSlots`] and declares the sections of its [`tabs`](super::tabs) in a table. The text
 //! beside the picture comes from the page's [`Mode`].
 
@@ -18,6 +20,7 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::challenges::{RunStatus, prediction_panel};
+use super::control_row::ControlRow;
 use super::controls::{BroughtControls, undo_keys};
 use super::page_state::{Cause, Mode, Move};
 use super::presenter::{self, PresenterMode};
@@ -54,6 +57,8 @@ pub struct LabLayout {
     pub(super) solved: Vec<&'static Exercise>,
     /// Whether the latest change came from one of the page's own buttons.
     pub(super) has_moved: bool,
+    /// Changes whenever a step, a challenge or another scene opens.
+    n_cues: u32,
     /// Differs from that of the render before whenever the state does.
     pub(super) state_id: usize,
     /// The part of a link that names the mode.
@@ -66,6 +71,8 @@ pub struct LabLayout {
     /// The elements into which the tabs' lazily loaded chunk renders the challenges and the number solved.
     pub(super) challenge_host: NodeRef,
     pub(super) score_host: NodeRef,
+    /// The element in the row of controls that takes a goal's controls, in the medium layout.
+    pub(super) goal_host: NodeRef,
 }
 
 /// The content that a lab supplies to the layout.
@@ -84,10 +91,12 @@ pub struct PageSlots<'a> {
     pub stage: Html,
     /// The playhead, if the picture is animated.
     pub playhead: Option<Playhead>,
+    /// Replaces the lab's sentence in Play mode, if that does not fit the scene.
+    pub play_prompt: Option<&'static str>,
     /// Shown in Play mode, below the lab's sentence.
     pub play: Html,
     pub controls: Html,
-    /// Content directly under the stage.
+    /// Content directly under the stage. The medium layout has it among the further controls.
     pub under: Html,
     /// The tabs and other full-width content.
     pub below: Html,
@@ -116,6 +125,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         offers_story: state.offers_story,
         solved: state.solved.clone(),
         has_moved,
+        n_cues: state.n_cues,
         state_id: Rc::as_ptr(state) as usize,
         mode_query: state.mode_query(),
         no_link: None,
@@ -124,6 +134,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         copied: use_state(CopyStatus::default),
         challenge_host: use_node_ref(),
         score_host: use_node_ref(),
+        goal_host: use_node_ref(),
     }
 }
 
@@ -190,31 +201,38 @@ impl LabLayout {
         let guide = match &self.mode {
             _ if self.is_presented => presenter::slide(self, playhead),
             Mode::Story { .. } | Mode::Summary => story_panel(self, playhead),
-            Mode::Play => self.play_panel(page.play),
+            Mode::Play => self.play_panel(page.play_prompt, page.play),
             Mode::Challenge { exercise, phase } if exercise.is_question() => {
                 prediction_panel(self, exercise, *phase, playhead)
             }
             Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
+        let under = Some(html! { <div class="under">{ page.under }</div> });
+        let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
         html! {
             <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={self.mode_name()}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
                 data-stale={page.is_stale.then_some("")}
                 data-view={self.mode.shown().map(|shown| shown.view.join(" ")).filter(|view| !view.is_empty())}
-                onkeydown={undo_keys(&self.on_move)}>
+                onkeydown={self.closing_on_escape(undo_keys(&self.on_move))}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }
                 <div class="bench">
                     <section class="beside" aria-label={sidebar}>
+                        { self.bar_title() }
                         { self.mode_switch() }
+                        { self.more_button() }
                         { guide }
                         <div class="challenge-host" ref={&self.challenge_host}></div>
-                        <div class="controls">{ page.controls }</div>
+                        <ControlRow is_medium={self.viewport.is_medium} goal_host={&self.goal_host} place={self.n_cues}>
+                            { page.controls }
+                            { for under_in_row }
+                        </ControlRow>
                     </section>
                     <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
-                    <div class="under">{ page.under }</div>
+                    { for under_stage }
                 </div>
                 <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false }}>
                     { page.below }
@@ -240,7 +258,13 @@ impl LabLayout {
         let button = |name: &'static str, to: Move, is_current: bool, is_offered: bool, more: Html| {
             // From an open challenge, its button leads back to the list.
             let leads_away = !is_current || matches!(self.mode, Mode::Challenge { .. });
-            let onclick = leads_away.then(|| self.on_move.reform(move |_| to.clone()));
+            let (on_move, cover) = (self.on_move.clone(), self.has_more_button().then(|| self.open_tab.setter()));
+            let onclick = Callback::from(move |_| {
+                cover.iter().for_each(|open_tab| open_tab.set(None));
+                if leads_away {
+                    on_move.emit(to.clone());
+                }
+            });
             html! {
                 <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }{ more }</button>
             }
@@ -256,8 +280,8 @@ impl LabLayout {
         }
     }
 
-    fn play_panel(&self, more: Html) -> Html {
-        let text = &content::exercises(self.lab).play.prompt;
+    fn play_panel(&self, prompt: Option<&str>, more: Html) -> Html {
+        let text = prompt.unwrap_or(&content::exercises(self.lab).play.prompt);
         html! { <section class="guide play" aria-label="Play"><p class="say">{ with_terms(text) }</p>{ more }</section> }
     }
 }

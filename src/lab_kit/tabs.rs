@@ -176,7 +176,8 @@ impl LabLayout {
         let tabs = || TABS.into_iter().filter(|(tab, ..)| sections_of(Some(*tab)).next().is_some());
         let button = |(tab, id, name): (Tab, &'static str, &'static str)| {
             let (open, is_open) = (self.open_tab.setter(), self.is_open(tab));
-            let onclick = Callback::from(move |_| open.set((!is_open).then_some(tab)));
+            let closes = is_open && !self.has_more_button();
+            let onclick = Callback::from(move |_| open.set((!closes).then_some(tab)));
             let summaries = sections_of(Some(tab)).map(|section| section.summary).filter(|summary| !summary.is_empty());
             html! {
                 <li key={id}>

@@ -2,18 +2,19 @@
 //!
 //! The query string holds the card (`?card=nines-week`), so a question can be shared and the Back button works. It also
 //! holds the deck (`?deck=week-3`), which exists only in this browser. `?page=summary` ends the set.
-//! `?round=quorum` limits a topic to five cards that follow up on that lab's story.
+//! `?round=quorum` limits a topic to five cards that follow up on that lab's story, and `?cards=a,b,c` to the
+//! cards with these ids, in that order.
 
 use yew::prelude::*;
 
 use super::card_view::set::{Mark, key_terms, set_header};
 use super::card_view::{CardMode, CardView};
 use crate::content::{self, Card, Lab, ListEntry, TextBundle, Texts, Topic};
-use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::{ROUND_KEY, Route};
+use crate::platform::{browser, embed};
 use crate::study::decks::{self, StorageStatus, use_decks};
 use crate::study::progress::{Mastery, Review, use_progress};
 use crate::ui::next_link::{after_story_link, next_link};
@@ -22,6 +23,9 @@ use crate::ui::widgets::{client_only, placeholder};
 
 /// The value of `page=` that shows the summary of the set.
 const SUMMARY: &str = "summary";
+
+/// The query key that chooses a handful of cards.
+pub const CHOSEN_KEY: &str = "cards";
 
 const ROUND_LENGTH: usize = 5;
 
@@ -105,7 +109,11 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
         _ => Vec::new(),
     };
     let order = if is_all_cards || round.is_some() { &available } else { &props.prompts };
-    let (requested, warnings) = card_from_query(&site.location.query, order, &props.route);
+    let chosen_ids = QueryParams::parse(&site.location.query).take_text(CHOSEN_KEY);
+    let (chosen, unknown) = chosen_prompts(chosen_ids.as_deref().unwrap_or_default(), order);
+    let order = if chosen.is_empty() { order } else { &chosen };
+    let (requested, mut warnings) = card_from_query(&site.location.query, order, &props.route);
+    warnings.extend(unknown);
     let at = requested.unwrap_or(0);
     let current_id = order.get(at).map(|prompt| prompt.id.as_str()).unwrap_or_default();
     let loading = use_text_bundles(content::topic_of_card(current_id).map(TextBundle::Cards).into_iter().collect());
@@ -140,7 +148,11 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     }
     let location = |key: &'static str, value: &str| {
         let set = deck.clone().map(|deck| ("deck", deck)).or_else(|| round.map(|lab| (ROUND_KEY, lab.id.to_owned())));
-        let pairs: Vec<_> = set.into_iter().chain([(key, value.to_owned())]).collect();
+        let pairs: Vec<_> = set
+            .into_iter()
+            .chain(chosen_ids.clone().map(|ids| (CHOSEN_KEY, ids)))
+            .chain([(key, value.to_owned())])
+            .collect();
         Location { route: props.route.clone(), query: query::write(&pairs) }
     };
     let go_to = |location: Location| site.push_in_page.reform(move |_: MouseEvent| location.clone());
@@ -223,6 +235,7 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     let title = match (&props.route, user_topic) {
         (Route::TopicCards(topic), _) => format!("Cards: {}", topic.title),
         (_, Some(topic)) => topic.title.to_owned(),
+        _ if !chosen.is_empty() => "Cards".to_owned(),
         _ => "All cards".to_owned(),
     };
     html! {
@@ -245,6 +258,7 @@ fn summary(next: Html, ids: &[&str], marks: &[Mark], on_retry: Option<Callback<M
     let results: Vec<(&str, bool)> = answered.map(|(id, mark)| (*id, *mark == Mark::Correct)).collect();
     let n_correct = results.iter().filter(|(_, is_right)| *is_right).count();
     let note = match ids.len() - results.len() {
+        0 if embed::is_storage_disabled() => "You have answered them all.".to_owned(),
         0 => "These cards are now part of your daily quiz.".to_owned(),
         n_skipped => format!("You have not answered {n_skipped} of them yet."),
     };
@@ -298,6 +312,21 @@ fn round_prompts(lab: &Lab, prompts: &[ListEntry]) -> Vec<ListEntry> {
     prompts.iter().filter(is_about_lab).chain(others).take(ROUND_LENGTH).cloned().collect()
 }
 
+/// Selects the questions with the comma-separated `ids`, in that order, and warns about ids that are not `available`.
+fn chosen_prompts(ids: &str, available: &[ListEntry]) -> (Vec<ListEntry>, Vec<QueryWarning>) {
+    let (mut chosen, mut params) = (Vec::new(), QueryParams::parse(""));
+    for id in ids.split(',').map(str::trim).filter(|id| !id.is_empty()) {
+        match available.iter().find(|prompt| prompt.id == id) {
+            Some(prompt) if chosen.contains(prompt) => {}
+            Some(prompt) => chosen.push(prompt.clone()),
+            None => {
+                params.warn(CHOSEN_KEY, format!("there is no card `{}` here; it was left out", query::truncate(id)))
+            }
+        }
+    }
+    (chosen, params.finish(&[]))
+}
+
 /// Lists the questions of a user-created deck.
 fn deck_prompts(topic: &'static Topic) -> Vec<ListEntry> {
     let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
@@ -323,6 +352,7 @@ fn card_from_query(query: &str, order: &[ListEntry], route: &Route) -> (Option<u
     if *route == Route::Cards {
         params.take_text("deck");
     }
+    params.take_text(CHOSEN_KEY);
     params.take_known(
         ROUND_KEY,
         |id| round_lab(id, route),
@@ -348,6 +378,14 @@ fn mastery_icon(mastery: Mastery) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn chosen_cards_keep_their_order_and_unknown_ones_are_reported() {
+        let available = ["a", "b", "c"].map(|id| ListEntry { id: id.to_owned(), text: String::new() });
+        let (chosen, warnings) = chosen_prompts("c, a,x,c,", &available);
+        assert_eq!(chosen, [available[2].clone(), available[0].clone()]);
+        assert_eq!(warnings.len(), 1);
+    }
 
     #[test]
     fn unknown_card_warns_and_falls_back_to_the_first() {

@@ -15,6 +15,7 @@ use crate::pages::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
 use crate::pages::embed_snippet::{EmbedConfig, EmbedContent, THEMES, Theme, goal_param, markable_goals, parse_height};
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
+use crate::platform::course_path;
 use crate::platform::loader::{LoadState, use_exercises, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::number::Quantity;
@@ -267,7 +268,7 @@ fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html
 /// Renders the topic and card selectors.
 fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
     let EmbedContent::Card { topic, id } = config.content else { return placeholder() };
-    let topics = content::published_topics().filter(|topic| !content::card_ids(topic.id).is_empty());
+    let topics = course_path::topics().filter(|topic| !content::card_ids(topic.id).is_empty());
     let topics = topics.map(|topic| (topic.id.to_owned(), topic.title.to_owned())).collect();
     let prompt = |id: &str| {
         let entry = content::prompts().iter().find(|entry| entry.id == id);
@@ -280,7 +281,7 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
             let first = content::topic(&selected).zip(content::card_ids(&selected).first());
             change(&|config| {
                 if let Some((topic, id)) = first {
-                    config.content = EmbedContent::Card { topic, id };
+                    (config.content, config.card_set) = (EmbedContent::Card { topic, id }, String::new());
                 }
             });
         })
@@ -291,7 +292,7 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
             let id = content::card_ids(topic.id).iter().find(|id| **id == selected);
             change(&|config| {
                 if let Some(id) = id {
-                    config.content = EmbedContent::Card { topic, id };
+                    (config.content, config.card_set) = (EmbedContent::Card { topic, id }, String::new());
                 }
             });
         })

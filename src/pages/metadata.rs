@@ -73,7 +73,7 @@ impl Route {
                 "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
             }
             Route::Embedding => {
-                "How a lab gets into a page of Moodle, Canvas, mdBook, Jupyter Book, Docusaurus, VitePress or Hugo."
+                "How to put a lab into Moodle, Canvas, MkDocs, Jupyter Book, other course sites and slides."
                     .to_owned()
             }
             Route::Practice => {

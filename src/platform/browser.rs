@@ -318,13 +318,7 @@ pub fn clock_ms() -> f64 {
 
 /// Returns whether the viewport is too narrow for left-to-right diagrams.
 pub fn is_narrow() -> bool {
-    matches_media("(max-width: 40rem)")
-}
-
-/// Returns whether the viewport is too short for a visualisation with its timeline and surroundings, but wider than a
-/// phone's.
-pub fn is_short() -> bool {
-    matches_media("(max-height: 32.5rem) and (min-width: 30rem)")
+    matches_media("(max-width: 34.99rem)")
 }
 
 /// Evaluates a media query.

@@ -1,5 +1,4 @@
-//! Viewport size classes. Some visualisations have other layouts for narrow viewports and for low ones, such as an
-//! iframe.
+//! Viewport size classes. Some visualisations have another layout for phones, and labs have one for medium widths.
 
 use yew::prelude::*;
 
@@ -9,21 +8,12 @@ use crate::platform::browser;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Viewport {
     pub is_narrow: bool,
-    /// Whether the viewport is low, and wide enough for the low layout.
-    pub is_low: bool,
+    /// Whether a lab is one sheet of fixed height. `static/theme.js` decides, so that the first paint has that layout.
+    pub is_medium: bool,
 }
 
-/// Matches a fitted embed whose stage, beside the sidebar, is too small for a wide layout.
-const SMALL_FRAME: &str = "(max-width: 62rem)";
-
 fn measure() -> Viewport {
-    if !browser::has_root_attribute("data-fit") {
-        return Viewport { is_narrow: browser::is_narrow(), is_low: browser::is_short() };
-    }
-    // A slide gives the stage at least two thirds of the screen, where the wide layout is the larger one.
-    let is_presented = browser::has_root_attribute("data-presented");
-    let is_narrow = if is_presented { browser::is_narrow() } else { browser::matches_media(SMALL_FRAME) };
-    Viewport { is_narrow, is_low: false }
+    Viewport { is_narrow: browser::is_narrow(), is_medium: browser::has_root_attribute("data-medium") }
 }
 
 /// Returns the viewport's size class; wide when prerendering.

@@ -10,7 +10,7 @@
 // Less than 3 kB when it is minified, which a test holds it to.
 (() => {
   const VERSION = 1;
-  const TOLD = /^(ready|change|result|goal|answer|error)$/;
+  const TOLD = /^(ready|change|result|goal|answer|key|error)$/;
   /** What a host asks of the frame; all attributes but those of other use are the page's own settings. */
   const FRAME = /^(theme|lock|hide|goal|motion|preset|store|course|fit)$/;
   const OTHER = /^(lab|topic|height|sandbox|class|id|style|title|lang|dir|hidden)$|-|^on./;

@@ -30,9 +30,14 @@ pub struct GoalView<'a> {
     pub is_pending: bool,
 }
 
+/// Renders the controls that the open goal brings, and the lab's own `sections`.
+pub fn goal_controls(layout: &LabLayout, sections: Html) -> Html {
+    html! { <div class="goal-controls">{ brought_controls(&layout.brought) }{ sections }</div> }
+}
+
 impl GoalView<'_> {
-    /// Renders the goal, followed by its controls and the lab's own `sections`.
-    pub fn view(&self, sections: Html) -> Html {
+    /// Renders the goal, followed by `controls`.
+    pub fn view(&self, controls: Html) -> Html {
         let GoalView { layout, goal, help, is_reached, .. } = *self;
         let hint = if help == Help::None || is_reached { "" } else { goal.hint.as_str() };
         html! {
@@ -46,7 +51,7 @@ impl GoalView<'_> {
                     <div>{ for is_reached.then(|| self.takeaway()) }</div>
                 </div>
                 <div class="moves">{ for self.buttons() }</div>
-                <div class="goal-controls">{ brought_controls(&layout.brought) }{ sections }</div>
+                { controls }
             </section>
         }
     }

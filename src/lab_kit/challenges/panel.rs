@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::goal::GoalView;
+use super::goal::{GoalView, goal_controls};
 use super::judge::{Condition, Judge, Judgement};
 use super::list::ChallengeList;
 use crate::content::{Exercise, Requirement};
@@ -76,12 +76,18 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     });
     let saved = use_activity();
     let list = ChallengeList::new(layout, &saved);
+    let controls = || goal_controls(layout, sections.clone());
+    let has_row = layout.viewport.is_medium && layout.mode.is_challenges() && layout.mode.goal().is_some();
     let content = match &layout.mode {
         Mode::ChallengeList => list.view(),
         Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } } => {
             let is_reached = is_reached || is_met;
             let is_pending = status.is_stale || status.is_estimating;
-            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(sections.clone())
+            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(if has_row {
+                placeholder()
+            } else {
+                controls()
+            })
         }
         _ => placeholder(),
     };
@@ -93,6 +99,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     html! {
         <>
             { for portal(content, &layout.challenge_host) }
+            { for portal(if has_row { controls() } else { placeholder() }, &layout.goal_host).filter(|_| IS_BROWSER) }
             { for portal(list.score(), &layout.score_host) }
             { for (host_goal.is_some() && !layout.is_asking() && !status.is_stale).then(|| report_to_host(judge, &host_judgement)) }
         </>

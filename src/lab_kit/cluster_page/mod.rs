@@ -47,6 +47,8 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
 const NEXT_TENTH: Tick = Tick(100);
+const FINITE_PROMPT: &str =
+    "This scenario has a fixed list of requests. Run it, then add a fault and see what changes.";
 const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 #[derive(Properties)]
@@ -144,6 +146,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         is_stale: live.is_none() && finite.is_err(),
         stage,
         playhead: Some(playhead.clone()),
+        play_prompt: live.is_none().then_some(FINITE_PROMPT),
         play: legend(),
         controls: html! { <><Memo {memo_key} view={Callback::from(move |()| controls(&current))} />{ for rule }</> },
         below: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),

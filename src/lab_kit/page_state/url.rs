@@ -72,6 +72,10 @@ impl<C: Config> PageState<C> {
         let given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
         let slide = params.take_text(presenter_link::KEY);
         let named = target(C::LAB, &mut params, slide.as_deref(), &host);
+        // A lock or a goal sets a task, so its run waits at the start unless the link says otherwise.
+        let has_time = scene_query.split('&').any(|pair| pair.starts_with("at=") || pair.starts_with("live="));
+        let waits = host.replaces_story && named.is_none() && !has_time;
+        let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
         let is_story = matches!(named, Some(Target::Step(_)));
         let offers_story = !host.replaces_story && (!host.is_embedded || given.is_none() || is_story);
         let play_start = match &given {

@@ -1,7 +1,7 @@
 //! Presenter mode: a lab as a single lecture slide, with a question to vote on, the visualisation and a "next" button.
 //!
 //! It is the same page in the same state as usual, with a slide in place of the guide, scaled to fit the window
-//! (`static/css/fit.css`) as in an embed with `fit`.
+//! (`static/css/fit.css`).
 //!
 //! [`PresenterMode`] is mounted on every lab page. The rest is a separate chunk, which students never load: `tools` has
 //! the toolbar, `remote` maps the keys of a presentation remote to buttons, and `slides` is the slide view.
@@ -23,8 +23,6 @@ use crate::viz::playback::Playhead;
 
 /// Attribute set on the root element in presenter mode. Used by the style sheet.
 const PRESENTING_ATTR: &str = "data-presented";
-/// Attribute set on the root element when the page must fit its window.
-const FIT_ATTR: &str = "data-fit";
 
 lazy_view! { static LAZY_SLIDE: Presentation = presenter::presenter_slides(slides::render); }
 lazy_view! { static LAZY_TOOLS: Callback<Move> = presenter::presenter_tools(tools::render); }
@@ -72,14 +70,12 @@ impl PartialEq for PresenterModeProps {
 #[component]
 pub fn PresenterMode(&PresenterModeProps { is_on, ref on_move }: &PresenterModeProps) -> Html {
     use_effect_with(is_on, |&is_on| {
-        // An embed with `fit` has the attribute already, and keeps it.
-        let was_fitted = browser::has_root_attribute(FIT_ATTR);
         if is_on {
-            set_attributes(true, true);
+            set_presented(true);
         }
         move || {
             if is_on {
-                set_attributes(false, was_fitted);
+                set_presented(false);
             }
         }
     });
@@ -87,8 +83,7 @@ pub fn PresenterMode(&PresenterModeProps { is_on, ref on_move }: &PresenterModeP
     if is_on { tools.render(on_move) } else { placeholder() }
 }
 
-fn set_attributes(is_presented: bool, is_fitted: bool) {
+fn set_presented(is_presented: bool) {
     browser::set_root_attribute(PRESENTING_ATTR, is_presented.then_some(""));
-    browser::set_root_attribute(FIT_ATTR, is_fitted.then_some(""));
     browser::dispatch_resize();
 }

@@ -15,7 +15,7 @@ use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(props: &PlacementTabProps) -> Html {
     let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure, .. } = props;
-    let (run, is_phone) = (&state.run, viewport.is_narrow && !viewport.is_low);
+    let (run, is_phone) = (&state.run, viewport.is_narrow);
     let layout = match viewport.is_narrow {
         true if is_phone => Layout::NARROW,
         true => Layout::MIDDLE,

@@ -96,16 +96,18 @@ pub fn CardView(props: &CardViewProps) -> Html {
         None => evidence.clone(),
     });
     let stage = stage::Stage { card, evidence, setup: &setup, question: &question, term, is_answered };
-    let heading = match (stage.has_speech(), setup.is_empty()) {
-        (true, true) => html! {
+    // Where Cleo stands beside the question, she says the situation. In one column, the heading does.
+    let in_bubble = stage.has_speech().then_some("in-bubble");
+    let heading = match in_bubble.is_some() && setup.is_empty() {
+        true => html! {
             <>
-                <span class="hidden-name">{ rich_text(&question) }</span>
-                <b aria-hidden="true">{ instruction(&card.kind) }</b>
+                <b class="in-bubble">{ rich_text(&question) }</b>
+                <b class="instruction" aria-hidden="true">{ instruction(&card.kind) }</b>
             </>
         },
-        (has_speech, _) => html! {
+        false => html! {
             <>
-                <span class={if has_speech { "hidden-name" } else { "setup" }}>{ rich_text(&setup) }</span>
+                <span class={classes!("setup", in_bubble)}>{ rich_text(&setup) }</span>
                 <b>{ rich_text(&question) }</b>
             </>
         },
@@ -122,8 +124,7 @@ pub fn CardView(props: &CardViewProps) -> Html {
                 } else {
                     <p class="card-place">{ kind }</p>
                     <h2 class="prompt" tabindex="-1">{ heading }</h2>
-                    { controller.answer_view() }
-                    { controller.feedback_view(&why) }
+                    <div class="card-answer">{ controller.answer_view() }{ controller.feedback_view(&why) }</div>
                 }
             </div>
             { controller.actions_view(&props.buttons, props.follow_up.is_some()) }

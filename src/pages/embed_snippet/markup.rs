@@ -64,9 +64,9 @@ pub fn page_url(config: &EmbedConfig, root: &str) -> String {
     format!("{root}{}{separator}{}", config.route().path(), encode_strict(&query))
 }
 
-/// Returns the URL for the iframe's `src`.
+/// Returns the URL for the `src` of an iframe of fixed height.
 pub fn iframe_url(config: &EmbedConfig, root: &str) -> String {
-    format!("{root}{}?{}", config.route().path(), encode_strict(&config.iframe_query()))
+    format!("{root}{}?{}&fit={}", config.route().path(), encode_strict(&config.iframe_query()), config.height)
 }
 
 /// Returns the URL of a lab's oEmbed file. It exists only if the site was built with its public URL.
@@ -78,7 +78,8 @@ pub fn oembed_url(lab: &Lab, site: &str) -> String {
 pub fn title(config: &EmbedConfig) -> String {
     match &config.content {
         EmbedContent::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
-        EmbedContent::Card { topic, .. } => format!("A question on {}", topic.title),
+        EmbedContent::Card { topic, .. } if config.card_set.is_empty() => format!("A question on {}", topic.title),
+        EmbedContent::Card { topic, .. } => format!("Questions on {}", topic.title),
     }
 }
 

@@ -13,6 +13,7 @@ pub mod platforms;
 
 use crate::content::{self, Exercise, Lab, Topic};
 use crate::labs::{self, EmbedOption};
+use crate::pages::cards::CHOSEN_KEY;
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
 use crate::platform::route::Route;
@@ -20,8 +21,12 @@ use platforms::HostPlatform;
 
 /// Minimum and maximum iframe height, in pixels.
 pub const HEIGHT_RANGE: (u32, u32) = (200, 2_000);
-/// Default iframe height, in pixels.
-const HEIGHT_DEFAULT: u32 = 640;
+/// The height of a lab's sheet, in pixels.
+const HEIGHT_DEFAULT: u32 = 600;
+/// The height of a card, and of a slide, in pixels.
+pub const CARD_HEIGHT: u32 = 540;
+/// The value of [`EmbedConfig::card_set`] for all cards of a topic.
+const WHOLE_TOPIC: &str = "all";
 /// The lab embedded when the query names none.
 const LAB_DEFAULT: &str = "quorum";
 
@@ -73,6 +78,8 @@ pub enum EmbedContent {
 #[derive(Debug, Clone, PartialEq)]
 pub struct EmbedConfig {
     pub content: EmbedContent,
+    /// The cards to show in place of the one: their comma-separated ids, [`WHOLE_TOPIC`], or empty.
+    pub card_set: String,
     /// Keys of the settings that users cannot change.
     pub locked: Vec<&'static str>,
     /// Names of the hidden elements.
@@ -104,12 +111,23 @@ impl EmbedConfig {
 
     /// Creates a config for a single card.
     pub fn for_card(topic: &'static Topic, id: &'static str) -> EmbedConfig {
-        EmbedConfig { height: 420, ..Self::new(EmbedContent::Card { topic, id }) }
+        EmbedConfig { height: CARD_HEIGHT, ..Self::new(EmbedContent::Card { topic, id }) }
+    }
+
+    /// Creates a config for what a topic's card page shows with these parameters: chosen cards, one card or all.
+    fn for_cards(topic: &str, params: &mut QueryParams) -> Option<EmbedConfig> {
+        let (first, card_set) = match (params.take_text(CHOSEN_KEY), params.take_text("card")) {
+            (Some(ids), _) => (ids.split(',').next()?.trim().to_owned(), ids),
+            (None, Some(id)) => (id, String::new()),
+            (None, None) => ((*content::card_ids(topic).first()?).to_owned(), WHOLE_TOPIC.to_owned()),
+        };
+        find_card(&first).map(|(topic, id)| EmbedConfig { card_set, ..Self::for_card(topic, id) })
     }
 
     fn new(content: EmbedContent) -> EmbedConfig {
         EmbedConfig {
             content,
+            card_set: String::new(),
             locked: Vec::new(),
             hidden: Vec::new(),
             theme: Theme::Auto,
@@ -160,6 +178,8 @@ impl EmbedConfig {
             config.locked = take_names(&mut params, "locked", config.lockable());
             config.hidden = take_names(&mut params, "hidden", &config.hideable());
             config.take_scenario(&mut params);
+        } else {
+            config.card_set = params.take_text(CHOSEN_KEY).unwrap_or_default();
         }
         (config, params.finish(&KEYS))
     }
@@ -201,6 +221,7 @@ impl EmbedConfig {
             }
         };
         let rest = [
+            (CHOSEN_KEY, self.card_set.clone()),
             ("preset", preset.to_owned()),
             ("locked", self.locked.join(",")),
             ("hidden", self.hidden.join(",")),
@@ -256,13 +277,15 @@ impl EmbedConfig {
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
     }
 
-    /// Yields the `preset` or `card` parameter, if there is one.
+    /// Yields the `preset`, `card` or `cards` parameter, if there is one.
     fn content_param(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let named = match &self.content {
             EmbedContent::Lab { preset, .. } => ("preset", preset.as_str()),
+            EmbedContent::Card { .. } if self.card_set == WHOLE_TOPIC => return None.into_iter(),
+            EmbedContent::Card { .. } if !self.card_set.is_empty() => (CHOSEN_KEY, self.card_set.as_str()),
             EmbedContent::Card { id, .. } => ("card", *id),
         };
-        Some(named).into_iter().filter(|(_, value)| !value.is_empty())
+        Some(named).filter(|(_, value)| !value.is_empty()).into_iter()
     }
 
     /// Yields the embed options that differ from their defaults, as iframe URL parameters.
@@ -290,12 +313,11 @@ impl EmbedConfig {
         let mut params = QueryParams::parse(query);
         let mut config = match segments[..] {
             [.., "labs", id] => content::lab(id).map(Self::for_lab),
-            [.., "cards", _] => {
-                params.take_text("card").and_then(|id| find_card(&id)).map(|(topic, id)| Self::for_card(topic, id))
-            }
+            [.., "cards", topic] => Self::for_cards(topic, &mut params),
             _ => None,
         }
-        .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of a card")?;
+        .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of cards")?;
+        config.height = params.take("fit", config.height, parse_height);
         config.theme = take_choice(&mut params, "theme", Theme::Auto, THEMES);
         config.is_motion_off = params.take_text("motion").is_some_and(|motion| motion == "off");
         config.allows_storage = params.take_text("store").is_some_and(|store| store == "1");

@@ -2,8 +2,8 @@
 //!
 //! The embed builder and the embedding guide both use these, so any embed can be generated for any platform.
 
-use super::EmbedConfig;
 use super::markup::{element, escape_html, iframe, iframe_url, markdown, page_url, script, title};
+use super::{CARD_HEIGHT, EmbedConfig};
 use crate::platform::query_values::Choices;
 
 /// An LMS or site generator that hosts the embed.
@@ -12,11 +12,13 @@ pub enum HostPlatform {
     Html,
     Moodle,
     Canvas,
+    MkDocs,
     MdBook,
     JupyterBook,
     Docusaurus,
     VitePress,
     Hugo,
+    Slides,
     Elsewhere,
 }
 
@@ -25,11 +27,13 @@ pub const PLATFORMS: Choices<HostPlatform> = &[
     ("html", HostPlatform::Html),
     ("moodle", HostPlatform::Moodle),
     ("canvas", HostPlatform::Canvas),
+    ("mkdocs", HostPlatform::MkDocs),
     ("mdbook", HostPlatform::MdBook),
     ("jupyter-book", HostPlatform::JupyterBook),
     ("docusaurus", HostPlatform::Docusaurus),
     ("vitepress", HostPlatform::VitePress),
     ("hugo", HostPlatform::Hugo),
+    ("slides", HostPlatform::Slides),
     ("elsewhere", HostPlatform::Elsewhere),
 ];
 
@@ -48,11 +52,13 @@ impl HostPlatform {
             HostPlatform::Html => "Plain HTML",
             HostPlatform::Moodle => "Moodle",
             HostPlatform::Canvas => "Canvas",
+            HostPlatform::MkDocs => "MkDocs",
             HostPlatform::MdBook => "mdBook",
             HostPlatform::JupyterBook => "Jupyter Book",
             HostPlatform::Docusaurus => "Docusaurus",
             HostPlatform::VitePress => "VitePress",
             HostPlatform::Hugo => "Hugo",
+            HostPlatform::Slides => "Slides",
             HostPlatform::Elsewhere => "Anywhere else",
         }
     }
@@ -76,6 +82,10 @@ impl HostPlatform {
                 "Edit a page, an assignment or a quiz question, and choose the HTML editor, </>, below the text.",
                 "Paste the frame, go back, and look at it before you save. Canvas removes scripts, so the element does not work there.",
             ],
+            HostPlatform::MkDocs => &[
+                "Add the script once, in mkdocs.yml.",
+                "Paste the element into a page, with an empty line before and after it.",
+            ],
             HostPlatform::MdBook => &[
                 "Paste the element into the chapter, with an empty line before and after it. mdBook does not change HTML.",
             ],
@@ -95,6 +105,10 @@ impl HostPlatform {
                 "Save the shortcode once, as layouts/shortcodes/faultline.html. Hugo removes HTML from Markdown, but it allows shortcodes.",
                 "Paste the line into a page.",
             ],
+            HostPlatform::Slides => &[
+                "In reveal.js or Quarto, paste the frame into a slide. Page Down and the arrow keys still change the slide after a click in the lab.",
+                "Other slide tools ask for the address of a web object. Make it 960 × 540 pixels, or any size of that shape.",
+            ],
             HostPlatform::Elsewhere => &[
                 "Wikis, forums and messengers: paste the link on its own line. Many of them show its title and its picture.",
                 "Some programs ask for the address of a frame, such as Notion’s Embed or a slide’s web object. Use the address of the frame.",
@@ -111,6 +125,14 @@ impl HostPlatform {
             HostPlatform::Html => vec![text("Element", element(config, root)), text("Frame", frame())],
             HostPlatform::Moodle => vec![text("Frame", frame()), text("Address", url())],
             HostPlatform::Canvas | HostPlatform::VitePress => vec![text("Frame", frame())],
+            HostPlatform::MkDocs => vec![
+                text("In mkdocs.yml", format!("extra_javascript:\n  - {root}embed.js\n")),
+                text("Element", without_script(config, root)),
+            ],
+            HostPlatform::Slides => {
+                let slide = EmbedConfig { height: config.height.min(CARD_HEIGHT), ..config.clone() };
+                vec![text("Frame", iframe(&slide, root)), text("Address", format!("{}\n", iframe_url(&slide, root)))]
+            }
             HostPlatform::MdBook => vec![text("Element", element(config, root))],
             HostPlatform::JupyterBook => vec![
                 text("Directive", myst_directive(config, root)),

@@ -308,6 +308,11 @@ impl PlaybackClock {
         if !self.is_playing.get() {
             return;
         }
+        // `static/frame.js` sets this while the host's page has scrolled the embed out of view.
+        if browser::has_root_attribute("data-offscreen") {
+            self.framed_ms.set(f64::NAN);
+            return self.request_frame();
+        }
         let before_ms = self.framed_ms.replace(now_ms);
         let is_waiting = before_ms.is_nan() || term::is_being_read();
         let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };

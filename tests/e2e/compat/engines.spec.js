@@ -13,6 +13,8 @@ const SELECTORS = {
   fingerprintNotice: ".notice",
   card: "article",
   cardChoice: "article button",
+  cardRun: ".card-scene > svg",
+  slider: ".controls input[type=range]",
   glossaryTerm: ".term",
   lessonFigure: ".run-figure svg",
 };
@@ -124,6 +126,27 @@ test("a lesson underlines its glossary terms and fits a phone", async ({ site, e
   };
   await expect.poll(() => site.evaluate(inspect, SELECTORS)).toEqual({ textDecorationLine: "underline", overflow: 0 });
 });
+
+for (const [path, parts] of [
+  ["labs/cap/?embed=1&step=6", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
+  ["labs/storm/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
+  ["cards/quorums/?embed=1&card=leaderless-back-with-old-data", [SELECTORS.cardRun, SELECTORS.cardChoice]],
+]) {
+  test(`${path} fits a course page's column`, async ({ site, engine, baseURL }) => {
+    await engine.goto(new URL("/", baseURL).href);
+    await site.evaluate(
+      (src) => document.body.prepend(Object.assign(document.createElement("iframe"), { src, width: 688, height: 600 })),
+      baseURL + path,
+    );
+    /** In the page: lists the parts that are missing, squeezed or outside the frame. The first part is the picture. */
+    const misplaced = (parts) =>
+      parts.filter((selector, nth) => {
+        const box = frames[0].document.querySelector(`[data-app=ready] ${selector}`)?.getBoundingClientRect();
+        return !box || box.height < (nth === 0 ? 200 : 16) || box.top < 0 || box.bottom > 600 || box.right > 688;
+      });
+    await expect.poll(() => site.evaluate(misplaced, parts)).toEqual([]);
+  });
+}
 
 test("the protocol editor loads CodeMirror, and stops a JavaScript program that recurses for ever", async ({ site }) => {
   await site.open(`write/?language=js&p=${encodeURIComponent("const read = async () => read() + [[1]].flat()")}`);

@@ -197,23 +197,6 @@ test("hiding the sidebar leaves the challenges, and hiding the panels leaves the
   await expect(lab.story.moves).toHaveText(["Try five cards", "Next: CAP"]);
 });
 
-test("with `fit`, the picture, the text and the buttons fit into the frame's height", async ({ page }) => {
-  for (const width of [760, 1100]) {
-    await page.setViewportSize({ width, height: 600 });
-    const lab = await openLab(page, "quorum", "embed=1&fit=600");
-    const expectToShow = async (...parts) => {
-      for (const part of [...parts, lab.story.caption, lab.story.next, lab.sliderOf("r")]) {
-        await expect(part).toBeInViewport({ ratio: 0.99 });
-      }
-      expect((await lab.picture.boundingBox()).height).toBeGreaterThan(300);
-    };
-    await expectToShow(lab.cluster, lab.caption);
-    // The history and the player appear once the student takes over.
-    await lab.press("Crash A");
-    await expectToShow(...lab.live.essentials);
-  }
-});
-
 test("frames load when they are nearly in sight, and one that is broken leaves the others alone", async ({
   page,
   baseURL,

@@ -9,6 +9,7 @@ import { expectNoViolations, expectToFit, smallLetters, violations } from "../su
 import {
   asPhone,
   atSize,
+  COLUMN,
   expectMetadata,
   expectNoAnimation,
   expectPhoneLayout,
@@ -60,6 +61,7 @@ for (const id of LAB_IDS) {
     for (const query of labChecks(id).otherStates) await test.step(query, () => checkOtherState(lab, query));
     await test.step("translation", () => checkTranslation(lab));
     await test.step("embed", () => checkEmbed(lab));
+    await test.step("fits a course page", () => atSize(page, COLUMN, () => checkCoursePage(lab)));
   });
 }
 
@@ -284,4 +286,30 @@ async function checkEmbed(lab) {
   if (inline.length === 0) return;
   await lab.open(`embed=1&lock=${inline}&${labChecks(id).inlineSettings}`);
   for (const key of inline) await expect(lab.embed.inlineSetting(key), key).toBeDisabled();
+}
+
+/** Checks that each step has its picture, sentence, buttons and control in view, and that the buttons stay where they are. */
+async function checkCoursePage(lab) {
+  const { page, story } = lab;
+  await lab.open("embed=1");
+  await lab.waitUntilLoaded();
+  const bottoms = new Set();
+  for (let step = 1; step <= storyAnswers(lab.id).length; step += 1) {
+    await story.goTo(step);
+    await expect(story.currentStep).toHaveText(String(step));
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
+    const buttons = await story.moves.all();
+    const controls = await lab.controls.locator(".marked :is(input, select, button)").filter({ visible: true }).all();
+    for (const part of [lab.picture, story.caption, ...buttons, ...controls.slice(0, 1)]) {
+      await expect(part, `step ${step}`).toBeInViewport({ ratio: 0.99 });
+    }
+    expect((await lab.picture.boundingBox()).height, `step ${step}`).toBeGreaterThan(170);
+    const { y, height } = await buttons.at(-1).boundingBox();
+    bottoms.add(Math.round(y + height));
+  }
+  expect([...bottoms], "the buttons' lower edge").toHaveLength(1);
+  await lab.modes.open("Play");
+  await expect(lab.picture).toBeInViewport({ ratio: 0.99 });
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(COLUMN.height);
+  await expectToFit(page);
 }

@@ -80,7 +80,7 @@ export async function listenToElements(page) {
   await page.addInitScript(() => {
     if (window !== parent) return;
     window.told = [];
-    for (const type of ["ready", "change", "result", "goal", "answer", "error"]) {
+    for (const type of ["ready", "change", "result", "goal", "answer", "key", "error"]) {
       addEventListener(type, ({ target, detail }) => {
         if (target.localName === "faultline-lab") window.told.push({ id: target.id, type, detail });
       });

@@ -8,6 +8,9 @@ export const PHONE = { width: 390, height: 844 };
 /** The size of a small frame in a course page. */
 export const FRAME = { width: 640, height: 480 };
 
+/** An embedded lab in the column of a course page. */
+export const COLUMN = { width: 688, height: 600 };
+
 /** Runs `action` at another viewport size. */
 export async function atSize(page, size, action) {
   const original = page.viewportSize();

@@ -1,0 +1,49 @@
+//! What an embedded lab adds to the bar of the medium layout: its title, and More, which covers the sheet with the tabs.
+
+use yew::prelude::*;
+
+use super::layout::LabLayout;
+use super::tabs::{TABS_ID, Tab};
+use crate::content;
+use crate::platform::{browser, embed};
+use crate::ui::brand::logo;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::dynamic_text;
+
+impl LabLayout {
+    /// Returns whether the tabs are behind More. On the site, they follow the sheet.
+    pub(super) fn has_more_button(&self) -> bool {
+        self.viewport.is_medium && embed::is_embedded()
+    }
+
+    /// Renders the title. Screen readers have the page's heading instead.
+    pub(super) fn bar_title(&self) -> Html {
+        let title = content::lab(self.lab).map_or("", |lab| lab.title);
+        html! { <p class="bar-title brand" aria-hidden="true">{ logo() }<span>{ title }</span></p> }
+    }
+
+    pub(super) fn more_button(&self) -> Html {
+        let (open_tab, is_open) = (self.open_tab.setter(), self.open_tab.is_some());
+        let onclick = Callback::from(move |_| open_tab.set((!is_open).then_some(Tab::Theory)));
+        let (name, path) = if is_open { ("Close", icon::CROSS) } else { ("More", icon::DOWN) };
+        html! {
+            <button type="button" class="more-tabs" aria-expanded={is_open.to_string()} aria-controls={TABS_ID} {onclick}>
+                { dynamic_text(name) }{ icon(path) }
+            </button>
+        }
+    }
+
+    /// Wraps the page's key handler, so that Escape closes More.
+    pub(super) fn closing_on_escape(&self, other_keys: Callback<KeyboardEvent>) -> Callback<KeyboardEvent> {
+        let (open_tab, is_covered) = (self.open_tab.setter(), self.has_more_button() && self.open_tab.is_some());
+        Callback::from(move |event: KeyboardEvent| {
+            // Escape first closes a definition or a dialogue.
+            let is_in_dialogue = || browser::is_panel_visible("dialog[open], .term-popup");
+            if is_covered && event.key() == "Escape" && !is_in_dialogue() {
+                open_tab.set(None);
+                browser::focus(".more-tabs");
+            }
+            other_keys.emit(event);
+        })
+    }
+}

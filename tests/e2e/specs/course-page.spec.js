@@ -1,0 +1,166 @@
+// Labs and cards at the width of a course page and on a slide. every-lab.spec.js walks each story at that width.
+import { labPage, openLab, sliderOf } from "../pages/lab.js";
+import { open, STILL } from "../support/faultline.js";
+import { expect, frameOf, listenToElements, test } from "../support/host.js";
+import { expectNoViolations } from "../support/look.js";
+import { COLUMN } from "../support/page-checks.js";
+
+const SLIDE = { width: 960, height: 540 };
+const RUN_CARD = "leaderless-back-with-old-data";
+
+/** Returns a page with the script and a column of this width. */
+const column = (baseURL, width, html) =>
+  `<script async src="${baseURL}embed.js"></script><div style="width: ${width}px">${html}</div>`;
+
+test.describe("without motion", () => {
+  test.use({ ...STILL, viewport: COLUMN });
+
+  test("More covers the sheet with the tabs, and Escape closes it", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "embed=1");
+    await lab.waitUntilLoaded();
+    await expectNoViolations(page);
+    const whole = page.getByRole("link", { name: "Open in Faultline" });
+    await expect(whole).toBeHidden();
+    await lab.button("More", { exact: true }).click();
+    await expect(lab.tabs.chapters.first()).toBeInViewport();
+    await expect(whole).toBeInViewport();
+    await expect(lab.story.next).toBeHidden();
+    await lab.button(/^Share/).click();
+    await lab.button(/^Share/).press("Escape");
+    await expect(lab.button("More", { exact: true })).toBeFocused();
+    await expect(lab.story.next).toBeInViewport();
+
+    await lab.open("embed=1&hide=panels");
+    await expect(whole).toBeInViewport();
+    await expect(lab.button("More", { exact: true })).toBeHidden();
+  });
+
+  test("controls that do not fit the row open upwards, by a press or by the keyboard", async ({ page }) => {
+    const lab = await openLab(page, "raft", "embed=1&mode=play");
+    const [further, last] = [lab.button(/more controls/), lab.controls.getByRole("checkbox").last()];
+    await expect(further).toContainText(/\+\d/);
+    await expect(last).not.toBeInViewport();
+    const picture = await lab.picture.boundingBox();
+    await further.click();
+    await last.uncheck();
+    await expect(last).toBeInViewport({ ratio: 1 });
+    expect(await lab.picture.boundingBox()).toEqual(picture);
+    await last.press("Escape");
+    await expect(further).toBeFocused();
+    await expect(last).not.toBeInViewport();
+    await page.keyboard.press("Shift+Tab");
+    await expect(last).toBeFocused();
+    await expect(last).toBeInViewport({ ratio: 1 });
+  });
+
+  test("a goal has its own controls in the row", async ({ page }) => {
+    const lab = await openLab(page, "healing", "embed=1&challenge=healing-nobody-feels-the-five-minutes");
+    const nodes = lab.controls.locator(sliderOf(page, "nodes"));
+    await expect(nodes).toBeInViewport({ ratio: 1 });
+    await nodes.fill("9");
+    await expect(lab.challenges.reached).toBeInViewport({ timeout: 30_000 });
+  });
+
+  test("the site has the same sheet on a tablet, with the tabs below it", async ({ page }) => {
+    await page.setViewportSize({ width: 768, height: 900 });
+    const lab = await openLab(page, "cap", "step=6");
+    for (const part of [lab.story.caption, lab.story.next, lab.button(/^Theory/)]) await expect(part).toBeInViewport();
+    await expect(lab.button("More", { exact: true })).toBeHidden();
+    const [cp, ap] = await Promise.all([0, 1].map((nth) => lab.stage.locator(".people-picture").nth(nth).boundingBox()));
+    expect(ap.y).toBe(cp.y);
+    expect(ap.height).toBeGreaterThan(250);
+  });
+
+  test("with `fit`, the picture, the text and the buttons fit into the frame's height", async ({ page }) => {
+    for (const size of [{ width: 760, height: 600 }, { width: 1100, height: 600 }, SLIDE]) {
+      await page.setViewportSize(size);
+      const lab = await openLab(page, "quorum", `embed=1&fit=${size.height}`);
+      const expectToShow = async (...parts) => {
+        for (const part of [...parts, lab.cluster, lab.caption, lab.sliderOf("r")]) await expect(part).toBeInViewport({ ratio: 0.99 });
+      };
+      await expectToShow(lab.story.caption, lab.story.next);
+      expect((await lab.picture.boundingBox()).height).toBeGreaterThan(300);
+      await lab.modes.open("Play");
+      await expectToShow(...lab.live.essentials);
+    }
+  });
+
+  test("a card shows its situation, its question and its run, in that order", async ({ page }) => {
+    for (const size of [{ width: 688, height: 540 }, SLIDE, { width: 358, height: 900 }]) {
+      await page.setViewportSize(size);
+      await open(page, `cards/quorums/?embed=1&card=${RUN_CARD}`);
+      const [run, choice] = [page.locator(".card-scene > svg"), page.getByRole("button", { name: "The old 1" })];
+      await expect(run).toBeInViewport({ ratio: 0.99 });
+      expect((await run.boundingBox()).height).toBeGreaterThan(200);
+      await choice.click();
+      await expect(page.getByRole("button", { name: /^(Replay|Skip)$/ })).toBeInViewport();
+
+      await open(page, "cards/reliability/?embed=1");
+      const [setup, question] = await Promise.all([".setup", "b"].map((part) => page.locator(`.prompt > ${part}`).boundingBox()));
+      expect(setup.width).toBeGreaterThan(100);
+      expect(setup.y).toBeLessThan(question.y);
+    }
+  });
+
+  test("`cards` chooses a handful from several topics", async ({ page }) => {
+    await open(page, `cards/?embed=1&cards=number-parallel,${RUN_CARD}`);
+    await expect(page.getByText("1 of 2")).toBeVisible();
+    await page.getByRole("button", { name: "Next card" }).click();
+    await expect(page.getByText("2 of 2")).toBeVisible();
+    await page.getByRole("button", { name: "The old 1" }).click();
+    await page.getByRole("button", { name: "Finish" }).click();
+    await expect(page.getByRole("heading", { name: "1 of 2 correct" })).toBeVisible();
+  });
+
+  test("a locked scenario waits at its start", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "embed=1&lock=r&r=1&do=0 write c0 x=1;20 crash r2;45 read c1 x");
+    await expect(lab.stage.getByRole("slider")).toHaveAttribute("aria-valuetext", /^0(\.0)?\b/);
+  });
+
+  test("the host's page does not move between the steps of a story", async ({ page, baseURL, host }) => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    for (const [width, height] of [[688, 600], [358, 720]]) {
+      await page.goto(await host(column(baseURL, width, '<faultline-lab id="a" lab="cap"></faultline-lab>')));
+      const frame = await frameOf(page, "#a");
+      for (const step of ["Step 2", "Step 6", "What you learned"]) {
+        await frame.getByRole("button", { name: step }).click();
+        await expect(frame.getByRole("button", { name: step })).toHaveAttribute("aria-current", "step");
+        expect((await page.locator("#a").boundingBox()).height, `${step} at ${width} px`).toBe(height);
+      }
+    }
+  });
+
+  test("paging keys reach the host after a click in the lab", async ({ page, baseURL, host }) => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    const told = await listenToElements(page);
+    await page.goto(await host(column(baseURL, 960, '<faultline-lab id="a" lab="quorum" fit="540"></faultline-lab>')));
+    const slider = sliderOf(await frameOf(page, "#a"), "n");
+    await page.evaluate(() => {
+      window.methods = [];
+      addEventListener("message", ({ data }) => typeof data === "string" && window.methods.push(JSON.parse(data).method));
+    });
+    await slider.press("ArrowRight");
+    await slider.press("PageDown");
+    await expect.poll(() => told("key")).toMatchObject([{ key: "PageDown" }]);
+    await expect.poll(() => page.evaluate(() => window.methods)).toEqual(["next"]);
+    await expect(slider).toHaveValue("4");
+  });
+});
+
+test("an embed that is out of view stops, and goes on when it is back", async ({ page, baseURL, host }) => {
+  const html = '<faultline-lab id="a" lab="quorum" live="on"></faultline-lab><p style="margin-top: 3000px">The end</p>';
+  await page.goto(await host(column(baseURL, 688, html)));
+  const frame = await frameOf(page, "#a");
+  const picture = () => labPage(frame, "quorum").cluster.innerHTML();
+  const isMoving = async () => {
+    const before = await picture();
+    await page.waitForTimeout(400);
+    return before !== (await picture());
+  };
+  await expect.poll(isMoving).toBe(true);
+  await page.getByText("The end").scrollIntoViewIfNeeded();
+  await expect(frame.locator("html")).toHaveAttribute("data-offscreen");
+  await expect.poll(isMoving).toBe(false);
+  await page.locator("#a").scrollIntoViewIfNeeded();
+  await expect.poll(isMoving).toBe(true);
+});

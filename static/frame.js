@@ -37,8 +37,8 @@
   /** Work that takes longer shows its progress (src/work.rs): what was set before is done by then, or is seen. */
   const WORK_MS = 250;
   const RESULT_MS = 60_000;
-  /** The heights of the sheets, in pixels. A phone's drawings are upright, and its sentences take more lines. */
-  const SHEET = { lab: 600, narrowLab: 720, card: 540 };
+  /** The heights of the sheets, in pixels. On a phone, most drawings are upright, but those of the core labs are low. */
+  const SHEET = { lab: 600, narrowCore: 620, narrowLab: 720, card: 540 };
   /** The keys that change a slide, with the matching method of reveal.js. */
   const PAGING = { PageDown: "next", PageUp: "prev", ArrowRight: "right", ArrowLeft: "left" };
   const CONTROLS = "input, select, textarea, button";
@@ -373,6 +373,8 @@
     if (strange.length) addNote("goal", noSuch(strange, conditions));
     if (!met.length) return;
     show(box);
+    // The picture may be at any moment of the run.
+    box.querySelector("strong").textContent = document.querySelector(".stage .timeline") ? "Goal for the whole run" : "Goal";
     box.querySelector("ul").replaceChildren(...met.map(([text, name]) => element("li", name, text)));
     box.querySelector("p").textContent = reached ? "✓ Goal reached." : "";
     if (reached !== isReached) tell("goal", { goal: asked.get("goal"), reached });
@@ -446,7 +448,8 @@
   /** Returns the height of a lab's or card's sheet with the notices above it, or 0 if the page is no sheet. */
   function sheetHeight() {
     const isNarrow = matchMedia("(max-width: 34.99rem)").matches;
-    const labHeight = "medium" in root.dataset ? SHEET[isNarrow ? "narrowLab" : "lab"] : 0;
+    const narrow = document.querySelector(".lab > .core") ? SHEET.narrowCore : SHEET.narrowLab;
+    const labHeight = "medium" in root.dataset ? (isNarrow ? narrow : SHEET.lab) : 0;
     const sheet = lab ? labHeight : isCards && !isNarrow ? SHEET.card : 0;
     const scale = parseFloat(getComputedStyle(root).fontSize) / 16;
     return sheet && Math.ceil(sheet * scale) + noticesHeight();

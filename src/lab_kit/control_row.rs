@@ -1,7 +1,7 @@
 //! A lab's main controls. In the medium layout they share one row, and those that do not fit open upwards from a button.
 //!
 //! The style sheet (`static/css/medium_controls.css`) wraps the controls into lines, and shows only the first. This
-//! component counts the others, and brings the control that the story refers to into the row.
+//! component counts the others, and brings the control that the story or the goal needs into the row.
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -24,6 +24,8 @@ pub struct ControlRowProps {
     pub is_medium: bool,
     /// The element into which an open goal renders its own controls.
     pub goal_host: NodeRef,
+    /// The keys of the settings that the open goal needs.
+    pub needed: Vec<String>,
     /// Changes with the step or challenge, which closes the further controls.
     pub place: u32,
     pub children: Html,
@@ -37,11 +39,15 @@ impl PartialEq for ControlRowProps {
 }
 
 #[component]
-pub fn ControlRow(&ControlRowProps { is_medium, ref goal_host, place, ref children }: &ControlRowProps) -> Html {
+pub fn ControlRow(
+    &ControlRowProps { is_medium, ref goal_host, ref needed, place, ref children }: &ControlRowProps,
+) -> Html {
     let (row, n_further, is_open) = (use_node_ref(), use_state_eq(|| 0), use_state_eq(|| false));
     let measure = {
         let (row, n_further) = (row.clone(), n_further.setter());
-        move || n_further.set(row.cast::<Element>().filter(|_| is_medium).map_or(0, |row| arrange(&row)))
+        let wanted: String =
+            needed.iter().map(|key| format!("[data-setting~={key:?}], ")).chain([".marked".to_owned()]).collect();
+        move || n_further.set(row.cast::<Element>().filter(|_| is_medium).map_or(0, |row| arrange(&row, &wanted)))
     };
     use_effect(move || {
         let timer = is_medium.then(|| Timeout::new(MEASURE_DELAY_MS, measure.clone()));
@@ -82,11 +88,11 @@ pub fn ControlRow(&ControlRowProps { is_medium, ref goal_host, place, ref childr
     }
 }
 
-/// Moves a highlighted control into the row if it is outside, and returns the number of cells that stay outside.
-fn arrange(row: &Element) -> usize {
+/// Moves the controls that match the selector `wanted` into the row, and returns the number of cells that stay outside.
+fn arrange(row: &Element, wanted: &str) -> usize {
     let mut all = Vec::new();
     collect_cells(row, &mut all);
-    let is_marked = |cell: &&Element| cell.closest(".marked").is_ok_and(|marked| marked.is_some());
+    let is_marked = |cell: &&Element| cell.closest(wanted).is_ok_and(|marked| marked.is_some());
     if all.iter().filter(is_marked).any(|cell| is_above_row(cell, row)) {
         for cell in &all {
             // Cannot fail for a valid name.

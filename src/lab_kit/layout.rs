@@ -207,6 +207,7 @@ impl LabLayout {
             }
             Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
+        let needed = self.mode.goal().filter(|_| self.viewport.is_medium).map(settings_to_change).unwrap_or_default();
         let under = Some(html! { <div class="under">{ page.under }</div> });
         let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
@@ -226,7 +227,7 @@ impl LabLayout {
                         { self.more_button() }
                         { guide }
                         <div class="challenge-host" ref={&self.challenge_host}></div>
-                        <ControlRow is_medium={self.viewport.is_medium} goal_host={&self.goal_host} place={self.n_cues}>
+                        <ControlRow is_medium={self.viewport.is_medium} goal_host={&self.goal_host} {needed} place={self.n_cues}>
                             { page.controls }
                             { for under_in_row }
                         </ControlRow>
@@ -284,6 +285,14 @@ impl LabLayout {
         let text = prompt.unwrap_or(&content::exercises(self.lab).play.prompt);
         html! { <section class="guide play" aria-label="Play"><p class="say">{ with_terms(text) }</p>{ more }</section> }
     }
+}
+
+/// Returns the keys of the settings in which a goal's solution differs from its start.
+fn settings_to_change(goal: &Exercise) -> Vec<String> {
+    let [start, solution] = [&goal.scene.query, goal.solution.as_ref().unwrap_or(&goal.scene.query)];
+    let is_changed = |pair: &&str| ![start, solution].iter().all(|query| query.split('&').any(|other| other == *pair));
+    let changed = start.split('&').chain(solution.split('&')).filter(is_changed);
+    changed.filter_map(|pair| Some(pair.split_once('=')?.0.to_owned())).collect()
 }
 
 /// Renders the link to the step of the course that follows a lab.

@@ -10,6 +10,8 @@ use crate::ui::brand::logo;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;
 
+const POPUPS: &str = "dialog[open], .term-popup";
+
 impl LabLayout {
     /// Returns whether the tabs are behind More. On the site, they follow the sheet.
     pub(super) fn has_more_button(&self) -> bool {
@@ -38,7 +40,8 @@ impl LabLayout {
         let (open_tab, is_covered) = (self.open_tab.setter(), self.has_more_button() && self.open_tab.is_some());
         Callback::from(move |event: KeyboardEvent| {
             // Escape first closes a definition or a dialogue.
-            let is_in_dialogue = || browser::is_panel_visible("dialog[open], .term-popup");
+            let is_in_dialogue =
+                || browser::document().is_some_and(|page| matches!(page.query_selector(POPUPS), Ok(Some(_))));
             if is_covered && event.key() == "Escape" && !is_in_dialogue() {
                 open_tab.set(None);
                 browser::focus(".more-tabs");

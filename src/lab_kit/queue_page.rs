@@ -66,6 +66,8 @@ pub struct QueuePageSpec<'a, R> {
     pub sidebar_keys: &'static [&'static str],
     /// The working for the current settings, shown below the controls.
     pub working: Html,
+    /// Takes the place of the visualisation and its caption.
+    pub other_stage: Option<Html>,
     /// Content directly under the visualisation.
     pub under: Html,
 }
@@ -112,7 +114,7 @@ impl<C: Config, R> QueuePage<C, R> {
         let page = PageSlots {
             fingerprint: Some(spec.fingerprint),
             is_stale: !spec.is_settled,
-            stage,
+            stage: spec.other_stage.unwrap_or(stage),
             controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ spec.working }</> },
             under: spec.under,
             below: self.tabs.render(&props),

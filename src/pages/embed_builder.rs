@@ -274,7 +274,9 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
         let entry = content::prompts().iter().find(|entry| entry.id == id);
         entry.map_or_else(|| id.to_owned(), |entry| query::truncate(&entry.text))
     };
-    let cards = content::card_ids(topic.id).iter().map(|id| ((*id).to_owned(), prompt(id))).collect();
+    let set = (!config.card_set.is_empty()).then(|| (String::new(), "The cards of the pasted address".to_owned()));
+    let cards = content::card_ids(topic.id).iter().map(|id| ((*id).to_owned(), prompt(id)));
+    let cards = set.clone().into_iter().chain(cards).collect();
     let on_topic = {
         let change = change.clone();
         Callback::from(move |selected: String| {
@@ -297,7 +299,7 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
             });
         })
     };
-    html! { <>{ select("Topic", topics, topic.id, on_topic) }{ select("Card", cards, id, on_card) }</> }
+    html! { <>{ select("Topic", topics, topic.id, on_topic) }{ select("Card", cards, if set.is_some() { "" } else { id }, on_card) }</> }
 }
 
 fn theme_select(config: &EmbedConfig, change: &Change) -> Html {

@@ -252,7 +252,6 @@ function show(judged) {
   if (isPassed) words.push("passed");
   else if (isDone) words.push(pass === null ? "completed" : `${Math.round(pass)} % needed to pass`);
   byId("score").textContent = words.join(" · ");
-  byId("score").hidden = step.kind !== "cards" && step.kind !== "task";
   byId("next").disabled = !following();
   byId("cards").hidden = step.kind !== "cards";
   if (step.kind !== "cards") return;

@@ -32,7 +32,7 @@ use crate::viz::strings::summary_at;
 const STEPS_KEY: &str = "do";
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
-/// The width of a space-time diagram: alone, beside another one, and on a narrow page.
+/// The width of a space-time diagram: alone, beside another one or in the medium layout, and on a narrow page.
 const DIAGRAM_WIDTHS: [i32; 3] = [1_180, 560, 340];
 
 impl<C: LiveLab> SimPage<C> {
@@ -161,8 +161,11 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the space-time diagrams.
     fn space_time_panel(&self) -> Html {
-        let width =
-            DIAGRAM_WIDTHS[if self.layout.viewport.is_narrow { 2 } else { usize::from(self.systems.len() > 1) }];
+        let width = DIAGRAM_WIDTHS[if self.layout.viewport.is_narrow {
+            2
+        } else {
+            usize::from(self.systems.len() > 1 || self.layout.viewport.is_medium)
+        }];
         let diagram = |system: &System, _: &'static str| {
             space_time(&system.index, system.styles, &self.playhead, &self.controls(system), width)
         };

@@ -76,8 +76,8 @@ impl<C: Config> PageState<C> {
         let has_time = scene_query.split('&').any(|pair| pair.starts_with("at=") || pair.starts_with("live="));
         let waits = host.replaces_story && named.is_none() && !has_time;
         let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
-        let is_story = matches!(named, Some(Target::Step(_)));
-        let offers_story = !host.replaces_story && (!host.is_embedded || given.is_none() || is_story);
+        let names_exercise = matches!(named, Some(Target::Step(_) | Target::Challenge(_)));
+        let offers_story = !host.replaces_story && (!host.is_embedded || given.is_none() || names_exercise);
         let play_start = match &given {
             Some(given) if host.is_embedded && named.is_none() => given.clone(),
             _ if host.replaces_story => scene::with_playhead(C::default(), Tick::ZERO),

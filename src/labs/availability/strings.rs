@@ -88,7 +88,7 @@ pub fn spec_short(spec: &Spec) -> String {
         Spec::Percent { up, .. } => format::with_percent_sign(up),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
         Spec::Down { down, per, .. } => format!("↓ {}/{}", down.compact(), per.word()),
-        Spec::Mtbf { mtbf, mttr } => format!("{} / {}", mtbf.compact(), mttr.compact()),
+        Spec::Mtbf { mtbf, mttr } => format!("{} up, {} down", mtbf.compact(), mttr.compact()),
     }
 }
 

@@ -6,6 +6,7 @@ use faultline_model::queueing::BalancingPolicy;
 use yew::prelude::*;
 
 use super::caption::caption;
+use super::rate_limits;
 use super::run::ComparisonJob;
 use super::settings::BalancingConfig;
 use super::strings;
@@ -31,7 +32,7 @@ lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_tabs::balancing_tab
 pub fn BalancingLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
     let config = &page.session.config;
-    let BalancingConfig { at, rule, timeout, .. } = *config;
+    let BalancingConfig { at, rule, timeout, limit, .. } = *config;
     let job = use_job(config.paced(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
@@ -48,6 +49,7 @@ pub fn BalancingLab() -> Html {
         let run = run.clone();
         Callback::from(move |at| next_decision(run.result(rule), at))
     };
+    let other_stage = page.layout.mode.has_view("rate-limits").then(|| rate_limits::stage(limit, is_asking));
     page.view(QueuePageSpec {
         run: run.clone(),
         setup: &result.setup,
@@ -63,6 +65,7 @@ pub fn BalancingLab() -> Html {
         progress_bar: bar,
         sidebar_keys: &["rule", "busy", "news", "trouble"],
         working: Html::default(),
+        other_stage,
         under: Html::default(),
     })
 }

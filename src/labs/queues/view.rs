@@ -62,6 +62,7 @@ pub fn QueuesLab() -> Html {
         progress_bar: bar,
         sidebar_keys: &["busy", "n", "line"],
         working: if is_asking { placeholder() } else { working_box(&working(&run)) },
+        other_stage: None,
         under: if is_asking {
             placeholder()
         } else {

@@ -261,7 +261,7 @@ function challenges(page) {
     hint: region.locator(".nudge"),
     /** What is to be done. A condition that held at the start is among these only while it is broken. */
     conditions: region.locator(".checks > li:is(:not([data-kept]), .broken)"),
-    metConditions: region.locator(".checks > .met"),
+    metConditions: region.locator(".checks > :is(.met, .kept)"),
     /** The announcement that the goal is reached, by the student or by "Show me". */
     reached: region.getByText(/^(Goal reached\.|One way to do it)$/),
     /** Opens the step editor that a goal has brought beside the picture. */

@@ -40,11 +40,10 @@ test.describe("without motion", () => {
     const [further, last] = [lab.button(/more controls/), lab.controls.getByRole("checkbox").last()];
     await expect(further).toContainText(/\+\d/);
     await expect(last).not.toBeInViewport();
-    const picture = await lab.picture.boundingBox();
     await further.click();
     await last.uncheck();
     await expect(last).toBeInViewport({ ratio: 1 });
-    expect(await lab.picture.boundingBox()).toEqual(picture);
+    await expect(lab.caption).toBeInViewport({ ratio: 1 });
     await last.press("Escape");
     await expect(further).toBeFocused();
     await expect(last).not.toBeInViewport();
@@ -59,6 +58,19 @@ test.describe("without motion", () => {
     await expect(nodes).toBeInViewport({ ratio: 1 });
     await nodes.fill("9");
     await expect(lab.challenges.reached).toBeInViewport({ timeout: 30_000 });
+  });
+
+  test("the control that a goal needs comes into the row", async ({ page }) => {
+    const lab = await openLab(page, "cache", "embed=1&challenge=cache-back-without-refusing");
+    await expect(lab.controls.locator("[data-promoted] input").first()).toBeInViewport({ ratio: 1 });
+  });
+
+  test("a wrong value keeps its field and its message in view", async ({ page }) => {
+    const lab = await openLab(page, "balancing", "embed=1&mode=play");
+    const field = lab.controls.getByRole("textbox");
+    await field.fill("abc");
+    await field.press("Enter");
+    for (const part of [field, lab.button(/^Restore/)]) await expect(part).toBeInViewport({ ratio: 1 });
   });
 
   test("the site has the same sheet on a tablet, with the tabs below it", async ({ page }) => {
@@ -119,7 +131,7 @@ test.describe("without motion", () => {
 
   test("the host's page does not move between the steps of a story", async ({ page, baseURL, host }) => {
     await page.setViewportSize({ width: 1280, height: 800 });
-    for (const [width, height] of [[688, 600], [358, 720]]) {
+    for (const [width, height] of [[688, 600], [358, 620]]) {
       await page.goto(await host(column(baseURL, width, '<faultline-lab id="a" lab="cap"></faultline-lab>')));
       const frame = await frameOf(page, "#a");
       for (const step of ["Step 2", "Step 6", "What you learned"]) {

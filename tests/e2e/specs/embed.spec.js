@@ -85,8 +85,8 @@ test("a page that follows the first manual works unchanged", async ({ page, base
 
 test("an embedded card resizes its frame, reports its answer and opens links in a new tab", async ({ page, baseURL, host, context }) => {
   const told = await listenToElements(page);
-  // In a wide frame, the answer does not change the height.
-  await page.setViewportSize({ width: 600, height: 800 });
+  // From 560 px, a card is a sheet of one height.
+  await page.setViewportSize({ width: 540, height: 800 });
   await page.goto(await host(`${script(baseURL)}${CARD}`));
   const card = await frameOf(page, "#b");
   const inner = () => card.locator("body").evaluate((body) => Math.ceil(body.getBoundingClientRect().height));

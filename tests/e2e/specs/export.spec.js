@@ -62,6 +62,7 @@ test("in a tall embed the dialog opens in view, and the image links to the full 
   const frame = page.frameLocator("iframe");
   const lab = labPage(frame, "quorum");
   await frame.locator("html[data-app=ready]").waitFor({ state: "attached" });
+  await lab.button("More", { exact: true }).click();
   await lab.tabs.open("Share");
   const images = imageDialog(lab);
   await images.open();

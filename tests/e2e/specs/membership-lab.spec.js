@@ -12,7 +12,7 @@ test("the story shows a suspicion, a detection and a false positive with its cau
   await lab.story.follow("Keep waiting");
   await expect(label("declared dead")).toHaveCount(1);
   await lab.story.follow("Shorten the timeout to 150 ms");
-  await expect(lab.caption).toHaveText("The network has lost one of B’s heartbeats.");
+  await expect(lab.caption).toHaveText("One of B’s recent heartbeats was lost on the way.");
   await expect(label("false positive")).toHaveCount(0);
   await lab.story.follow("Declare B dead");
   await expect(label("false positive")).toHaveCount(1);

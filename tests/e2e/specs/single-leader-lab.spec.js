@@ -19,7 +19,7 @@ test("the settings and the playhead drive the picture, the logs and the failover
   const mode = lab.working;
   await expect(mode).toContainText("Asynchronous: the leader acknowledges at once.");
   await lab.slider("Synchronous followers").fill("1");
-  await expect(mode).toContainText("Semi-synchronous: new writes take longer");
+  await expect(mode).toContainText("Semi-synchronous: an acknowledged write is on 2 servers");
   await lab.expectParameter("acks", "1");
   await lab.slider("Followers").first().fill("1");
   await expect(mode).toContainText("Synchronous: every follower must confirm");

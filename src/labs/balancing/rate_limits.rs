@@ -1,0 +1,23 @@
+//! The stage of the question about rate limiting, which has nothing to do with the balancer's queues.
+
+use yew::prelude::*;
+
+use super::strings::{LIMITERS, max_admitted};
+use crate::lab_kit::theory::{NamedBar, named_bars};
+use crate::ui::widgets::dynamic_text;
+
+/// Renders the largest burst that each limiter admits within a second. An open question hides the results.
+pub fn stage(limit: u16, is_asking: bool) -> Html {
+    let bursts = LIMITERS.map(|(name, limiter)| (name, max_admitted(limiter, limit)[0]));
+    let bar = |(name, n): (&str, usize)| {
+        let (length, value) = if is_asking { (0.0, "?".to_owned()) } else { (n as f64, n.to_string()) };
+        NamedBar { name: name.to_owned(), length, value, class: "" }
+    };
+    let caption = format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can.");
+    html! {
+        <>
+            <div class="squared rate-limits">{ named_bars("Most requests admitted within one second", bursts.map(bar).into()) }</div>
+            <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
+        </>
+    }
+}

@@ -77,7 +77,7 @@ fn check_checks(goal: &Exercise, page: &Page) -> Result<(), String> {
     require(checks.len() == goal.requirements().len(), || "has a condition that the lab does not know".to_owned())?;
     let met: Vec<&str> = checks.iter().filter(|(_, is_met, _)| *is_met).map(|(name, ..)| *name).collect();
     let kept: Vec<&str> = goal.requirements().iter().filter(|it| it.is_kept).map(|it| it.name.as_str()).collect();
-    require(met == kept && checks.iter().all(|(_, is_met, is_shown)| is_met != is_shown), || {
+    require(met == kept && checks.iter().all(|(_, is_met, is_to_do)| is_met != is_to_do), || {
         format!("needs keep = {met:?}")
     })
 }

@@ -68,11 +68,11 @@ impl Page {
         })
     }
 
-    /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is shown.
+    /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is still to do.
     pub fn checks(&self) -> Vec<(&str, bool, bool)> {
         let checks = self.0.iter().filter_map(|element| {
             let (name, _) = element.get("data-condition")?.split_once(':')?;
-            Some((name, element.has_class("met"), element.get("hidden").is_none()))
+            Some((name, element.has_class("met") || element.has_class("kept"), element.get("data-kept").is_none()))
         });
         checks.collect()
     }

@@ -13,7 +13,7 @@ use crate::content::{self, Card, Lab, ListEntry, TextBundle, Texts, Topic};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::route::{ROUND_KEY, Route};
+use crate::platform::route::{CHOSEN_KEY, ROUND_KEY, Route};
 use crate::platform::{browser, embed};
 use crate::study::decks::{self, StorageStatus, use_decks};
 use crate::study::progress::{Mastery, Review, use_progress};
@@ -23,9 +23,6 @@ use crate::ui::widgets::{client_only, placeholder};
 
 /// The value of `page=` that shows the summary of the set.
 const SUMMARY: &str = "summary";
-
-/// The query key that chooses a handful of cards.
-pub const CHOSEN_KEY: &str = "cards";
 
 const ROUND_LENGTH: usize = 5;
 

@@ -15,6 +15,8 @@ pub const PILLARS_QUERY: &str = "show=pillars";
 /// The query key that limits [`Route::TopicCards`] to a round of five cards. Its value is the id of one of the topic's
 /// labs.
 pub const ROUND_KEY: &str = "round";
+/// The query key that limits a page of cards to those with the given ids.
+pub const CHOSEN_KEY: &str = "cards";
 
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]

@@ -218,9 +218,9 @@ mod tests {
               "provider_url": "https://example.org/faultline/",
               "title": "CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?",
               "thumbnail_url": "https://example.org/faultline/pictures/labs-cap.png",
-              "html": "<iframe src=\"https://example.org/faultline/labs/cap/?embed=1\" title=\"CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?\" width=\"100%\" height=\"640\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\"></iframe>",
+              "html": "<iframe src=\"https://example.org/faultline/labs/cap/?embed=1&amp;fit=600\" title=\"CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?\" width=\"100%\" height=\"600\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\"></iframe>",
               "width": 900,
-              "height": 640,
+              "height": 600,
               "thumbnail_width": 1200,
               "thumbnail_height": 630,
               "cache_age": 86400

@@ -148,7 +148,7 @@ impl Stage {
         let back =
             scrubber.is_some().then(|| button("", "Step back", icon::STEP_BACK, |playhead| playhead.step(false)));
         html! {
-            <div class="controls-row">
+            <div class={classes!("controls-row", (!self.playhead.is_playing).then_some("paused"))}>
                 <div class="timeline" role="group" aria-label="Playback">
                     { button("play", name, path, Playhead::toggle) }
                     <span>{ for back }</span>

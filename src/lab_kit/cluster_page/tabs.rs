@@ -18,7 +18,7 @@ use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
 use crate::lab_kit::tabs::{RenderedSection, Section, Shared, Tab, TabSet, dynamic_section, goal_section};
-use crate::ui::widgets::{client_only, panel, placeholder};
+use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
 use crate::viz::fault_state::ClusterState;
@@ -239,7 +239,10 @@ impl<C: SimConfig> SimPage<C> {
         });
         let n_replicas = self.config().n_replicas();
         let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));
-        steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps)
+        let names = Names::of(self.systems[0].index.recording());
+        let [first, second] = [0, 1].map(|server| names.server(server));
+        let key = format!("Times are in ms. c0 is Ana and c1 is Ben; r0 is server {first}, r1 is {second}, and so on.");
+        html! { <>{ hint(key) }{ steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps) }</> }
     }
 
     /// Renders `part` for each system, under the system's name if there are several.

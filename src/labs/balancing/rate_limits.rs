@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::strings::{LIMITERS, max_admitted};
+use super::strings::{LIMITERS, limits_summary, max_admitted};
 use crate::lab_kit::theory::{NamedBar, named_bars};
 use crate::ui::widgets::dynamic_text;
 
@@ -13,7 +13,10 @@ pub fn stage(limit: u16, is_asking: bool) -> Html {
         let (length, value) = if is_asking { (0.0, "?".to_owned()) } else { (n as f64, n.to_string()) };
         NamedBar { name: name.to_owned(), length, value, class: "" }
     };
-    let caption = format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can.");
+    let caption = match is_asking {
+        true => format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can."),
+        false => limits_summary(limit),
+    };
     html! {
         <>
             <div class="squared rate-limits">{ named_bars("Most requests admitted within one second", bursts.map(bar).into()) }</div>

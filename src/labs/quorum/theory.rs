@@ -109,7 +109,7 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
         paragraphs: vec![
             format!(
                 "A saved write is on at least {w} of your {replicas}, so {missed} can have missed it. \
-                 Ben needs one reply more than that: R\u{a0}>\u{a0}N\u{a0}−\u{a0}W."
+                 Ben must hear from more replicas than can have missed it: R\u{a0}>\u{a0}N\u{a0}−\u{a0}W."
             ),
             format!("{worst_case} [quorums overlap](term:quorum-overlap)."),
         ],

@@ -360,7 +360,11 @@ mod tests {
         let storm = at(&Settings::DEFAULT, AFTER);
         assert_eq!((storm.server, storm.mood, storm.unit), (ServerState::Wasting, Expression::Bad, 100));
         let n_stale = storm.cards.iter().filter(|(_, _, is_stale)| *is_stale).count();
-        assert!(n_stale > 100 && n_stale < storm.cards.len(), "{n_stale} of {}", storm.cards.len());
+        assert!(
+            n_stale * 10 > storm.cards.len() * 9 && n_stale < storm.cards.len(),
+            "{n_stale} of {}",
+            storm.cards.len()
+        );
         let short = at(&Settings { queue_max: Some(100), ..Settings::DEFAULT }, AFTER);
         assert_eq!((short.server, short.mood, short.speech[0]), (ServerState::Healthy, Expression::Good, "Answered"));
         assert!(short.cards.len() <= 1);

@@ -116,7 +116,7 @@ mod tests {
             element,
             expect![[r#"
                 <script src="https://example.org/faultline/embed.js" async></script>
-                <faultline-lab lab="quorum" n="5" do="0 crash r1" lock="n" hide="take" height="640">
+                <faultline-lab lab="quorum" n="5" do="0 crash r1" lock="n" hide="take" height="600">
                   <a href="https://example.org/faultline/labs/quorum/?n=5&amp;do=0+crash+r1">Quorums (N, W, R): How many replicas must answer before you can trust a read?</a>
                 </faultline-lab>
             "#]],
@@ -129,7 +129,7 @@ mod tests {
             "lab=availability&d=a+99%25+|+b+99%25&look=dark",
             iframe,
             expect![[r#"
-                <iframe src="https://example.org/faultline/labs/availability/?embed=1&amp;d=a+99%25+%7C+b+99%25&amp;theme=dark" title="Availability in series and parallel: How often is a system down if its parts fail now and then?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
+                <iframe src="https://example.org/faultline/labs/availability/?embed=1&amp;d=a+99%25+%7C+b+99%25&amp;theme=dark&amp;fit=600" title="Availability in series and parallel: How often is a system down if its parts fail now and then?" width="100%" height="600" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
             "#]],
         );
     }

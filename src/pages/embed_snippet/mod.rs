@@ -13,10 +13,9 @@ pub mod platforms;
 
 use crate::content::{self, Exercise, Lab, Topic};
 use crate::labs::{self, EmbedOption};
-use crate::pages::cards::CHOSEN_KEY;
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
-use crate::platform::route::Route;
+use crate::platform::route::{CHOSEN_KEY, Route};
 use platforms::HostPlatform;
 
 /// Minimum and maximum iframe height, in pixels.
@@ -314,6 +313,7 @@ impl EmbedConfig {
         let mut config = match segments[..] {
             [.., "labs", id] => content::lab(id).map(Self::for_lab),
             [.., "cards", topic] => Self::for_cards(topic, &mut params),
+            [.., "cards"] => Self::for_cards("", &mut params),
             _ => None,
         }
         .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of cards")?;
@@ -440,7 +440,7 @@ mod tests {
                 embed=1&lock=n
                 lab: there is no lab `cluster`
                 look: expected auto, light, dark, projector, not `pink`; used auto instead
-                height: expected a height from 200 to 2000 pixels, not `9`; used 640 instead
+                height: expected a height from 200 to 2000 pixels, not `9`; used 600 instead
                 locked: the lab has no `x`; it was left out
                 hidden: the lab has no `everything`; it was left out
                 colour: this page has no such setting and ignored it; it knows lab, card, preset, locked, hidden, look, still, aim, height, place
@@ -457,9 +457,17 @@ mod tests {
         check("https://x.example/a/labs/quorum/?n=5&trace=abc#x", "lab=quorum&n=5&trace=abc");
         check(" /labs/cap ", "lab=cap");
         check("labs/cap/index.html?embed=1&theme=dark&lock=nodes&side=ap", "lab=cap&side=ap&locked=nodes&look=dark");
-        for bad in ["", "quorum", "https://x.example/labs/", "https://x.example/labs/x/", "cards/quorums/"] {
+        for bad in ["", "quorum", "https://x.example/labs/", "https://x.example/labs/x/", "cards/none/", "cards/"] {
             assert!(EmbedConfig::from_url(bad).is_err(), "{bad}");
         }
+    }
+
+    #[test]
+    fn pasted_urls_of_several_cards_keep_the_set() {
+        let set_of = |url: &str| EmbedConfig::from_url(url).map(|config| config.card_set);
+        let ids = content::card_ids("quorums")[..2].join(",");
+        assert_eq!(set_of("cards/quorums/"), Ok(WHOLE_TOPIC.to_owned()));
+        assert_eq!(set_of(&format!("https://x.example/cards/?embed=1&cards={ids}")), Ok(ids));
     }
 
     #[test]

@@ -205,17 +205,17 @@ mod tests {
             HostPlatform::JupyterBook,
             expect![[r##"
                 # Directive
-                :::{iframe} https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side
+                :::{iframe} https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600
                 :width: 100%
                 CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?
                 :::
                 # Raw block
                 ```{raw} html
-                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
+                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side&amp;fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="600" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
                 ```
                 # Cell of a notebook
                 from IPython.display import IFrame
-                IFrame("https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side", width="100%", height=640)
+                IFrame("https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600", width="100%", height=600)
             "##]],
         );
     }
@@ -229,7 +229,7 @@ mod tests {
                 <iframe src="{{ .Get "src" }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}"
                   loading="lazy" allow="clipboard-write; fullscreen"></iframe>
                 # In the page
-                {{< faultline src="https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" height="640" >}}
+                {{< faultline src="https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" height="600" >}}
             "##]],
         );
     }
@@ -242,11 +242,11 @@ mod tests {
                 # In docusaurus.config.js
                 scripts: [{src: 'https://example.org/faultline/embed.js', async: true}],
                 # Element
-                <faultline-lab lab="cap" side="ap" lock="side" height="640">
+                <faultline-lab lab="cap" side="ap" lock="side" height="600">
                   <a href="https://example.org/faultline/labs/cap/?side=ap">CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?</a>
                 </faultline-lab>
                 # Frame
-                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
+                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side&amp;fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="600" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
             "##]],
         );
     }

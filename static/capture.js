@@ -257,6 +257,16 @@ function around(rects) {
 
 /** A box of the page as an svg element that stands alone. */
 export function drawn(box) {
+  const root = document.documentElement;
+  root.toggleAttribute("data-capturing", true);
+  try {
+    return copyOf(box);
+  } finally {
+    root.removeAttribute("data-capturing");
+  }
+}
+
+function copyOf(box) {
   const svgs = drawings(box);
   const texts = textsOf(box);
   const rects = [...svgs.map((svg) => svg.getBoundingClientRect()), ...texts.map(({ rect }) => rect)];

@@ -67,7 +67,9 @@ test("in a tall embed the dialog opens in view, and the image links to the full 
   const images = imageDialog(lab);
   await images.open();
   await expect(images.dialog.getByRole("button", { name: "Save as SVG" })).toBeInViewport();
-  const [link] = (await inspectSvg(page, (await images.save("SVG")).bytes)).links;
+  const { bytes } = await images.save("SVG");
+  expect(bytes.toString(), "the picture under More is saved too").toMatch(/<svg (?![^>]*visibility="hidden")[^>]* x="/);
+  const [link] = (await inspectSvg(page, bytes)).links;
   expect(new URL(link).searchParams.get("n")).toBe("5");
   expect(link).not.toContain("embed");
 });

@@ -528,3 +528,11 @@ test("the working stays hidden until a prediction is answered", async ({ page })
   await page.getByRole("button", { name: /^97\.03/ }).click();
   await expect(page.locator(".calculation")).toBeVisible();
 });
+
+test("on a projector, the bracket stays under the components that are in series", async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await open(page, "labs/availability/?present=&step=2");
+  const diagram = await page.locator(".scene svg.diagram:not(.bracket)").boundingBox();
+  const bracket = await page.locator(".scene svg.bracket").boundingBox();
+  expect(bracket.y - (diagram.y + diagram.height)).toBeLessThan(2);
+});

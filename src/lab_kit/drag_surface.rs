@@ -79,6 +79,13 @@ impl DragSurface {
         self.focus.replace(Some(format!(".drag-surface [{attribute}=\"{index}\"]")));
     }
 
+    /// Focuses a part that is already drawn, so that a key pressed before the next render reaches it.
+    pub fn focus_drawn(&self, attribute: &str, index: usize) {
+        self.focus(attribute, index);
+        let selector = self.focus.borrow().clone();
+        selector.iter().for_each(|selector| browser::focus(selector));
+    }
+
     /// Wraps `picture`, an SVG whose view box has this size and starts at the origin.
     pub fn view(
         &self,

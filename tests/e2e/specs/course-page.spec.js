@@ -164,15 +164,16 @@ test("an embed that is out of view stops, and goes on when it is back", async ({
   await page.goto(await host(column(baseURL, 688, html)));
   const frame = await frameOf(page, "#a");
   const picture = () => labPage(frame, "quorum").cluster.innerHTML();
-  const isMoving = async () => {
-    const before = await picture();
-    await page.waitForTimeout(400);
-    return before !== (await picture());
+  /** Waits until two pictures, 400 ms apart, differ or are the same. */
+  const expectMoving = (isExpected) => {
+    const seen = [];
+    const isMoving = async () => (seen.push(await picture()) < 2 ? null : seen.at(-2) !== seen.at(-1));
+    return expect.poll(isMoving, { intervals: [400] }).toBe(isExpected);
   };
-  await expect.poll(isMoving).toBe(true);
+  await expectMoving(true);
   await page.getByText("The end").scrollIntoViewIfNeeded();
   await expect(frame.locator("html")).toHaveAttribute("data-offscreen");
-  await expect.poll(isMoving).toBe(false);
+  await expectMoving(false);
   await page.locator("#a").scrollIntoViewIfNeeded();
-  await expect.poll(isMoving).toBe(true);
+  await expectMoving(true);
 });

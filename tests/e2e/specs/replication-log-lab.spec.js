@@ -41,6 +41,7 @@ test("the lag, an example and a typed script drive the picture", async ({ page }
   await expect(lab.stage).toContainText("A’s row 1 becomes row 2 on B");
 
   const script = lab.setting("Script as text, one line per second");
+  await expect(script).toHaveValue(/^T1: insert author=ana\nT2: /);
   await enter(script, "insert author=ana\ndrop posts");
   await expect(page.getByText(/line 2: expected a statement such as/)).toBeVisible();
   await expect(script).toHaveValue("insert author=ana\ndrop posts");

@@ -170,7 +170,7 @@ impl Editor {
     fn step_from(&self, key: usize, step: i32, is_selecting: bool) {
         let next = (key as i32 + step).clamp(0, N_KEYS as i32 - 1) as usize;
         self.current_key.set(next);
-        self.surface.focus(KEY, next);
+        self.surface.focus_drawn(KEY, next);
         if is_selecting {
             self.edit(move |example| {
                 let anchor = match example.queried() {

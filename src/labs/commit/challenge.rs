@@ -10,9 +10,9 @@ use crate::platform::query_values::parse_choice;
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
     // The table ignores a restart, which ends a wait but does not prevent it.
-    let runs = table(&config.plan);
     // A guarantee must hold for either vote. Aborting on a timeout is only safe if B always votes no.
     let either_vote = [false, true].map(|has_refusal| table(&Plan { has_refusal, ..config.plan }));
+    let runs = &either_vote[usize::from(config.plan.has_refusal)];
     let (label, is_met) = match name {
         "waiting_max" => {
             let max = value.parse().ok()?;

@@ -12,22 +12,18 @@ use super::view_model::Layout;
 use crate::lab_kit::layout::LabLayout;
 use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 
-/// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
+/// Renders the comparison. A phone shows one measure at a time.
 pub fn strategies(props: &PlacementTabProps) -> Html {
     let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure, .. } = props;
-    let (run, is_phone) = (&state.run, viewport.is_narrow);
-    let layout = match viewport.is_narrow {
-        true if is_phone => Layout::NARROW,
-        true => Layout::MIDDLE,
-        false => Layout::WIDE,
-    };
-    let measures = if is_phone { vec![*measure] } else { Measure::ALL.to_vec() };
+    let run = &state.run;
+    let layout = if viewport.is_narrow { Layout::NARROW } else { Layout::WIDE };
+    let measures = if viewport.is_narrow { vec![*measure] } else { Measure::ALL.to_vec() };
     let row = |outcome: &StrategyOutcome| strategy_row(state, outcome, &measures, &layout);
     html! {
         <section class="panel" aria-label={strings::STRATEGIES_LABEL}>
             <h2>{ strings::STRATEGIES }</h2>
             { paragraph(strings::compared_run(state.config(), run)) }
-            { if is_phone { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
+            { if viewport.is_narrow { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
             { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">

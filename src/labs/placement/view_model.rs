@@ -39,9 +39,6 @@ impl Layout {
     /// All three measures side by side.
     pub const WIDE: Layout =
         Layout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), fan_out_x: Some(7_750) };
-    /// All three measures, at the width of an iframe.
-    pub const MIDDLE: Layout =
-        Layout { width: 6_160, map: (240, 2_000), bars: (2_400, 680, 890), fan_out_x: Some(5_090) };
     /// One measure at a time.
     pub const NARROW: Layout = Layout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), fan_out_x: None };
 }

@@ -37,6 +37,10 @@ pub fn index_in(event: &Event, attribute: &str) -> Option<usize> {
     closest(event, &format!("[{attribute}]"))?.get_attribute(attribute)?.parse().ok()
 }
 
+fn part_selector(attribute: &str, index: usize) -> String {
+    format!(".drag-surface [{attribute}=\"{index}\"]")
+}
+
 fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
@@ -76,14 +80,13 @@ pub fn use_drag_surface() -> DragSurface {
 impl DragSurface {
     /// Focuses the part whose `attribute` is `index`, once it has been rendered.
     pub fn focus(&self, attribute: &str, index: usize) {
-        self.focus.replace(Some(format!(".drag-surface [{attribute}=\"{index}\"]")));
+        self.focus.replace(Some(part_selector(attribute, index)));
     }
 
     /// Focuses a part that is already drawn, so that a key pressed before the next render reaches it.
     pub fn focus_drawn(&self, attribute: &str, index: usize) {
         self.focus(attribute, index);
-        let selector = self.focus.borrow().clone();
-        selector.iter().for_each(|selector| browser::focus(selector));
+        browser::focus(&part_selector(attribute, index));
     }
 
     /// Wraps `picture`, an SVG whose view box has this size and starts at the origin.

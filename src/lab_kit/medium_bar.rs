@@ -39,10 +39,10 @@ impl LabLayout {
     pub(super) fn closing_on_escape(&self, other_keys: Callback<KeyboardEvent>) -> Callback<KeyboardEvent> {
         let (open_tab, is_covered) = (self.open_tab.setter(), self.has_more_button() && self.open_tab.is_some());
         Callback::from(move |event: KeyboardEvent| {
-            // Escape first closes a definition or a dialogue.
-            let is_in_dialogue =
+            // Escape first closes a definition or a dialog.
+            let has_popup =
                 || browser::document().is_some_and(|page| matches!(page.query_selector(POPUPS), Ok(Some(_))));
-            if is_covered && event.key() == "Escape" && !is_in_dialogue() {
+            if is_covered && event.key() == "Escape" && !has_popup() {
                 open_tab.set(None);
                 browser::focus(".more-tabs");
             }

@@ -7,7 +7,7 @@
 //! cards-<topic>     its cards, their misconceptions and terms            flashcards
 //! doubts            all myths, the terms they use                        the myths page
 //! glossary          all terms                                            glossary, search
-//! lists             all card prompts, misconception names, keywords      all cards, search, progress
+//! lists             card prompts, misconception names, search index      all cards, search, progress
 //! tonight           the top interview cards, with model answers          interview preparation
 //! ```
 //!
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 use crate::types::{
     Block, Card, CardKind, Catalog, Evidence, Inline, InterviewQuestion, ListEntry, Myth, Target, Term, Texts,
-    TopicText,
+    TopicText, plain,
 };
 
 /// Builds all bundles, each with its name.
@@ -85,7 +85,16 @@ fn lists_bundle(catalog: &Catalog) -> Texts {
     let misconception_names = catalog.misconceptions.iter().filter(|it| used.contains(it.id.as_str()));
     let misconception_names =
         misconception_names.map(|it| ListEntry { id: it.id.clone(), text: it.name.clone() }).collect();
-    Texts { prompts, misconception_names, keywords: catalog.keywords.clone(), ..Texts::default() }
+    let (keywords, questions) = (catalog.keywords.clone(), catalog.questions.clone());
+    let headings = catalog.topics.iter().flat_map(headings).collect();
+    Texts { prompts, misconception_names, keywords, questions, headings, ..Texts::default() }
+}
+
+fn headings(topic: &TopicText) -> impl Iterator<Item = ListEntry> {
+    topic.concept.iter().filter_map(|block| match block {
+        Block::Heading { id, text, .. } => Some(ListEntry { id: format!("{}#{id}", topic.id), text: plain(text) }),
+        _ => None,
+    })
 }
 
 fn without_assertions(evidence: &Evidence) -> Evidence {

@@ -89,6 +89,16 @@ impl<'a> Checker<'a, '_> {
             self.text(&SourceSpan::new("misconceptions.toml", &misconception.id), &misconception.explanation);
         }
         let ids: BTreeSet<&str> = ids(content.topics.iter().flat_map(|topic| &topic.cards).map(|card| &card.id));
+        for entry in &content.syllabus {
+            if let Some(card) = entry.card.as_ref().filter(|card| !ids.contains(card.as_str())) {
+                self.error(&SourceSpan::new("syllabus.toml", &entry.id), unknown_id_message("card", card, &ids));
+            }
+        }
+        for lab in &content.labs {
+            if let Some(card) = lab.cards.iter().find(|card| !ids.contains(card.as_str())) {
+                self.error(&SourceSpan::new("labs.toml", &lab.id), unknown_id_message("card", card, &ids));
+            }
+        }
         let mut found = BTreeSet::new();
         for entry in &content.keywords {
             let (at, id) = (SourceSpan::new("finds.toml", &entry.id), entry.id.get_ref().as_str());

@@ -30,6 +30,7 @@ pub fn generate_index(content: &Content) -> String {
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("LAB_SUMMARIES", "LabSummary", list(&content.labs, lab_summary));
     table("THUMBNAIL_QUERIES", "&str", list(&content.labs, |lab| format!("{:?}", lab.thumbnail)));
+    table("STORY_CARDS", "&[&str]", list(&content.labs, |lab| strings(&lab.cards)));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
     let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
     table("CHALLENGE_COUNTS", "u8", list(&exercises, |lab| lab.challenges.len().to_string()));

@@ -85,6 +85,11 @@ impl Content {
                 .filter(|(_, finds)| !finds.is_empty())
                 .map(|(id, finds)| types::ListEntry { id: id.get_ref().clone(), text: finds.join(" ") })
                 .collect(),
+            questions: self
+                .syllabus
+                .iter()
+                .filter_map(|entry| Some(types::ListEntry { id: entry.card.clone()?, text: entry.prompt.clone() }))
+                .collect(),
             interview: self
                 .interview
                 .iter()
@@ -151,6 +156,7 @@ fn convert_card(card: &Card) -> types::Card {
         evidence: card.evidence.clone(),
         term: card.term.clone().unwrap_or_default(),
         picture: card.picture.clone(),
+        edition: card.edition.unwrap_or(1),
     };
     if let Some(numeric) = &card.numeric {
         converted.kind = CardKind::Numeric(card_kinds::numeric(numeric).0);

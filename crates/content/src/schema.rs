@@ -87,6 +87,9 @@ pub struct Lab {
     /// The key terms that its story must name, as they appear in the text.
     #[serde(default)]
     pub terms: Vec<String>,
+    /// The ids of the five cards that its story offers at the end. They are in the lab's topic, and need only the story.
+    #[serde(default)]
+    pub cards: Vec<String>,
     /// The query of the run that the gallery draws. Empty for the default run.
     #[serde(default)]
     pub thumbnail: String,
@@ -421,6 +424,8 @@ pub struct SyllabusEntry {
     /// Whether the note itself answers it.
     #[serde(default = "default_true")]
     pub answered: bool,
+    /// For a question of the notes: the id of the recall card that asks it directly.
+    pub card: Option<String>,
 }
 
 fn default_true() -> bool {
@@ -457,6 +462,8 @@ pub struct Card {
     /// What is drawn beside the question.
     #[serde(default)]
     pub picture: Picture,
+    /// The edition that added the card, if it is not the first. Exam links of earlier editions never ask it.
+    pub edition: Option<u8>,
 }
 
 /// A numeric question with randomly drawn inputs.

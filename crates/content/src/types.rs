@@ -144,6 +144,8 @@ pub struct Catalog {
     pub myths: Vec<Myth>,
     /// Search keywords, by lab or card id.
     pub keywords: Vec<ListEntry>,
+    /// The questions of the course notes, by the id of the card that asks each.
+    pub questions: Vec<ListEntry>,
     /// The most common interview questions, each with its card's id.
     pub interview: Vec<(String, InterviewQuestion)>,
 }
@@ -167,6 +169,10 @@ pub struct Texts {
     pub misconception_names: Vec<ListEntry>,
     /// Search keywords, by lab or card id.
     pub keywords: Vec<ListEntry>,
+    /// The questions of the course notes, by the id of the card that asks each.
+    pub questions: Vec<ListEntry>,
+    /// The lessons' headings, by `topic#anchor`.
+    pub headings: Vec<ListEntry>,
     /// The interview question for each of `cards`.
     pub interview_questions: Vec<InterviewQuestion>,
 }
@@ -277,6 +283,8 @@ pub struct Card {
     pub term: String,
     /// What is drawn beside the question.
     pub picture: Picture,
+    /// The edition of the cards that added it, from 1.
+    pub edition: u8,
 }
 
 /// What a card draws. By default, its run is drawn only after the answer.
@@ -495,7 +503,7 @@ mod tests {
             let (answer, why, distractors) = (Vec::new(), Vec::new(), Vec::new());
             let (id, syllabus) = (String::new(), Vec::new());
             let (term, picture) = (String::new(), Picture::default());
-            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture }.title()
+            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture, edition: 1 }.title()
         };
         let (unit, tolerance) = (Unit::Count, Tolerance::Absolute(0));
         let numeric = || CardKind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });

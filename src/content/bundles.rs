@@ -103,11 +103,6 @@ pub fn misconception_names() -> &'static [ListEntry] {
     TextBundle::Lists.texts().map_or(&[], |texts| &texts.misconception_names)
 }
 
-/// Returns the search keywords of labs and cards by id, or nothing if they are not loaded.
-pub fn search_keywords() -> &'static [ListEntry] {
-    TextBundle::Lists.texts().map_or(&[], |texts| &texts.keywords)
-}
-
 /// Returns all glossary terms, or nothing if they are not loaded.
 pub fn terms() -> &'static [Term] {
     TextBundle::Glossary.texts().map_or(&[], |texts| &texts.terms)

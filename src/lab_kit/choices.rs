@@ -6,8 +6,8 @@ use super::autoplay::end_time;
 use super::page_state::Move;
 use crate::content::Exercise;
 use crate::study::shuffle::shuffled;
-use crate::ui::flashcard::shortcuts::{Shortcut, shortcut_for};
 use crate::ui::icon::{self, icon};
+use crate::ui::shortcuts::chosen_position;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
@@ -47,7 +47,7 @@ pub fn choice_buttons(question: &Exercise, on_move: &Callback<Move>) -> Vec<Html
 pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<KeyboardEvent> {
     let (on_move, order) = (on_move.clone(), choice_order(question));
     Callback::from(move |event: KeyboardEvent| {
-        if let Some(Shortcut::Digit(nth)) = shortcut_for(&event)
+        if let Some(nth) = chosen_position(&event)
             && let Some(choice) = order.get(nth)
         {
             on_move.emit(Move::Answer(Some(*choice)));

@@ -38,7 +38,7 @@ pub fn CardOrigin() -> Html {
             html! {
                 <p class="card-origin">
                     { question.clone() }{ " " }
-                    <Link to={cards.route.clone()} query={cards.query.clone()}>{ "Back to the cards" }</Link>
+                    <Link to={cards.route.clone()} query={cards.query.clone()}>{ "Back to the question" }</Link>
                 </p>
             }
         })

@@ -1,63 +1,175 @@
-//! Builds the review schedule shared by the home page, the Quiz page, the daily cards and the progress page.
+//! Decides which topics the student is studying, and builds the schedule that every page of the quiz shares.
 
-use crate::content::{self, Topic};
-use crate::study::progress::{Mastery, Progress};
-use crate::study::scheduler::{LocalTime, Schedule, interleave};
+use yew::prelude::*;
 
-/// Builds the schedule at `now`. New cards come round-robin from the selected topics. Cards already seen in other
-/// topics keep their state and are still reviewed when due.
-pub fn schedule(
-    all_topics: &[&'static Topic],
-    selected_ids: &[String],
-    progress: &Progress,
-    now: LocalTime,
-) -> Schedule<'static> {
-    let active = active_topics(all_topics, selected_ids);
-    let cards = |topic: &&'static Topic| content::card_ids(topic.id);
-    let others = all_topics.iter().filter(|topic| !active.contains(topic));
-    let others: Vec<&str> = others.flat_map(cards).copied().collect();
-    let masteries = progress.masteries(&others);
-    let seen = others.iter().zip(masteries).filter(|(_, mastery)| *mastery != Mastery::New).map(|(id, _)| *id);
-    let new = interleave(&active.iter().map(cards).collect::<Vec<_>>());
-    Schedule::new(new.into_iter().chain(seen), progress, now)
+use crate::content::{self, Lab, Topic};
+use crate::platform::course_path::{CORE_LABS, in_course_order};
+use crate::study::decks::{self, use_decks};
+use crate::study::progress::activity::{Activity, use_activity};
+use crate::study::progress::{Mastery, Progress, StorageStatus, use_progress};
+use crate::study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
+
+/// The topics that cards come from.
+#[derive(Clone, PartialEq)]
+pub struct StudyScope {
+    /// The built-in topics and the user's decks. Cards that have been started are reviewed in any of them.
+    pub all_topics: Vec<&'static Topic>,
+    /// The topics of new cards, problems and exams, in course order.
+    pub active: Vec<&'static Topic>,
+    /// The labs whose stories' cards come first.
+    first_labs: Vec<&'static Lab>,
+    /// The only topic to ask, if any.
+    only: Option<&'static Topic>,
+    /// Whether the saved answers and decks have been read.
+    pub is_loaded: bool,
 }
 
-/// Returns the topics being studied: the selected ones that exist, or all topics if there are none.
-pub fn active_topics(all_topics: &[&'static Topic], selected_ids: &[String]) -> Vec<&'static Topic> {
-    let chosen: Vec<&Topic> =
-        all_topics.iter().copied().filter(|topic| selected_ids.iter().any(|id| id == topic.id)).collect();
-    if chosen.is_empty() { all_topics.to_vec() } else { chosen }
+#[hook]
+pub fn use_study_scope() -> StudyScope {
+    let (handle, decks, activity) = (use_progress(), use_decks(), use_activity());
+    let is_loaded = *handle.status != StorageStatus::NotLoaded && decks.status != decks::StorageStatus::NotLoaded;
+    StudyScope {
+        is_loaded,
+        ..StudyScope::new(decks.all_topics(), &handle.selected_topics, &activity, &handle.progress)
+    }
+}
+
+impl StudyScope {
+    /// Uses the selected topics. Until some are selected, it uses those whose lesson or story the student has finished,
+    /// or else those of the core labs. A plan for an exam without topics covers all of them.
+    fn new(
+        all_topics: Vec<&'static Topic>,
+        selected_ids: &[String],
+        activity: &Activity,
+        progress: &Progress,
+    ) -> StudyScope {
+        let finished: Vec<&'static Lab> = content::LABS.iter().filter(|lab| activity.lab(lab).is_finished).collect();
+        let core = CORE_LABS.map(|(lab, _)| lab);
+        let has_any = |topic: &Topic, labs: &[&Lab]| labs.iter().any(|lab| topic.labs.contains(&lab.id));
+        let rules: [&dyn Fn(&Topic) -> bool; 4] = [
+            &|topic| selected_ids.iter().any(|id| id == topic.id),
+            &|_| progress.settings.exam.is_some(),
+            &|topic| activity.has_read(topic) || has_any(topic, &finished),
+            &|topic| has_any(topic, &core),
+        ];
+        let listed = in_course_order(&all_topics);
+        let mut choices =
+            rules.iter().map(|rule| listed.iter().copied().filter(|topic| rule(topic)).collect::<Vec<_>>());
+        let active = choices.find(|topics| !topics.is_empty()).unwrap_or_default();
+        let first_labs =
+            finished.iter().copied().chain(core.into_iter().filter(|lab| !finished.contains(lab))).collect();
+        StudyScope { all_topics, active, first_labs, only: None, is_loaded: true }
+    }
+
+    /// Limits all cards to one topic, even if it is not among the selected ones.
+    #[must_use]
+    pub fn limited_to(mut self, topic: Option<&'static Topic>) -> StudyScope {
+        self.active.extend(topic.filter(|topic| !self.active.contains(topic)));
+        StudyScope { only: topic, ..self }
+    }
+
+    fn includes(&self, card: &str) -> bool {
+        self.only.is_none_or(|topic| content::topic_has_card(topic, card))
+    }
+
+    /// Returns the cards of every topic.
+    pub fn all_cards(&self) -> Vec<&'static str> {
+        let cards = self.all_topics.iter().flat_map(|topic| content::card_ids(topic.id));
+        cards.copied().filter(|id| self.includes(id)).collect()
+    }
+
+    /// Returns the cards of the active topics, in the order in which they are introduced.
+    pub fn teaching_order(&self) -> Vec<&'static str> {
+        self.interleaved().into_iter().filter(|id| self.includes(id)).collect()
+    }
+
+    /// Takes the active topics in turn. A topic starts with the cards that follow its stories, which need no lesson.
+    fn interleaved(&self) -> Vec<&'static str> {
+        let cards = |topic: &&'static Topic| {
+            let labs = self.first_labs.iter().filter(|lab| topic.labs.contains(&lab.id));
+            let mut cards: Vec<&'static str> = labs.flat_map(|lab| lab.story_cards()).copied().collect();
+            let others: Vec<_> = content::card_ids(topic.id).iter().filter(|id| !cards.contains(id)).collect();
+            cards.extend(others);
+            cards
+        };
+        let topics: Vec<Vec<&'static str>> = self.active.iter().map(cards).collect();
+        interleave(&topics.iter().map(Vec::as_slice).collect::<Vec<_>>())
+    }
+
+    /// Builds the schedule at `now`.
+    pub fn schedule(&self, progress: &Progress, now: LocalTime) -> Schedule<'static> {
+        let others = self.all_topics.iter().filter(|topic| !self.active.contains(topic));
+        let others: Vec<&str> = others.flat_map(|topic| content::card_ids(topic.id)).copied().collect();
+        let masteries = progress.masteries(&others);
+        let seen = others.iter().zip(masteries).filter(|(_, mastery)| *mastery != Mastery::New).map(|(id, _)| *id);
+        Schedule::new(self.interleaved().into_iter().chain(seen), progress, now)
+    }
+
+    /// Returns the queue for the day of `now`.
+    pub fn plan(&self, progress: &Progress, now: LocalTime) -> DailyPlan<'static> {
+        self.schedule(progress, now).plan(|id| self.includes(id))
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::study::progress::activity::activity;
     use crate::study::progress::{Review, StudySettings};
     use crate::study::scheduler::Day;
     use faultline_model::prng;
     use rand::RngExt;
 
+    const NOW: LocalTime = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
+
+    fn scope(selected_ids: &[String], activity: &Activity, progress: &Progress) -> StudyScope {
+        StudyScope::new(content::published_topics().collect(), selected_ids, activity, progress)
+    }
+
+    fn topics(selected_ids: &[&str], activity: &Activity, progress: &Progress) -> Vec<&'static str> {
+        let selected_ids: Vec<String> = selected_ids.iter().map(|id| (*id).to_owned()).collect();
+        let queue = scope(&selected_ids, activity, progress).plan(progress, NOW).queue;
+        let mut topics: Vec<&str> =
+            queue.iter().filter_map(|id| content::topic_of_card(id)).map(|topic| topic.id).collect();
+        topics.dedup();
+        topics
+    }
+
     #[test]
     fn new_cards_are_interleaved_from_selected_topics_only() {
-        let all_topics: Vec<&Topic> = content::published_topics().collect();
-        let now = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
-        let topics = |selected_ids: &[&str], progress: &Progress| {
-            let selected_ids: Vec<String> = selected_ids.iter().map(|id| (*id).to_owned()).collect();
-            let plan = schedule(&all_topics, &selected_ids, progress, now).plan(|_| true);
-            let mut topics: Vec<&str> =
-                plan.queue.iter().filter_map(|id| content::topic_of_card(id)).map(|topic| topic.id).collect();
-            topics.dedup();
-            topics
-        };
-        let none = Progress::default();
-        assert_eq!(topics(&[], &none), ["reliability", "fault-tolerance", "single-leader", "multi-leader"]);
-        assert_eq!(topics(&["cap", "quorums"], &none), ["quorums", "cap", "quorums", "cap"]);
-        assert_eq!(topics(&["no-such"], &none).len(), 4, "falls back to all topics");
+        let (nothing, mut progress) = (Activity::default(), Progress::default());
+        assert_eq!(topics(&["cap", "quorums"], &nothing, &progress), ["quorums", "cap", "quorums", "cap"]);
         // A card seen in another topic is still reviewed when due.
-        let mut progress = Progress::default();
         let card = content::card_ids("sharding")[0];
         progress.merge(&[Review::parse(&format!("{card},1763700000000,again,choice,,0")).expect("a review")]);
-        assert_eq!(topics(&["cap"], &progress), ["sharding", "cap"]);
+        assert_eq!(topics(&["cap"], &nothing, &progress), ["sharding", "cap"]);
+    }
+
+    #[test]
+    fn the_first_round_follows_the_stories_that_were_finished() {
+        let (nothing, progress) = (Activity::default(), Progress::default());
+        for selected_ids in [&[][..], &["no-such"]] {
+            assert_eq!(topics(selected_ids, &nothing, &progress), ["reliability", "quorums", "cap", "reliability"]);
+        }
+        let after_raft = activity("story,raft,,1");
+        assert_eq!(topics(&[], &after_raft, &progress), ["consensus"]);
+        let queue = scope(&[], &after_raft, &progress).plan(&progress, NOW).queue;
+        assert_eq!(queue[..5], *content::rows::RAFT.story_cards());
+    }
+
+    #[test]
+    fn a_plan_without_topics_still_covers_all_of_them() {
+        let progress =
+            Progress::from_settings(StudySettings { at: 1, exam: Some(Day(30_000)), ..StudySettings::default() });
+        assert_eq!(scope(&[], &Activity::default(), &progress).active.len(), content::published_topics().count());
+    }
+
+    #[test]
+    fn a_chosen_topic_supplies_new_cards_even_if_not_selected() {
+        let progress = Progress::default();
+        let plan =
+            scope(&[], &Activity::default(), &progress).limited_to(content::topic("sharding")).plan(&progress, NOW);
+        assert_eq!(plan.queue, content::card_ids("sharding")[..10]);
     }
 
     /// A simulated student preparing for an exam, who gets 65% of new cards and 88% of reviews right.
@@ -70,10 +182,10 @@ mod tests {
     impl Student {
         /// Answers one day's queue and returns the number of answers.
         fn study(&mut self, day: u64) -> usize {
-            let all_topics: Vec<&Topic> = content::published_topics().collect();
+            let scope = scope(&self.selected_ids, &Activity::default(), &self.progress);
             for n_answers in 0.. {
                 let now = LocalTime { at: (day * 24 + 19) * 3_600_000 + n_answers * 30_000, utc_offset_min: 0 };
-                let plan = schedule(&all_topics, &self.selected_ids, &self.progress, now).plan(|_| true);
+                let plan = scope.plan(&self.progress, now);
                 let Some(card) = plan.queue.first() else { return n_answers as usize };
                 let is_new = self.progress.latest(card).is_none();
                 let rating = if self.rng.random_bool(if is_new { 0.65 } else { 0.88 }) { "good" } else { "again" };

@@ -2,11 +2,10 @@
 
 use yew::prelude::*;
 
-use super::due::schedule;
+use super::due::use_study_scope;
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
 use crate::study::progress::use_progress;
 use crate::ui::format::pluralise;
 use crate::ui::lazy::lazy_view;
@@ -21,9 +20,9 @@ fn render(_: &()) -> Html {
 #[component]
 fn DueTodayLink() -> Html {
     let handle = use_progress();
-    let topics = use_decks().all_topics();
+    let scope = use_study_scope();
     let now = use_state(browser::local_time);
-    let text = match schedule(&topics, &handle.selected_topics, &handle.progress, *now).plan(|_| true).queue.len() {
+    let text = match scope.plan(&handle.progress, *now).queue.len() {
         0 => "No more cards due today".to_owned(),
         n_cards => format!("{} due today", pluralise(n_cards, "card")),
     };

@@ -81,7 +81,7 @@ fn doors() -> Html {
             sketches::person(1),
             "Interview tonight?",
             "Twelve predictions, each with an answer to say aloud.",
-            link(Route::InterviewPrep, "", "Start the 20 minutes"),
+            link(Route::InterviewPrep, "", "Try the interview questions"),
         ),
         door(
             sketches::servers(),

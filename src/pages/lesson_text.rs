@@ -7,21 +7,26 @@ use crate::content::{Block, Inline, plain};
 use crate::ui::rich_text::rich_text;
 use crate::ui::table::{Row, table};
 
-/// Renders the body of a lesson, numbering its figures.
-pub fn blocks(blocks: &'static [Block]) -> Html {
+/// Renders the body of a lesson, numbering its figures. The page scrolls to the heading with the anchor `section`.
+pub fn blocks(blocks: &'static [Block], section: Option<&str>) -> Html {
     let mut n_figures = 0;
     let block = |item: &'static Block| {
         n_figures += usize::from(matches!(item, Block::Figure(_)));
-        block(item, n_figures)
+        block(item, n_figures, section)
     };
     html! { <>{ for blocks.iter().map(block) }</> }
 }
 
 /// Renders one block. `nth` is its number if it is a figure.
-fn block(block: &'static Block, nth: usize) -> Html {
+fn block(block: &'static Block, nth: usize, section: Option<&str>) -> Html {
+    let asked = |id: &str| (section == Some(id)).then_some("");
     match block {
-        Block::Heading { level: 2, id, text, .. } => html! { <h2 id={id.clone()}>{ rich_text(text) }</h2> },
-        Block::Heading { id, text, .. } => html! { <h3 id={id.clone()}>{ rich_text(text) }</h3> },
+        Block::Heading { level: 2, id, text, .. } => {
+            html! { <h2 id={id.clone()} data-asked={asked(id)}>{ rich_text(text) }</h2> }
+        }
+        Block::Heading { id, text, .. } => {
+            html! { <h3 id={id.clone()} data-asked={asked(id)}>{ rich_text(text) }</h3> }
+        }
         Block::Paragraph(text) => html! { <p>{ rich_text(text) }</p> },
         Block::Quote(text) => html! { <blockquote><p>{ rich_text(text) }</p></blockquote> },
         Block::Code(code) => html! { <pre translate="no"><code>{ code }</code></pre> },

@@ -13,16 +13,16 @@ impl Route {
             Route::Quiz => "Quiz".to_owned(),
             Route::Topic(topic) => topic.title.to_owned(),
             Route::Lab(lab) => lab.title.to_owned(),
-            Route::Study => "Quiz yourself".to_owned(),
+            Route::Study => "Today’s cards".to_owned(),
             Route::Cards => "All cards".to_owned(),
             Route::TopicCards(topic) => format!("Cards: {}", topic.title),
-            Route::InterviewPrep => "Interview tonight".to_owned(),
+            Route::InterviewPrep => "Interview questions".to_owned(),
             Route::Glossary => "Glossary".to_owned(),
             Route::Myths => "Common myths".to_owned(),
             Route::Search => "Search".to_owned(),
             Route::Progress => "Your progress".to_owned(),
             Route::Exam => "Exam".to_owned(),
-            Route::Practice => "Practice with numbers".to_owned(),
+            Route::Practice => "Problems".to_owned(),
             Route::CapacityCalculator => "Your own service".to_owned(),
             Route::Deck => "Your own decks".to_owned(),
             Route::ProtocolEditor => "Write it yourself".to_owned(),
@@ -50,7 +50,7 @@ impl Route {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
             Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
             Route::Course => "Every topic in order: read the lesson, try the labs, then answer the cards.".to_owned(),
-            Route::Quiz => "Revise with quiz cards: today’s cards, one topic, or a practice exam.".to_owned(),
+            Route::Quiz => "Revise the topics you choose with cards, problems or an exam.".to_owned(),
             Route::Topic(topic) => content::outline(topic).summary.to_owned(),
             Route::Lab(lab) => lab.question.to_owned(),
             Route::Study => {
@@ -65,7 +65,7 @@ impl Route {
             }
             Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
             Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
-            Route::Search => "Every topic, term and card of Faultline on one page.".to_owned(),
+            Route::Search => "Find a lab, lesson, term, card or page.".to_owned(),
             Route::Teachers => "Present a lab in a lecture, set it as homework, or run a practice exam.".to_owned(),
             Route::CardExport => "Export cards to Anki, Moodle or a spreadsheet, or print a worksheet.".to_owned(),
             Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
@@ -77,11 +77,11 @@ impl Route {
                     .to_owned()
             }
             Route::Practice => {
-                "Questions with numbers on availability, quorums and load, drawn anew each time and worked out."
+                "Calculations on availability, quorums and load, with new numbers every time and the working."
                     .to_owned()
             }
             Route::Exam => {
-                "A number of questions, a limit of time, a report: the same for everybody with the link.".to_owned()
+                "A timed practice exam or mock test, marked when you hand in. Its link sets the same questions for all.".to_owned()
             }
             Route::CapacityCalculator => {
                 "Will your service hold? Size the servers for your SLO, and export Prometheus alert rules.".to_owned()

@@ -21,7 +21,6 @@ mod exam;
 pub mod glossary;
 mod home;
 mod home_demo;
-mod interview_prep;
 mod lab;
 mod lab_gallery;
 mod lab_tile;
@@ -40,12 +39,11 @@ mod query_state;
 mod quiz;
 mod search;
 mod sketches;
-mod study;
 mod study_settings;
 mod teachers;
 pub mod thumbnail;
 mod topic;
-mod topic_checkboxes;
+mod topic_picker;
 
 use yew::prelude::*;
 
@@ -84,23 +82,17 @@ pub fn reading_page(route: &Route) -> Option<Html> {
     Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
 }
 
-/// Renders the quiz or the card browser.
+/// Renders a round of cards.
 pub fn study_page(route: &Route) -> Option<Html> {
+    let list = |texts| html! { <cards::CardList route={route.clone()} {texts} /> };
     let page = match route {
-        Route::Study => html! { <study::StudyPage /> },
-        Route::Cards => cards::all_cards(),
-        Route::TopicCards(topic) => cards::topic_cards(topic, TextBundle::Cards(topic).texts()?),
+        Route::Study => html! { <cards::DailyCards /> },
+        Route::Cards => list(None),
+        Route::TopicCards(topic) => list(Some(TextBundle::Cards(topic).texts()?)),
+        Route::InterviewPrep => list(Some(TextBundle::InterviewPrep.texts()?)),
         _ => return None,
     };
     Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
-}
-
-/// Renders the interview preparation page.
-pub fn interview_prep_page(route: &Route) -> Option<Html> {
-    let texts = if *route == Route::InterviewPrep { TextBundle::InterviewPrep.texts()? } else { return None };
-    Some(
-        html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><interview_prep::InterviewPrep {texts} /></ProgressProvider> },
-    )
 }
 
 /// Renders the Quiz page, or the progress and backup page.
@@ -113,7 +105,7 @@ pub fn progress_page(route: &Route) -> Option<Html> {
     Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
 }
 
-/// Renders the exam or the numeric practice page.
+/// Renders the exam or a round of problems.
 pub fn assessment_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Exam => html! { <exam::ExamPage /> },

@@ -6,10 +6,11 @@ use yew::prelude::*;
 
 use super::cards::cards_location;
 use super::course_progress::{activity_warning, course_totals, lessons_and_labs};
-use super::due::schedule;
+use super::due::use_study_scope;
 use super::study_settings::settings_form;
 use crate::content::{self, ListEntry, TextBundle, Topic};
 use crate::platform::browser;
+use crate::platform::course_path::in_course_order;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
@@ -44,8 +45,9 @@ pub fn ProgressPage() -> Html {
         use_effect_with((), move |()| now.set(Some(browser::local_time())));
     }
     let decks = use_decks();
-    let topics = decks.all_topics();
-    let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
+    let scope = use_study_scope();
+    let topics = in_course_order(&scope.all_topics);
+    let schedule = now.map(|now| scope.schedule(&handle.progress, now));
     let backup_controls = use_backup_controls(&handle, &decks, &message.setter());
     html! {
         <div class="page progress">
@@ -59,7 +61,7 @@ pub fn ProgressPage() -> Html {
             { topics_table(&handle.progress, &topics) }
             { misconceptions(&handle.progress) }
             { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
-            { settings_form(&handle, schedule.as_ref(), &topics) }
+            { settings_form(&handle, schedule.as_ref(), &scope) }
             <h2>{ "Back up your progress" }</h2>
             <p>
                 { "The backup is one file with your answers, study settings, progress in labs and lessons, own decks, \
@@ -74,7 +76,7 @@ pub fn ProgressPage() -> Html {
 
 /// Renders the overall mastery bar and today's workload.
 fn overview(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
-    let [n_cards, n_learning, n_known, n_unseen] =
+    let [n_cards, n_learning, n_known, _] =
         breakdown(progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied()));
     let plan = schedule.map(|schedule| schedule.plan(|_| true));
     let today = match plan.as_ref().map(|plan| (plan.n_due, plan.n_new)) {
@@ -87,8 +89,8 @@ fn overview(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static
     html! {
         <section class="standing">
             <p>
-                <strong>{ format!("You know {n_known} of {n_cards} cards.") }</strong>
-                { format!(" You are learning {n_learning}, and {n_unseen} are new to you.") }
+                <strong>{ format!("You have started {} of {n_cards} cards.", n_known + n_learning) }</strong>
+                { format!(" You know {n_known}, and are still learning {n_learning}.") }
             </p>
             <svg viewBox="0 0 1000 24" preserveAspectRatio="none" aria-hidden="true">
                 <rect class="learning" width={width(n_known + n_learning)} height="24" />

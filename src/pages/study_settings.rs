@@ -1,15 +1,16 @@
-//! The study settings form: desired retention, new cards per day, exam date and selected topics.
+//! The study settings form: desired retention, new cards per day, and exam date.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::due::active_topics;
-use super::topic_checkboxes::{toggled, topic_checkboxes};
+use super::due::StudyScope;
 use crate::content::Topic;
 use crate::platform::browser;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::study::progress::{ProgressHandle, StudySettings};
 use crate::study::scheduler::{Day, Schedule};
-use crate::ui::flashcard::format_interval;
+use crate::ui::format::format_interval;
 use crate::ui::widgets::{hint, placeholder, select};
 
 const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
@@ -24,7 +25,7 @@ pub fn update_settings(handle: &ProgressHandle, set: impl FnOnce(&mut StudySetti
 }
 
 /// Renders the form and the effect of the settings on today's schedule.
-pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
+pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, scope: &StudyScope) -> Html {
     let current = handle.progress.settings;
     let choose = |label, values: &[u16], current: u16, unit: &'static str, set: fn(&mut StudySettings, u16)| {
         let handle = handle.clone();
@@ -46,58 +47,49 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topic
                     settings.retention_percent = to as u8;
                 }) }
                 { choose("New cards a day", &NEW_PER_DAY, current.new_per_day, "", |settings, to| settings.new_per_day = to) }
-                { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
+                { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} topics={scope.active.clone()} /> }) }
             </div>
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }
-            { topic_selection(handle, topics) }
+            <p>
+                { format!("New cards come from {} of {} topics. ", scope.active.len(), scope.all_topics.len()) }
+                <Link to={Route::Quiz}>{ "Choose the topics" }</Link>
+            </p>
             { hint("A higher retention brings each card back sooner: intervals for 95 % are two fifths of those for 90 %. \
                     A study day starts at four in the morning.") }
         </section>
     }
 }
 
-/// Renders the checkboxes for the topics that new cards come from.
-fn topic_selection(handle: &ProgressHandle, all_topics: &[&'static Topic]) -> Html {
-    let selected = active_topics(all_topics, &handle.selected_topics);
-    let on_toggle = {
-        let (handle, all_topics, selected) = (handle.clone(), all_topics.to_vec(), selected.clone());
-        move |topic: &'static Topic, is_on| {
-            let selected = toggled(&all_topics, &selected, topic, is_on);
-            // Store "all" as an empty list, so that it includes topics added in later releases.
-            let selected = if selected.len() == all_topics.len() { Vec::new() } else { selected };
-            handle.set_selected_topics(selected.iter().map(|topic| topic.id.to_owned()).collect());
-        }
-    };
-    html! {
-        <details class="choosing">
-            <summary>{ format!("New cards come from {} of {} topics", selected.len(), all_topics.len()) }</summary>
-            { topic_checkboxes(all_topics, &selected, on_toggle) }
-        </details>
-    }
+/// Saves which topics the student is studying.
+pub fn select_topics(handle: &ProgressHandle, topics: &[&'static Topic]) {
+    handle.set_selected_topics(topics.iter().map(|topic| topic.id.to_owned()).collect());
 }
 
 #[derive(Properties, PartialEq)]
 struct ExamFieldProps {
     handle: ProgressHandle,
     today: Day,
+    /// The topics that a plan for the exam covers.
+    topics: Vec<&'static Topic>,
 }
 
 /// Date input for the upcoming exam.
 #[component]
-fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
+fn ExamField(ExamFieldProps { handle, today, topics }: &ExamFieldProps) -> Html {
     // Input that is not yet a valid date, with the date it was typed over. Without this, each render would overwrite
     // the field. A date changed elsewhere, such as in another tab, still replaces it.
     let draft = use_state(|| None::<(String, Option<Day>)>);
     let exam = handle.progress.settings.exam.filter(|exam| exam > today);
     let typed = (*draft).clone().filter(|(_, base)| *base == exam).map(|(typed, _)| typed);
     let value = typed.or_else(|| exam.map(|exam| exam.to_string()));
-    let handle = handle.clone();
+    let (handle, topics) = (handle.clone(), topics.clone());
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         // The browser's validation catches incomplete dates and dates before `min`.
         let (value, is_valid) = (field.value(), field.check_validity());
         if is_valid {
+            select_topics(&handle, &topics);
             update_settings(&handle, |settings| settings.exam = Day::parse(&value));
         } else if !value.is_empty() && !value.starts_with('0') {
             // Show the browser's message, except while a year is being typed (it starts as 0002).

@@ -6,13 +6,15 @@ use super::lesson_end::LessonEnd;
 use super::lesson_text::blocks;
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
-use crate::platform::navigation::Link;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
 use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
 
 /// The anchor of the heading that starts a lesson's advanced part.
 const ADVANCED: &str = "advanced";
+const SECTION_KEY: &str = "section";
 const WORDS_PER_MINUTE: usize = 200;
 
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -32,7 +34,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
             <div class="lesson">
                 <nav class="contents" aria-label="On this page">{ contents(lesson, !myths.is_empty()) }</nav>
                 <div class="prose">
-                    { blocks(lesson) }
+                    <Lesson lesson={lesson.as_slice()} />
                     <LessonEnd {topic} />
                     { for topic.labs.iter().filter_map(|id| content::lab(id)).map(|lab| html! {
                         <aside key={lab.id} class="lab-teaser" aria-label={format!("{} lab", lab.title)}>
@@ -48,7 +50,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                     <section>
                         <h2 id="cards">{ "Cards" }</h2>
                         <p>
-                            { format!("{} questions on this topic. Think of your answer before you reveal it. ", topic.n_cards) }
+                            { format!("{} questions on this topic, in rounds of ten. ", topic.n_cards) }
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
                         </p>
                     </section>
@@ -58,6 +60,22 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
             { definitions }
         </div>
     }
+}
+
+/// Returns the query that opens a lesson at the heading with this anchor.
+pub fn section_query(anchor: &str) -> String {
+    query::write(&[(SECTION_KEY, anchor.to_owned())])
+}
+
+#[derive(Properties, PartialEq)]
+struct LessonProps {
+    lesson: &'static [Block],
+}
+
+#[component]
+fn Lesson(props: &LessonProps) -> Html {
+    let section = QueryParams::parse(&use_site().location.query).take_text(SECTION_KEY);
+    blocks(props.lesson, section.as_deref())
 }
 
 /// Returns a lesson's reading time as a label. An advanced part is counted separately.

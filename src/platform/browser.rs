@@ -181,16 +181,6 @@ pub fn focus(selector: &str) {
     }
 }
 
-/// Focuses the first matching element, and scrolls up to it if it is above the viewport. This keeps a "next" button
-/// visible wherever the user has scrolled.
-pub fn focus_and_scroll_up(selector: &str) {
-    focus(selector);
-    let element = document().and_then(|document| document.query_selector(selector).ok()?);
-    if let Some(element) = element.filter(|element| element.get_bounding_client_rect().top() < 0.0) {
-        element.scroll_into_view();
-    }
-}
-
 /// Scrolls up to the first matching element if its top is above the viewport. An embed's host page stays where it is.
 pub fn scroll_up_to(selector: &str) {
     let element = document().and_then(|document| document.query_selector(selector).ok()?);

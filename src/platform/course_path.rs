@@ -20,6 +20,12 @@ pub fn topics() -> impl Iterator<Item = &'static Topic> {
     PARTS.iter().flat_map(topics_in)
 }
 
+/// Sorts topics as the course does, followed by the user's own decks.
+pub fn in_course_order(given: &[&'static Topic]) -> Vec<&'static Topic> {
+    let own = given.iter().copied().filter(|topic| content::is_user_topic(topic));
+    topics().filter(|topic| given.contains(topic)).chain(own).collect()
+}
+
 /// Returns a topic's labs in course order.
 pub fn labs_of(topic: &'static Topic) -> impl Iterator<Item = &'static Lab> {
     topic.labs.iter().filter_map(|id| content::lab(id))

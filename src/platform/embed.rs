@@ -62,6 +62,11 @@ pub fn hides(section: &str) -> bool {
     lists("hide", section)
 }
 
+/// Returns whether the embed shows one card, without a way to the next.
+pub fn is_single_card() -> bool {
+    is_embedded() && (browser::root_attribute("data-single").is_some() || hides("moves"))
+}
+
 /// Returns whether the host has locked this setting with `lock=`.
 pub fn locks(key: &str) -> bool {
     lists("lock", key)

@@ -44,7 +44,7 @@ pub enum Route {
     Progress,
     /// A timed exam, identical for everyone with the same URL.
     Exam,
-    /// Endless numeric practice questions.
+    /// Rounds of generated calculations.
     Practice,
     /// The capacity calculator for the user's own service.
     CapacityCalculator,

@@ -17,5 +17,7 @@ pub mod export;
 pub mod practice;
 pub mod programs;
 pub mod progress;
+pub mod question;
+pub mod round;
 pub mod scheduler;
 pub mod shuffle;

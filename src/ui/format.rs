@@ -315,6 +315,17 @@ pub fn significant(number: f64) -> String {
     if part.is_empty() { whole.to_owned() } else { format!("{whole}.{part}") }
 }
 
+/// Formats a review interval: `tomorrow`, `in 3 days`.
+pub fn format_interval(days: u32) -> String {
+    match days {
+        0 => "today".to_owned(),
+        1 => "tomorrow".to_owned(),
+        2..60 => format!("in {days} days"),
+        60..700 => format!("in {} months", (days + 15) / 30),
+        _ => format!("in {} years", (days + 182) / 365),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -2,8 +2,8 @@
 
 pub mod auto_iframe;
 pub mod brand;
+pub mod dialog;
 pub mod evidence_link;
-pub mod flashcard;
 pub mod format;
 pub mod icon;
 pub mod inline_input;
@@ -14,7 +14,9 @@ pub mod notice;
 pub mod presenter_link;
 pub mod rich_text;
 pub mod search_box;
+pub mod shortcuts;
 pub mod slider;
+pub mod sortable_list;
 pub mod storage_warning;
 pub mod table;
 pub mod term;

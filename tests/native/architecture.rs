@@ -31,6 +31,8 @@ const LAYERS: &[&str] = &[
     "study::progress",
     "study::scheduler",
     "study::decks",
+    "study::question",
+    "study::round",
     "study::exam",
     "study::programs",
     "study::backup",

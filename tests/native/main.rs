@@ -14,6 +14,7 @@ mod embed;
 mod embed_options;
 mod evidence;
 mod golden_images;
+mod guessing;
 mod lab_claims;
 mod library;
 mod links;

@@ -208,6 +208,7 @@ mod tests {
             evidence: evidence(),
             term: String::new(),
             picture: Default::default(),
+            edition: 1,
         };
         TopicText { id: id.into(), concept: vec![Block::Paragraph(text(concept))], cards: vec![card] }
     }
@@ -230,6 +231,7 @@ mod tests {
             misconceptions: vec![misconception("believed"), misconception("never-believed")],
             myths: vec![myth],
             keywords: vec![ListEntry { id: "a-lab".to_owned(), text: "what it shows".to_owned() }],
+            questions: Vec::new(),
             interview: vec![("a-card".to_owned(), InterviewQuestion::default())],
         }
     }

@@ -503,7 +503,8 @@ mod tests {
             let (answer, why, distractors) = (Vec::new(), Vec::new(), Vec::new());
             let (id, syllabus) = (String::new(), Vec::new());
             let (term, picture) = (String::new(), Picture::default());
-            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture, edition: 1 }.title()
+            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture, edition: 1 }
+                .title()
         };
         let (unit, tolerance) = (Unit::Count, Tolerance::Absolute(0));
         let numeric = || CardKind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });

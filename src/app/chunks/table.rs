@@ -14,13 +14,11 @@ chunk_table! {
         Catalogue: catalogue, pages::catalogue_page, precached: true;
         /// Topics, glossary, myths and search.
         Reading: reading, pages::reading_page, precached: true;
-        /// Flashcards.
+        /// Rounds of cards.
         Studying: studying, pages::study_page, precached: true;
-        /// Interview preparation, including its runs.
-        InterviewPrep: tonight, pages::interview_prep_page, precached: true;
         /// The Quiz page and the progress page.
         Progress: progress, pages::progress_page, precached: true;
-        /// Exams and numeric practice.
+        /// Exams and problems.
         Assessment: examining, pages::assessment_page, precached: false;
         /// The capacity calculator.
         CapacityCalculator: service, pages::capacity_calculator_page, precached: false;

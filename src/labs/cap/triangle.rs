@@ -91,7 +91,7 @@ fn spots(arrangement: Arrangement, (width, height): Point) -> ([Spot; 3], f64, f
 
 fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
     let ([p, c, a], radius, font_size) = spots(arrangement, size);
-    let Verdict { network, consistency, availability } = verdict;
+    let Verdict { network, consistency, availability, .. } = verdict;
     let (is_p, is_c, is_a) =
         (network == Network::Partitioned, consistency == Corner::Kept, availability == Corner::Kept);
     let edge = |((x1, y1), ..): Spot, ((x2, y2), ..): Spot, is_kept: bool| {
@@ -116,8 +116,8 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
             </g>
         }
     };
-    let (c_state, c_lines) = corner_text(consistency, network, ["no read returns", "an old value"]);
-    let (a_state, a_lines) = corner_text(availability, network, ["every running", "server answers"]);
+    let (c_state, c_lines) = corner_text(consistency, verdict, ["no read returns", "an old value"]);
+    let (a_state, a_lines) = corner_text(availability, verdict, ["every running", "server answers"]);
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
         Network::Healed => ("off", "it has healed"),
@@ -159,10 +159,16 @@ pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
 }
 
 /// Returns the class of a corner, and the two lines beside it.
-fn corner_text(corner: Corner, network: Network, kept: [&str; 2]) -> (&'static str, [String; 2]) {
+fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static str, [String; 2]) {
+    let Verdict { network, early_client, .. } = verdict;
     let owned = |lines: [&str; 2]| lines.map(str::to_owned);
     let (client, reply) = match corner {
-        Corner::Untested => return ("open", owned(["not tested yet", ""])),
+        Corner::Untested => {
+            let change = if network == Network::Partitioned { "the partition" } else { "the change" };
+            let asked_early =
+                |client| [format!("{} asked before", participant_name(Participant::Client(client))), change.to_owned()];
+            return ("open", early_client.map_or_else(|| owned(["not tested yet", ""]), asked_early));
+        }
         Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
         Corner::Kept => return ("kept", owned(kept)),
         Corner::Lost(client, reply) => (participant_name(Participant::Client(client)), reply),

@@ -105,6 +105,8 @@ pub struct Verdict {
     pub network: Network,
     pub consistency: Corner,
     pub availability: Corner,
+    /// A client whose latest answer does not count, because its request began before the last fault or repair.
+    pub early_client: Option<u8>,
 }
 
 impl Verdict {
@@ -147,7 +149,10 @@ impl Verdict {
             true => judged.iter().any(was_split),
             false => inconsistent.into_iter().chain(unanswered).any(was_split) && !is_split,
         };
+        let is_early =
+            |it: &&Response| !looks_back && it.reply == Reply::Correct && instant.has_changed_since(it.invoked);
         Some(Verdict {
+            early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
             network: match is_healed {
                 true => Network::Healed,
                 false => network(actions, at, n_servers),
@@ -231,6 +236,24 @@ mod tests {
         assert_eq!(corners(&run, 124), lost);
         assert_eq!(corners(&run, 145), [(Network::Connected, Untested, Untested); 2]);
         assert_eq!(corners(&run, 190), [(Network::Connected, Kept, Kept); 2]);
+    }
+
+    #[test]
+    fn an_answer_to_a_request_from_before_the_partition_is_named_as_too_early() {
+        let at = |run: &ClusterRun, ms: u64| {
+            Verdict::at(&Instant::at(run, Tick(ms * 1_000), false), &run.model.panels[1], 3).expect("it has responses")
+        };
+        let mut n_early = 0;
+        for cut_ms in 40..140 {
+            let run = live_run("value", &format!("{cut_ms} partition r0 r1 | r2"));
+            let verdict = at(&run, cut_ms + 8);
+            if verdict.early_client.is_some() {
+                n_early += 1;
+                assert_eq!(verdict.availability, Untested, "cut at {cut_ms}");
+            }
+            assert_eq!(at(&run, 350).early_client, None, "cut at {cut_ms}");
+        }
+        assert!(n_early > 0);
     }
 
     #[test]

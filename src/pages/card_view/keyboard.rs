@@ -1,5 +1,5 @@
 //! A card's keyboard shortcuts. A letter or digit presses the control with that `aria-keyshortcuts`, and Enter or Space
-//! presses the primary button.
+//! presses the primary button. On a calculation, a digit starts the answer.
 //!
 //! They apply while the focus is in the card or on no control at all, so they work as soon as the page opens.
 
@@ -27,13 +27,18 @@ fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {
     }
     let target: Element = event.target()?.dyn_into().ok()?;
     let is_target = |selector| target.matches(selector).unwrap_or_default();
-    if !is_target("body, main, h1, .card-view *") || is_target("textarea, [type=text]") {
+    let key = event.key();
+    let is_typing = is_target("textarea") || is_target("[type=text]") && key != "Enter";
+    if !is_target("body, main, h1, .card-view *") || is_typing {
         return None;
     }
-    let key = event.key();
+    if matches!(key.as_bytes(), [b'0'..=b'9']) {
+        // The digit then goes into the field, if the card has one.
+        browser::focus("#number-answer");
+    }
     let selector = match key.as_bytes() {
-        b"Enter" if !is_target("a, button") => ".card-view .primary".to_owned(),
-        b" " if !is_target("a, button, input") => ".card-view .primary".to_owned(),
+        b"Enter" if !is_target("a, button, summary") => ".card-view .primary".to_owned(),
+        b" " if !is_target("a, button, summary, input") => ".card-view .primary".to_owned(),
         [key] if key.is_ascii_alphanumeric() => {
             format!(".card-view [aria-keyshortcuts='{}']", char::from(key.to_ascii_uppercase()))
         }

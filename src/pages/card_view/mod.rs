@@ -1,137 +1,108 @@
-//! The card view that the daily quiz, the topic cards, numeric practice and interview practice share: the question and
-//! its feedback on one side, and a picture on the other.
+//! The card player: a question, its answer controls and its feedback, beside a picture if it has one.
 //!
-//! Only the buttons differ between those pages. [`set`] has the header and the summary of a set of cards.
+//! [`CardFrame`] lays a card out and has the keys. [`PracticeCard`] marks an answer at once, and the exam fills the
+//! same frame with [`answer_controls`] and, once it is handed in, with [`marked_answer`].
 
-mod actions;
-mod answering;
+mod answer_event;
+mod controls;
 mod keyboard;
+mod marked;
+mod numeric;
+mod ordering;
 mod player;
-mod question;
-pub mod set;
+mod practice;
+mod recall;
 mod stage;
 mod text;
 mod timeline;
 
 use yew::prelude::*;
 
-use self::answering::CardController;
+pub use self::controls::{AnswerControls, answer_controls};
+pub use self::marked::{answer_rows, marked_answer};
+pub use self::practice::PracticeCard;
 use crate::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};
 use crate::platform::loader::use_text_bundles;
 use crate::study::practice::NumericQuestion;
-use crate::study::progress::{Review, use_progress};
-use crate::study::shuffle::{Arrangement, shuffled_for_attempt};
-use crate::ui::rich_text::{definitions, rich_text};
+use crate::ui::rich_text::{definition, definitions, rich_text};
 
-/// What happens to an answer.
+/// How much a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CardMode {
-    /// It is saved, and the student rates a correct answer.
-    Study,
-    /// It is saved. The student rates only recall cards, which the page cannot mark.
-    Browse,
-    /// It is neither saved nor scheduled.
-    Practice,
+pub enum Phase {
+    /// The question, without any help.
+    Exam,
+    /// The question, with its glossary terms and a link to the lesson.
+    Open,
+    /// The answer too. The run plays.
+    Answered,
 }
 
 #[derive(Properties, PartialEq)]
-pub struct CardViewProps {
+pub struct CardFrameProps {
     pub card: &'static Card,
-    pub mode: CardMode,
-    /// The card's position or topic, such as "3 of 12". It completes the card's accessible name.
-    pub position: AttrValue,
-    /// Seed for a numeric card's values and for the order of choices. Defaults to the card's number of reviews.
-    #[prop_or_default]
-    pub seed: Option<u64>,
-    /// Called when the page has marked an answer.
-    #[prop_or_default]
-    pub on_marked: Callback<Review>,
-    /// Called when the student has chosen a rating. It replaces any earlier review of this question.
-    #[prop_or_default]
-    pub on_rated: Callback<Review>,
-    /// Renders the page's buttons, given whether the card is finished. Enter presses the primary one.
-    pub buttons: Callback<bool, Html>,
-    /// Replaces the question and its feedback, and ends the run's pause.
-    #[prop_or_default]
-    pub follow_up: Option<Html>,
+    /// The generated values of a numeric card.
+    pub numeric: Option<NumericQuestion>,
+    pub phase: Phase,
+    /// The accessible name, such as "Card 3 of 10".
+    pub name: AttrValue,
+    /// The buttons. Enter presses the primary one.
+    pub actions: Html,
+    /// The answer controls, or the marked answer.
+    pub children: Html,
 }
 
-/// One card.
 #[component]
-pub fn CardView(props: &CardViewProps) -> Html {
-    let card = props.card;
-    let progress = use_progress();
-    // Computed once, so that recording a review does not change the question on screen.
-    let seed = *use_state(|| {
-        let n_reviews = || progress.progress.reviews().iter().filter(|review| review.card == card.id).count() as u64;
-        props.seed.unwrap_or_else(n_reviews)
-    });
-    let controller = CardController {
-        card,
-        mode: props.mode,
-        order: shuffled_for_attempt(card.distractors.len() + 1, &card.id, seed),
-        numeric: use_state(|| NumericQuestion::from_card(card, seed)),
-        typed: use_state(String::new),
-        error: use_state(String::new),
-        arrangement: use_state(|| Arrangement::for_attempt(steps_of(card).len(), &card.id, seed)),
-        ticked: use_state(Vec::new),
-        revealed: use_state(|| None),
-        progress,
-        on_marked: props.on_marked.clone(),
-        on_rated: props.on_rated.clone(),
-    };
+pub fn CardFrame(props: &CardFrameProps) -> Html {
+    let &CardFrameProps { card, phase, .. } = props;
     use_effect_with((), |()| {
         let listener = keyboard::listen();
         move || drop(listener)
     });
-    // The term is not needed until the card is answered, so it is not in the topic's bundle.
-    let _ = use_text_bundles(if card.term.is_empty() { Vec::new() } else { vec![TextBundle::Glossary] });
-    let term = content::term(&card.term);
-    let prompt = controller.substituted(&card.prompt);
-    let why = text::with_term(controller.substituted(&card.why), term);
-    let (setup, question) = text::setup_and_question(&prompt);
-    let is_answered = controller.revealed.is_some() || props.follow_up.is_some();
-    let evidence = card.evidence.as_ref().map(|evidence| match &*controller.numeric {
-        Some(numeric) => numeric.evidence(evidence),
-        None => evidence.clone(),
-    });
-    let stage = stage::Stage { card, evidence, setup: &setup, question: &question, term, is_answered };
-    // Where Cleo stands beside the question, she says the situation. In one column, the heading does.
-    let in_bubble = stage.has_speech().then_some("in-bubble");
-    let heading = match in_bubble.is_some() && setup.is_empty() {
-        true => html! {
-            <>
-                <b class="in-bubble">{ rich_text(&question) }</b>
-                <b class="instruction" aria-hidden="true">{ instruction(&card.kind) }</b>
-            </>
-        },
-        false => html! {
-            <>
-                <span class={classes!("setup", in_bubble)}>{ rich_text(&setup) }</span>
-                <b>{ rich_text(&question) }</b>
-            </>
-        },
+    let numeric = props.numeric.as_ref();
+    let evidence = card.evidence.as_ref().map(|run| numeric.map_or_else(|| run.clone(), |it| it.evidence(run)));
+    let prompt = displayed(&card.prompt, numeric);
+    let stage = stage::Stage { card, evidence, prompt: &prompt, phase };
+    let (picture, topic) = (stage.picture(), content::topic_of_card(&card.id).map_or("", |topic| topic.title));
+    let layout = match &picture {
+        None => Some("single"),
+        Some(_) => (!card.picture.is_shown_first() && card.picture.timeline.is_empty()).then_some("late-picture"),
     };
-    let topic = content::topic_of_card(&card.id).filter(|_| props.mode != CardMode::Browse);
-    let kind = topic
-        .map_or_else(|| kind_name(&card.kind).to_owned(), |it| format!("{} · {}", kind_name(&card.kind), it.title));
-    let class = classes!("card", "card-view", is_answered.then_some("answered"));
+    let class = classes!("card", "card-view", layout, (phase == Phase::Answered).then_some("answered"));
+    let why = explanation(card, numeric);
     html! {
-        <article {class} aria-label={format!("Card {}", props.position)}>
+        <article {class} aria-label={&props.name}>
             <div class="card-text">
-                if let Some(follow_up) = &props.follow_up {
-                    { follow_up.clone() }
-                } else {
-                    <p class="card-place">{ kind }</p>
-                    <h2 class="prompt" tabindex="-1">{ heading }</h2>
-                    <div class="card-answer">{ controller.answer_view() }{ controller.feedback_view(&why) }</div>
-                }
+                <p class="card-place">{ format!("{} · {topic}", kind_name(&card.kind)) }</p>
+                <h2 class="prompt" tabindex="-1">{ prompt_view(&prompt, if phase == Phase::Exam { definition } else { rich_text }) }</h2>
+                <div class="card-answer"><div>{ props.children.clone() }</div>{ stage.links() }</div>
             </div>
-            { controller.actions_view(&props.buttons, props.follow_up.is_some()) }
-            { stage.view() }
+            <div class="card-actions">{ props.actions.clone() }</div>
+            <div class="card-stage" hidden={picture.is_none()}>{ for picture }</div>
             { definitions(texts_of(card).map(|text| -> &[Inline] { text }).chain([why.as_slice()])) }
         </article>
     }
+}
+
+/// Loads the glossary if a card has a term. It is not needed until the card is answered, so no topic's bundle has it.
+#[hook]
+pub fn use_glossary(is_needed: bool) {
+    let _ = use_text_bundles(if is_needed { vec![TextBundle::Glossary] } else { Vec::new() });
+}
+
+/// Renders a prompt with its last sentence in bold.
+pub fn prompt_view(prompt: &[Inline], render: fn(&[Inline]) -> Html) -> Html {
+    let (setup, question) = text::setup_and_question(prompt);
+    html! { <><span class="setup">{ render(&setup) }</span><b>{ render(&question) }</b></> }
+}
+
+/// Returns one of a card's texts with its numbers filled in and its formulas kept on one line.
+fn displayed(text: &[Inline], numeric: Option<&NumericQuestion>) -> Vec<Inline> {
+    text::bind_formulas(numeric.map_or_else(|| text.to_vec(), |numeric| numeric.text(text)))
+}
+
+/// Returns a card's explanation, which links its term.
+fn explanation(card: &Card, numeric: Option<&NumericQuestion>) -> Vec<Inline> {
+    text::with_term(displayed(&card.why, numeric), content::term(&card.term))
 }
 
 fn kind_name(kind: &CardKind) -> &'static str {
@@ -144,29 +115,13 @@ fn kind_name(kind: &CardKind) -> &'static str {
     }
 }
 
-/// Returns the heading for a card whose whole prompt is in the speech bubble.
-fn instruction(kind: &CardKind) -> &'static str {
-    match kind {
-        CardKind::Recall => "Explain it in your own words",
-        CardKind::Choice | CardKind::Predict(_) => "Choose one",
-        CardKind::Numeric(_) => "Work it out",
-        CardKind::Order(_) => "Put the steps in order",
-    }
+/// Returns the letter of a choice or point, which is also its shortcut.
+fn letter(index: usize) -> Option<String> {
+    ('A'..='Z').nth(index).map(String::from)
 }
 
-fn steps_of(card: &'static Card) -> &'static [Vec<Inline>] {
-    match &card.kind {
-        CardKind::Order(steps) => steps,
-        _ => &[],
-    }
-}
-
-/// Returns every text that the card can show, except its explanation.
+/// Returns every text that may link a term, except the explanation.
 fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
-    let wrong = card
-        .distractors
-        .iter()
-        .flat_map(|distractor| [Some(distractor.text.as_slice()), feedback_for(distractor).map(|note| note.because)]);
-    let main_texts = [&card.prompt, &card.answer].into_iter().chain(steps_of(card));
-    main_texts.map(Vec::as_slice).chain(wrong.flatten())
+    let notes = card.distractors.iter().filter_map(feedback_for).map(|note| note.because);
+    [card.prompt.as_slice(), card.answer.as_slice()].into_iter().chain(notes)
 }

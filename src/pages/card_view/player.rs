@@ -13,7 +13,7 @@ use crate::labs::{self, StaticViewProps};
 use crate::platform::{loader, query};
 use crate::ui::lazy::use_lazy_fn;
 use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::{PlaySegment, animated, use_clip};
 
 /// The length of one gap between events on the playhead's own clock.
@@ -123,12 +123,9 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
         let playhead = playhead.clone();
         Callback::from(move |_: MouseEvent| if is_playing { playhead.seek(end) } else { play_from(Tick::ZERO) })
     };
-    let control = match is_answered {
-        _ if end == Tick::ZERO => placeholder(),
-        false => html! { <span class="meta">{ "Paused until you answer" }</span> },
-        true => {
-            html! { <button type="button" {onclick}>{ dynamic_text(if is_playing { "Skip" } else { "Replay" }) }</button> }
-        }
+    let can_play = is_answered && end > Tick::ZERO;
+    let control = html! {
+        <button type="button" hidden={!can_play} {onclick}>{ dynamic_text(if is_playing { "Skip" } else { "Replay" }) }</button>
     };
     let frame = clip.frame.clone();
     html! {

@@ -1,4 +1,4 @@
-//! Splits a card's texts into sentences, and links its glossary term. Pure.
+//! Splits a card's texts into sentences, keeps its formulas on one line, and links its glossary term. Pure.
 
 use crate::content::{Inline, Target, Term, plain};
 
@@ -6,6 +6,8 @@ use crate::content::{Inline, Target, Term, plain};
 const POINT_CHARS_MIN: usize = 20;
 /// An answer with more sentences is shown as running text.
 const POINTS_MAX: usize = 6;
+/// About as much of a formula as fits a line on a phone.
+const FORMULA_CHARS_MAX: usize = 16;
 
 /// Splits a prompt into the situation, which may be empty, and its last sentence.
 pub fn setup_and_question(prompt: &[Inline]) -> (Vec<Inline>, Vec<Inline>) {
@@ -55,6 +57,26 @@ fn is_continuation(first: char) -> bool {
     first.is_ascii_lowercase() || first == ' '
 }
 
+/// Replaces the spaces around operators with non-breaking ones, so that `R = W = 2` is not split across lines. A
+/// long formula can still break before an operator.
+pub fn bind_formulas(mut text: Vec<Inline>) -> Vec<Inline> {
+    for part in &mut text {
+        let Inline::Text(words) = part else { continue };
+        let operators = ['=', '<', '>', '≤', '≥', '+', '−', '×'];
+        let (mut bound, mut n_bound, mut is_after_operator) = (String::new(), 0, false);
+        for (index, word) in words.split(' ').enumerate() {
+            let is_operator = word.strip_prefix(operators) == Some("");
+            let is_bound = is_after_operator || (is_operator && n_bound < FORMULA_CHARS_MAX) || word.starts_with('%');
+            n_bound = word.len() + if is_bound { n_bound } else { 0 };
+            bound.extend((index > 0).then_some(if is_bound { '\u{a0}' } else { ' ' }));
+            bound += word;
+            is_after_operator = is_operator;
+        }
+        *words = bound;
+    }
+    text
+}
+
 /// Links the first mention of `term` in an explanation, or appends the term if it is not mentioned.
 pub fn with_term(mut why: Vec<Inline>, term: Option<&Term>) -> Vec<Inline> {
     let Some(term) = term else { return why };
@@ -98,6 +120,13 @@ mod tests {
 
     fn text(source: &str) -> Vec<Inline> {
         vec![Inline::Text(source.to_owned())]
+    }
+
+    #[test]
+    fn a_short_formula_stays_on_one_line() {
+        let bound = |source| plain(&bind_formulas(text(source))).replace('\u{a0}', "~");
+        assert_eq!(bound("It has R = W = 2. Is R + W > N at 99 %?"), "It has R~=~W~=~2. Is R~+~W~>~N at 99~%?");
+        assert_eq!(bound("0.9999 × 0.9999 × 0.9999 = 0.9997"), "0.9999~×~0.9999~×~0.9999 =~0.9997");
     }
 
     #[test]

@@ -1,60 +1,111 @@
-//! The exam in progress: one question at a time, with free navigation and no feedback.
+//! The exam in progress: the card player without marking, with a clock and free navigation.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::numbers::{NumberState, numbers};
 use super::storage::AttemptHandle;
-use crate::content::Inline;
-use crate::pages::topic_checkboxes::checkbox;
-use crate::study::exam::{
-    Answer, AnswerText, Attempt, ExamConfig, ExamQuestion, QuestionKind, QuestionSet, Response, format_duration,
-};
-use crate::study::practice::NumericQuestion;
-use crate::study::shuffle::moved;
-use crate::ui::flashcard::ordering::sortable_list;
-use crate::ui::flashcard::shortcuts::{Shortcut, shortcut_for};
+use crate::pages::card_view::{AnswerControls, CardFrame, Phase, answer_controls};
+use crate::pages::topic_picker::checkbox;
+use crate::platform::browser;
+use crate::study::exam::{Answer, Attempt, ExamConfig, format_duration};
+use crate::study::question::{Question, QuestionKind, Response};
+use crate::ui::dialog::Dialog;
+use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
-use crate::ui::rich_text::definition;
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::{dynamic_text, placeholder};
 
-/// Renders the current question, the timer and the navigation. `attempt` must match `questions`.
-pub fn exam_view(config: &ExamConfig, questions: &QuestionSet, attempt: &Attempt, handle: &AttemptHandle) -> Html {
-    let left_ms = attempt.clock.left_ms(config.limit_ms());
-    let Some((item, answer)) = questions.items.get(attempt.at).zip(attempt.answers.get(attempt.at)) else {
-        return html! { <p>{ "These topics have no questions that a page can mark." }</p> };
+#[derive(Properties, PartialEq)]
+pub struct ExamPaperProps {
+    pub config: ExamConfig,
+    pub handle: AttemptHandle,
+}
+
+#[component]
+pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
+    let is_confirming = use_state(|| false);
+    let Some((attempt, questions)) = &*handle.current else { return placeholder() };
+    let (at, n, left_ms) = (attempt.at, questions.items.len(), attempt.clock.left_ms(config.limit_ms()));
+    let Some((question, answer)) = questions.items.get(at).zip(attempt.answers.get(at)) else {
+        return html! { <p class="page">{ "These topics have no questions that a page can mark." }</p> };
     };
-    let position = format!("Question {} of {} · {}", attempt.at + 1, questions.items.len(), item.topic.title);
-    let (kind, at, next) = (item.kind.clone(), attempt.at, (attempt.at + 1).min(questions.items.len() - 1));
-    let key_handle = handle.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        match (shortcut_for(&event), &kind) {
-            (Some(Shortcut::Digit(position)), QuestionKind::Choice(order)) if position < order.len() => {
-                set_response(&key_handle, at, Response::Choice(order[position]));
-            }
-            (Some(Shortcut::Continue), _) => key_handle.update(move |attempt| attempt.at = next),
-            _ => return,
-        }
-        event.prevent_default();
-    });
+    let on_move = {
+        let handle = handle.clone();
+        Callback::from(move |to: usize| handle.update(move |attempt| attempt.at = to))
+    };
+    let set_confirming = |is_open: bool| {
+        let is_confirming = is_confirming.setter();
+        Callback::from(move |()| is_confirming.set(is_open))
+    };
+    let on_hand_in = set_confirming(true).reform(|_: MouseEvent| ());
+    let (name, on_next) =
+        if at + 1 < n { ("Next", on_move.reform(move |_| at + 1)) } else { ("Hand in", on_hand_in.clone()) };
+    let on_flag = {
+        let handle = handle.clone();
+        move |is_on| change_answer(&handle, at, move |answer| answer.is_flagged = is_on)
+    };
+    let actions = html! {
+        <>
+            <button type="button" class="plain" disabled={at == 0} onclick={on_move.reform(move |_| at.saturating_sub(1))}>{ "Previous" }</button>
+            <span>{ checkbox("flag", "Flag for later".to_owned(), answer.is_flagged, on_flag) }</span>
+            <button type="button" class="primary" onclick={on_next}>{ name }</button>
+        </>
+    };
+    let dialog = is_confirming.then(|| confirmation(attempt, handle, set_confirming(false).reform(|_| ())));
     html! {
-        <div class="session">
-            <div class="exam-head">
+        <div class="page card-set exam sitting">
+            <div class="set-header">
+                <h1 tabindex="-1">{ "Exam" }</h1>
+                <p class="card-place">{ dynamic_text(format!("{} of {n}", at + 1)) }</p>
+                { numbers(attempt.answers.iter().map(number_state), at, &on_move) }
                 <p class="time-left" role="timer" aria-live="off">{ format!("{} left", format_countdown(left_ms)) }</p>
-                <p>{ format!("{} of {} answered", attempt.n_answered(), questions.items.len()) }</p>
+                <button type="button" onclick={on_hand_in}>{ "Hand in" }</button>
             </div>
             <p class="hidden-name" role="status">{ time_warning(left_ms, config.minutes) }</p>
             { storage_warning(handle) }
-            <article class="card" key={item.card.id.clone()} aria-label={position.clone()} {onkeydown}>
-                <p class="card-place">{ position }</p>
-                <h2 class="prompt" tabindex="-1">{ definition(&item.text(&item.card.prompt)) }</h2>
-                { answer_input(item, answer, attempt.at, handle) }
-                { flag(answer, attempt.at, handle) }
-            </article>
-            { prev_next_buttons(questions.items.len(), attempt.at, handle) }
-            <p class="keys">{ "Keys: 1 to 4 choose, Enter goes on." }</p>
-            { overview(attempt, handle) }
-            { submit_section(attempt, handle) }
+            <div>
+                <CardFrame key={question.card.id.clone()} card={question.card} numeric={question.numeric().cloned()}
+                    phase={Phase::Exam} name={format!("Question {} of {n}", at + 1)} {actions}>
+                    { controls(question, answer, at, handle) }
+                </CardFrame>
+            </div>
+            <p class="study-more">{ "Keys: letters choose, Enter continues." }</p>
+            <>{ for dialog }</>
         </div>
+    }
+}
+
+fn number_state(answer: &Answer) -> NumberState {
+    let is_answered = answer.response.is_some();
+    let (answered, flagged) =
+        (if is_answered { "answered" } else { "not answered" }, if answer.is_flagged { ", flagged" } else { "" });
+    let class = classes!(is_answered.then_some("filled"), answer.is_flagged.then_some("flagged"));
+    NumberState { class, sign: "", words: format!("{answered}{flagged}") }
+}
+
+fn change_answer(handle: &AttemptHandle, at: usize, change: impl FnOnce(&mut Answer) + 'static) {
+    handle.update(move |attempt| attempt.answers.get_mut(at).map_or((), change));
+}
+
+/// Renders the answer controls. Every keystroke is saved, because time may run out at any moment.
+fn controls(question: &Question, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
+    let (handle, response) = (handle.clone(), answer.response.as_ref());
+    let on_change = Callback::from(move |response: Option<Response>| {
+        if let Some(Response::Choice(_)) = response {
+            // Enter would press the choice again.
+            browser::focus(".card-actions .primary");
+        }
+        change_answer(&handle, at, move |answer| answer.response = response);
+    });
+    // It says how the text is read, and not whether it is correct.
+    let reading = match question.numeric().zip(response.and_then(Response::text)) {
+        Some((numeric, typed)) => numeric.interpret(typed).map(|value| format!("Read as {value}.")),
+        None => Ok(String::new()),
+    };
+    html! {
+        <>
+            { answer_controls(AnswerControls { question, response, is_selectable: true, reading, on_change }) }
+            <p class="hint" hidden={!matches!(question.kind, QuestionKind::Order(_))}>{ "It counts as answered once you have moved a step." }</p>
+        </>
     }
 }
 
@@ -66,187 +117,25 @@ fn storage_warning(handle: &AttemptHandle) -> Html {
     notice("This browser keeps nothing here, or has no room", body)
 }
 
-/// Renders the input for a question's kind.
-fn answer_input(item: &ExamQuestion, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
-    match &item.kind {
-        QuestionKind::Choice(order) => choice(item, order, answer, at, handle),
-        QuestionKind::Order(first) => {
-            let order = match &answer.response {
-                Some(Response::Order(order)) => order,
-                _ => first,
-            };
-            steps(item, order, at, handle)
-        }
-        QuestionKind::Number(numeric) => number(numeric, answer, at, handle),
-    }
-}
-
-fn choice(item: &ExamQuestion, order: &[usize], answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
-    let options = item.options();
-    let option = |(index, text): (&usize, &AnswerText)| {
-        let (index, handle) = (*index, handle.clone());
-        let is_chosen = answer.response == Some(Response::Choice(index));
-        let onchange = Callback::from(move |_: Event| set_response(&handle, at, Response::Choice(index)));
-        html! {
-            <li key={index}>
-                <label class={classes!("choice", is_chosen.then_some("chosen"))}>
-                    <input type="radio" name="answer" checked={is_chosen} {onchange} />
-                    <span>{ answer_view(text) }</span>
-                </label>
-            </li>
-        }
+/// Renders the dialog that counts the unanswered and flagged questions before the exam is handed in.
+fn confirmation(attempt: &Attempt, handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
+    let unanswered = match attempt.answers.len() - attempt.n_answered() {
+        0 => "You have answered every question.".to_owned(),
+        n => format!("You have not answered {}.", pluralise(n, "question")),
     };
-    html! {
-        <fieldset class="answers">
-            <legend class="hidden-name">{ "Your answer" }</legend>
-            <ul class="choices">{ for order.iter().zip(&options).map(option) }</ul>
-        </fieldset>
-    }
-}
-
-/// Renders the numeric input. The hint shows how the text was parsed, not whether it is correct.
-fn number(numeric: &NumericQuestion, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
-    let typed = answer.response.as_ref().and_then(Response::text).unwrap_or_default();
-    let hint = match numeric.interpret(typed) {
-        _ if typed.is_empty() => "A number with its unit, such as 43 min 50 s, 99.9 % or 7.".to_owned(),
-        Ok(hint) => format!("Read as {hint}."),
-        Err(body) => body,
+    let flagged = match attempt.answers.iter().filter(|answer| answer.is_flagged).count() {
+        0 => String::new(),
+        n => format!(" You flagged {n} for later."),
     };
     let handle = handle.clone();
-    // Save on every keystroke: time may run out before the field loses focus.
-    let oninput = Callback::from(move |event: InputEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let given = Response::from_input(&field.value());
-        handle.update(move |attempt| {
-            if let Some(answer) = attempt.answers.get_mut(at) {
-                answer.response = given;
-            }
-        });
-    });
     html! {
-        <div class="field number">
-            <label for="exam-number">{ "Your answer" }</label>
-            <input id="exam-number" type="text" autocomplete="off" spellcheck="false" maxlength="100" value={typed.to_owned()}
-                {oninput} aria-describedby="exam-number-read" />
-            <p id="exam-number-read" class="hint" role="status">{ hint }</p>
-        </div>
-    }
-}
-
-/// Renders the steps in their current order. Moving a step counts as answering.
-fn steps(item: &ExamQuestion, order: &[usize], at: usize, handle: &AttemptHandle) -> Html {
-    let texts: Vec<&[Inline]> = order.iter().map(|step| item.step(*step)).collect();
-    let (order, handle) = (order.to_vec(), handle.clone());
-    let on_move = Callback::from(move |by| set_response(&handle, at, Response::Order(moved(&order, by))));
-    html! {
-        <div>
-            { sortable_list(&texts, &on_move) }
-            <p class="hint">{ "It counts as answered once you have moved a step." }</p>
-        </div>
-    }
-}
-
-/// Renders an answer's text.
-pub fn answer_view(answer: &AnswerText) -> Html {
-    let step = |step: &&'static [Inline]| html! { <li>{ definition(step) }</li> };
-    match answer {
-        AnswerText::Text(text) => definition(text),
-        AnswerText::Plain(text) => html! { {text} },
-        AnswerText::Steps(steps) => html! { <ol>{ for steps.iter().map(step) }</ol> },
-    }
-}
-
-fn set_response(handle: &AttemptHandle, at: usize, given: Response) {
-    handle.update(move |attempt| {
-        if let Some(answer) = attempt.answers.get_mut(at) {
-            answer.response = Some(given);
-        }
-    });
-}
-
-fn flag(answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
-    let handle = handle.clone();
-    checkbox("flag", "Come back to this one".to_owned(), answer.is_flagged, move |is_on| {
-        handle.update(move |attempt| {
-            if let Some(answer) = attempt.answers.get_mut(at) {
-                answer.is_flagged = is_on;
-            }
-        });
-    })
-}
-
-fn go_to(handle: &AttemptHandle, to: usize) -> Callback<MouseEvent> {
-    let handle = handle.clone();
-    Callback::from(move |_| {
-        handle.update(move |attempt| attempt.at = to);
-    })
-}
-
-fn prev_next_buttons(n: usize, at: usize, handle: &AttemptHandle) -> Html {
-    html! {
-        <p class="session-moves">
-            <button type="button" onclick={go_to(handle, at.saturating_sub(1))} disabled={at == 0}>{ "Previous" }</button>
-            <button type="button" class="primary" onclick={go_to(handle, (at + 1).min(n - 1))} disabled={at + 1 == n}>
-                { "Next" }
-            </button>
-        </p>
-    }
-}
-
-/// Renders a numbered button for each question, showing whether it is answered or flagged.
-fn overview(attempt: &Attempt, handle: &AttemptHandle) -> Html {
-    let entry = |(at, answer): (usize, &Answer)| {
-        let is_answered = answer.response.is_some();
-        let state = match (is_answered, answer.is_flagged) {
-            (true, true) => ", answered, to come back to",
-            (true, false) => ", answered",
-            (false, true) => ", not answered, to come back to",
-            (false, false) => ", not answered",
-        };
-        let symbol = if answer.is_flagged {
-            "⚑"
-        } else if is_answered {
-            "✓"
-        } else {
-            ""
-        };
-        let current = (at == attempt.at).then_some("step");
-        html! {
-            <li key={at}>
-                <button type="button" onclick={go_to(handle, at)} aria-current={current}
-                    class={classes!(is_answered.then_some("answered"))} aria-label={format!("Question {}{state}", at + 1)}>
-                    { at + 1 }<span class="sign" aria-hidden="true">{ symbol }</span>
-                </button>
-            </li>
-        }
-    };
-    html! {
-        <nav aria-label="Questions">
-            <ol class="exam-overview">{ for attempt.answers.iter().enumerate().map(entry) }</ol>
-        </nav>
-    }
-}
-
-/// Renders the submit section, which asks for confirmation and counts unanswered and flagged questions.
-fn submit_section(attempt: &Attempt, handle: &AttemptHandle) -> Html {
-    let handle = handle.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        handle.submit();
-    });
-    let n_unanswered = attempt.answers.len() - attempt.n_answered();
-    let n_flagged = attempt.answers.iter().filter(|answer| answer.is_flagged).count();
-    let unanswered = match n_unanswered {
-        0 => "Every question has an answer.".to_owned(),
-        1 => "One question has no answer yet.".to_owned(),
-        n => format!("{n} questions have no answer yet."),
-    };
-    let flagged = if n_flagged > 0 { format!(" You wanted to come back to {n_flagged}.") } else { String::new() };
-    html! {
-        <details class="hand-in">
-            <summary>{ "Hand in" }</summary>
-            <p>{ unanswered }{ flagged }{ " What is handed in cannot be changed." }</p>
-            <p><button type="button" class="primary" {onclick}>{ "Hand in now" }</button></p>
-        </details>
+        <Dialog title="Hand in now?" {on_close}>
+            <p>{ unanswered + &flagged }{ " You cannot change your answers afterwards." }</p>
+            <form method="dialog" class="actions">
+                <button>{ "Keep working" }</button>
+                <button type="button" class="primary" onclick={move |_: MouseEvent| handle.submit()}>{ "Hand in" }</button>
+            </form>
+        </Dialog>
     }
 }
 

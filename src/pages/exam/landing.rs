@@ -1,8 +1,9 @@
-//! Landing page of a shared exam: what to expect and a Begin button. The settings stay hidden from students.
+//! Landing page of a given exam: what to expect and a Begin button. The settings stay hidden from students.
 
 use yew::prelude::*;
 
 use super::setup::ExamSetup;
+use crate::platform::course_path::in_course_order;
 use crate::platform::query::QueryWarning;
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
@@ -17,7 +18,7 @@ pub fn landing_page(
 ) -> Html {
     let n = setup.n_questions();
     let minutes = setup.config.minutes;
-    let topics: Vec<&str> = setup.config.topics.iter().map(|topic| topic.title).collect();
+    let topics: Vec<&str> = in_course_order(&setup.config.topics).iter().map(|topic| topic.title).collect();
     let begin = html! {
         <p>
             <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
@@ -41,15 +42,15 @@ pub fn landing_page(
             <p>{ dynamic_text(topics_sentence(&topics)) }</p>
             { client_only(|| begin) }
             <ul class="prose">
-                <li>{ "The time begins with the first question. It goes on while the page is closed." }</li>
-                <li>{ "Go back and forth as you like. You see what was right once you hand in." }</li>
+                <li>{ "The clock starts when you press Begin, and keeps running if you close the page." }</li>
+                <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
             </ul>
             <details>
                 <summary>{ "For teachers" }</summary>
                 <p>
-                    { "All who open this link get the same questions. Those who hand in see the right answers, and can pass \
-                       them on. Those who read the program of this page can find them, too. So it is good for practice, and \
-                       for an exam that somebody watches. It is no fair way to grade people at home." }
+                    { "Everybody who opens this link gets the same questions. Students see the answers after handing in, and \
+                       can also find them in the page’s code. Use it for practice or for a supervised exam, and not to \
+                       grade work done at home." }
                 </p>
                 <p>{ button("Change this exam", Callback::from(move |_| is_shared.set(false))) }</p>
             </details>
@@ -61,9 +62,9 @@ pub fn landing_page(
 fn topics_sentence(topics: &[&str]) -> String {
     match topics {
         [] => String::new(),
-        [only] => format!("About {only}."),
-        [first @ .., last] if first.len() < 4 => format!("About {} and {last}.", first.join(", ")),
-        all => format!("About {} topics.", all.len()),
+        [only] => format!("Topic: {only}."),
+        few if few.len() < 5 => format!("Topics: {}.", few.join("; ")),
+        all => format!("It covers {} topics.", all.len()),
     }
 }
 
@@ -75,10 +76,10 @@ mod tests {
     fn few_topics_are_named_and_many_are_counted() {
         for (topics, expected) in [
             (&[][..], ""),
-            (&["CAP"], "About CAP."),
-            (&["CAP", "Quorums"], "About CAP and Quorums."),
-            (&["A", "B", "C", "D"], "About A, B, C and D."),
-            (&["A", "B", "C", "D", "E"], "About 5 topics."),
+            (&["CAP"], "Topic: CAP."),
+            (&["CAP", "Quorums"], "Topics: CAP; Quorums."),
+            (&["A", "B", "C", "D"], "Topics: A; B; C; D."),
+            (&["A", "B", "C", "D", "E"], "It covers 5 topics."),
         ] {
             assert_eq!(topics_sentence(topics), expected);
         }

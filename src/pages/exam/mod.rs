@@ -1,12 +1,14 @@
 //! The exam page: setup, timed questions and the report.
 //!
 //! The query string determines the questions, and `storage` persists the answers. The page shows one of four views:
-//! `setup`, the `landing` page of a shared exam, the exam `in_progress`, or the `report`. Opening another exam's URL
-//! does not discard an exam in progress.
+//! `setup`, the `landing` page of a given exam, the exam `in_progress`, or the `report`, whose questions open in a
+//! `review` (`review=3`). Opening another exam's URL does not discard an exam in progress.
 
 mod in_progress;
 mod landing;
+mod numbers;
 mod report;
+mod review;
 mod setup;
 mod storage;
 
@@ -18,27 +20,34 @@ use yew::prelude::*;
 use self::setup::ExamSetup;
 use self::storage::{AttemptHandle, use_attempt};
 use crate::content::TextBundle;
+use crate::pages::card_view::use_glossary;
+use crate::pages::due::use_study_scope;
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Site, use_site};
-use crate::study::decks::{StorageStatus, use_decks};
-use crate::study::exam::{AnswerText, ExamConfig, QuestionSet, Report};
+use crate::study::decks::use_decks;
+use crate::study::exam::{ExamConfig, QuestionSet, Report};
 use crate::study::progress::{self, use_progress};
+use crate::study::question::AnswerText;
 
 #[component]
 pub fn ExamPage() -> Html {
     let site = use_site();
     let decks = use_decks();
-    let all_topics = decks.all_topics();
-    let (mut config, warnings) = ExamConfig::from_query(&site.location.query, &all_topics);
+    let scope = use_study_scope();
+    let (all_topics, is_loaded) = (scope.all_topics, scope.is_loaded);
+    let (query, reviewed) = review::split_query(&site.location.query);
+    let (mut config, warnings) = ExamConfig::from_query(query, &all_topics);
+    if query.is_empty() {
+        config.topics = all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
+    }
     if let Some(seed) = use_random_seed(ExamConfig::has_seed(&site.location.query)) {
         config.seed = seed;
     }
     let latest = use_query_state(&config);
     let is_shared = use_is_shared(&site);
-    let is_loaded = decks.status != StorageStatus::NotLoaded;
     let loading = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     // User decks can change while the page is open, so they are a dependency of the question set.
@@ -47,29 +56,27 @@ pub fn ExamPage() -> Html {
             has_all_cards.then(|| QuestionSet::new(config))
         });
     let attempt = use_attempt(&config, questions.clone());
-    use_record_reviews(&config, &questions, &attempt);
-    use_focus(&attempt);
-    let current = (*attempt.current).as_ref().zip(questions.as_ref().as_ref());
-    html! {
-        <div class="page exam">
-            <h1 tabindex="-1">{ "Exam" }</h1>
-            {
-                match current {
-                    None => {
-                        let setup = ExamSetup { site, config, latest, all_topics, attempt: attempt.clone(), questions };
-                        let warnings = if is_loaded { &*warnings } else { &[] };
-                        match *is_shared {
-                            true => landing::landing_page(&setup, warnings, loading.view(), is_shared.setter()),
-                            false => setup.view(warnings, loading.view()),
-                        }
-                    }
-                    Some((current, questions)) if current.submitted_at.is_some() => {
-                        report::report(&site, &config, &Report::new(&config, questions, current), &attempt)
-                    }
-                    Some((current, questions)) => in_progress::exam_view(&config, questions, current, &attempt),
-                }
+    use_record_reviews(&config, &attempt);
+    use_focus(&attempt, reviewed);
+    use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
+    match &*attempt.current {
+        None => {
+            let setup = ExamSetup { site, config, latest, all_topics, attempt: attempt.clone(), questions };
+            let warnings = if is_loaded { &*warnings } else { &[] };
+            let body = match *is_shared {
+                true => landing::landing_page(&setup, warnings, loading.view(), is_shared.setter()),
+                false => setup.view(warnings, loading.view()),
+            };
+            html! { <div key="setup" class="page exam"><h1 tabindex="-1">{ "Exam" }</h1>{ body }</div> }
+        }
+        Some((current, questions)) if current.submitted_at.is_some() => {
+            let report = Report::new(&config, questions, current);
+            match reviewed.filter(|at| *at < questions.items.len()) {
+                Some(at) => review::review(&site, &report, at),
+                None => report::report(&site, &report, &attempt),
             }
-        </div>
+        }
+        Some(_) => html! { <in_progress::ExamPaper {config} handle={attempt.clone()} /> },
     }
 }
 
@@ -94,13 +101,13 @@ fn use_random_seed(has_exam: bool) -> Option<u64> {
 
 /// Records the answers as reviews once the exam is submitted, and not before. Recording them again has no effect.
 #[hook]
-fn use_record_reviews(config: &ExamConfig, questions: &Rc<Option<QuestionSet>>, attempt: &AttemptHandle) {
+fn use_record_reviews(config: &ExamConfig, attempt: &AttemptHandle) {
     let handle = use_progress();
-    let submitted_at = attempt.current.as_ref().as_ref().and_then(|attempt| attempt.submitted_at);
+    let submitted_at = attempt.current.as_ref().as_ref().and_then(|(attempt, _)| attempt.submitted_at);
     let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
     let (config, current) = (config.clone(), attempt.current.clone());
-    use_effect_with((submitted_at, questions.clone(), is_loaded), move |(submitted_at, questions, is_loaded)| {
-        if let (true, Some(_), Some(questions), Some(attempt)) = (*is_loaded, submitted_at, &**questions, &*current) {
+    use_effect_with((submitted_at, is_loaded), move |(submitted_at, is_loaded)| {
+        if let (true, Some(_), Some((attempt, questions))) = (*is_loaded, submitted_at, &*current) {
             let report = Report::new(&config, questions, attempt);
             if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
                 post_answers(&report);
@@ -109,15 +116,16 @@ fn use_record_reviews(config: &ExamConfig, questions: &Rc<Option<QuestionSet>>, 
     });
 }
 
-/// Moves focus to each question, and to the report, after it renders.
+/// Moves the focus to each question, and to the score, after it renders.
 #[hook]
-fn use_focus(attempt: &AttemptHandle) {
+fn use_focus(attempt: &AttemptHandle, reviewed: Option<usize>) {
     let current = attempt.current.as_ref().as_ref();
-    let position = current.map(|attempt| (attempt.submitted_at.is_some(), attempt.at));
-    let previous = use_mut_ref(|| None);
+    let position = current.map(|(attempt, _)| (attempt.submitted_at.is_some(), attempt.at, reviewed));
     use_effect_with(position, move |position| {
-        if previous.replace(*position) != *position {
-            browser::focus_and_scroll_up(if matches!(position, Some((false, _))) { ".prompt" } else { "h1" });
+        if position.is_some() {
+            browser::scroll_up_to(".set-header");
+            browser::focus(".prompt");
+            numbers::scroll_to_current();
         }
     });
 }

@@ -1,50 +1,117 @@
-//! The exam report page, which can be printed or copied for a teacher.
+//! The result of an exam: the score, the mistakes to revise, and the report to copy or print for a teacher.
 
 use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::in_progress::answer_view;
+use super::review::navigator;
 use super::setup::exam_link;
 use super::storage::AttemptHandle;
-use crate::content::feedback_for;
+use crate::content::{self, Topic};
+use crate::pages::card_view::{answer_rows, prompt_view};
+use crate::pages::cards::{Mark, progress_line};
 use crate::platform::browser;
-use crate::platform::navigation::Site;
+use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
 use crate::study::exam::class_results::NAME_PREFIX;
-use crate::study::exam::{ExamConfig, ExamQuestion, Grade, Report};
-use crate::ui::evidence_link::evidence_link;
-use crate::ui::flashcard::misconception_note;
+use crate::study::exam::{ExamConfig, Report};
+use crate::study::question::Question;
 use crate::ui::rich_text::definition;
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{client_only, hint, placeholder};
 
 /// DOM id of the student name input.
 const NAME_FIELD: &str = "exam-name";
 
-/// Renders the report of a submitted attempt.
-pub fn report(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHandle) -> Html {
+/// Renders the result of a submitted attempt.
+pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let (n_right, n) = report.score();
     let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
-    let topics = report.by_topic().into_iter();
-    let topics = topics.map(|(topic, n_right, n)| row(topic.title, vec![format!("{n_right} of {n}")])).collect();
+    let timed_out = if report.is_timed_out() { " Time ran out." } else { "" };
+    let has_wrong = report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some());
+    let note = if has_wrong { " The questions you answered wrongly are now in your cards." } else { "" };
+    let go_to = navigator(site, report);
+    let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
+        html! { <button type="button" class="primary" onclick={go_to.reform(move |_: MouseEvent| Some(first))}>{ "Revise my mistakes" }</button> }
+    });
+    let list = |title: &'static str, is_right: bool| {
+        let positions: Vec<usize> = (0..n).filter(|at| report.grades[*at].is_right == is_right).collect();
+        html! {
+            <div hidden={positions.is_empty()}>
+                <h3>{ title }</h3>
+                <ul>{ for positions.iter().map(|at| question_row(report, *at, &go_to)) }</ul>
+            </div>
+        }
+    };
     html! {
-        <div class="report">
-            <p class="lead" role="status">
-                <strong>{ format!("{n_right} of {n} right ({percent} %)") }</strong>
-                { format!(" in {}", report.time()) }
-            </p>
-            <p class="soft">{ report.conditions() }</p>
-            { client_only(|| exam_link(site, config)) }
-            { client_only(|| actions(site, config, report, handle)) }
-            { table("Score by topic", &head(&["Topic", "Right"]), topics) }
-            <ol class="marked">{ for report.items().map(|(item, grade)| graded_question(item, grade)) }</ol>
+        <div key="result" class="page card-set exam">
+            <div class="set-header"><h1 tabindex="-1">{ "Exam result" }</h1></div>
+            <div class="exam-result">
+                <div>
+                    <h2 class="prompt score" tabindex="-1">{ format!("{n_right} of {n} ") }<small>{ "correct" }</small></h2>
+                    <p class="lead">{ format!("{percent}\u{a0}%, in {}.{timed_out}{note}", report.time()) }</p>
+                    <p class="actions">
+                        { for revise }
+                        { another_exam(site, report.config, n_right == n) }
+                        <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
+                    </p>
+                    <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>
+                    { sharing(site, report, handle) }
+                </div>
+                <div class="key-terms">{ list("To revise", false) }{ list("Correct", true) }</div>
+            </div>
         </div>
     }
 }
 
-fn actions(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHandle) -> Html {
-    let text = report.text(&browser::absolute_url(&site.href(&Route::Exam, &site.location.query)));
+/// Renders the button that opens a similar exam with other questions. This result stays until that exam begins.
+fn another_exam(site: &Site, config: &ExamConfig, is_primary: bool) -> Html {
+    let config = config.clone();
+    let onclick = site.push.reform(move |_: MouseEvent| {
+        let seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
+        let query = ExamConfig { seed, edition: content::CARD_EDITION, ..config.clone() }.to_query();
+        Location { route: Route::Exam, query }
+    });
+    html! { <button type="button" class={classes!(is_primary.then_some("primary"))} {onclick}>{ "Take another exam" }</button> }
+}
+
+fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
+    let marks: Vec<Mark> = (0..n).map(|nth| Mark::from_result(nth < n_right)).collect();
+    html! {
+        <li key={topic.id}>
+            if content::is_user_topic(topic) {
+                <span>{ topic.title }</span>
+            } else {
+                <Link to={Route::Topic(topic)}>{ topic.title }</Link>
+            }
+            <b>{ format!("{n_right} of {n}") }</b>
+            { progress_line(&marks) }
+        </li>
+    }
+}
+
+/// Renders a question with its answers. On screen, a correct one shows only its term.
+fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Html {
+    let (question, is_right): (&Question, _) = (&report.questions.items[at], report.grades[at].is_right);
+    let subject = content::term(&question.card.term).map_or(question.topic.title, |term| &term.title);
+    let (class, sign) = if is_right { ("right", "✓") } else { ("wrong", "✗") };
+    html! {
+        <li key={at} class={classes!("marked-question", is_right.then_some("brief"))}>
+            <span {class} aria-hidden="true">{ sign }</span>
+            <div>
+                <p class="subject">{ format!("Question {}: {subject}", at + 1) }</p>
+                <div class="whole">
+                    <p>{ prompt_view(&question.text(&question.card.prompt), definition) }</p>
+                    { answer_rows(question, report.attempt.answers[at].response.as_ref()) }
+                </div>
+            </div>
+            <button type="button" class="plain" aria-label={format!("Review question {}", at + 1)}
+                onclick={go_to.reform(move |_: MouseEvent| Some(at))}>{ "Review" }</button>
+        </li>
+    }
+}
+
+fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
+    let config = report.config;
+    let text = report.text(&browser::absolute_url(&site.href(&Route::Exam, &config.to_query())));
     let on_copy = Callback::from(move |event: MouseEvent| {
         let text = text.clone();
         let button: web_sys::HtmlElement = event.target_unchecked_into();
@@ -58,24 +125,28 @@ fn actions(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHa
     });
     let on_print = Callback::from(|_: MouseEvent| browser::print());
     let (handle, write_query, query) = (handle.clone(), site.replace_query.clone(), config.to_unseeded_query());
-    // Drop the seed, so that the next exam has different questions.
     let on_leave = Callback::from(move |_: MouseEvent| {
         handle.discard();
         write_query.emit(query.clone());
     });
     html! {
-        <div>
-            <label class="field name">
-                <span>{ "Your name (only in the text that you copy)" }</span>
-                <input id={NAME_FIELD} type="text" autocomplete="name" maxlength="80" />
-            </label>
-            <p class="transfer actions">
-                <button type="button" onclick={on_copy}>{ "Copy the report" }</button>
-                <button type="button" onclick={on_print}>{ "Print" }</button>
-                <button type="button" onclick={on_leave}>{ "Close the report" }</button>
-            </p>
-            { hint("Your answers now count as reviews: the questions that you answered wrongly come again today.") }
-        </div>
+        <>
+            <details class="share-result">
+                <summary>{ "Share or print" }</summary>
+                <label class="field name">
+                    <span>{ "Your name (only in the text that you copy)" }</span>
+                    <input id={NAME_FIELD} type="text" autocomplete="name" maxlength="80" />
+                </label>
+                <p class="transfer">
+                    <button type="button" onclick={on_copy}>{ "Copy the report" }</button>
+                    <button type="button" onclick={on_print}>{ "Print" }</button>
+                    <button type="button" onclick={on_leave}>{ "Delete this result" }</button>
+                </p>
+                <p class="hint">{ report.conditions() }</p>
+                { exam_link(site, config) }
+            </details>
+            <p class="printed">{ report.conditions() }</p>
+        </>
     }
 }
 
@@ -86,34 +157,5 @@ fn name_line() -> String {
     match name.as_deref().map(str::trim) {
         None | Some("") => String::new(),
         Some(name) => format!("{NAME_PREFIX} {name}\n"),
-    }
-}
-
-fn graded_question(item: &ExamQuestion, grade: &Grade) -> Html {
-    let (class, verdict) = match (grade.is_right, &grade.given) {
-        (true, _) => ("right", "✓ Right"),
-        (false, Some(_)) => ("wrong", "✗ Not quite"),
-        (false, None) => ("open", "○ No answer"),
-    };
-    html! {
-        <li key={item.card.id.clone()} class={classes!("marked-one", class)}>
-            <h2>{ definition(&item.text(&item.card.prompt)) }</h2>
-            <div>
-                <strong class="sign">{ verdict }</strong>
-                { grade.given.as_ref().map(|given| html! { <>{ ": " }{ answer_view(given) }</> }) }
-            </div>
-            if grade.is_right {
-                { placeholder() }
-            } else {
-                <div>{ "Right: " }{ answer_view(&grade.right) }</div>
-            }
-            { grade.distractor.and_then(feedback_for).map_or_else(placeholder, |note| misconception_note(note, definition)) }
-            if item.card.why.is_empty() {
-                { placeholder() }
-            } else {
-                <p class="why">{ definition(&item.text(&item.card.why)) }</p>
-            }
-            { evidence_link(item.evidence().as_ref()) }
-        </li>
     }
 }

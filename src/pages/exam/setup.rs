@@ -7,9 +7,9 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::storage::AttemptHandle;
-use crate::content::Topic;
+use crate::content::{CARD_EDITION, Topic};
 use crate::pages::query_state::QueryState;
-use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
+use crate::pages::topic_picker::{TopicPicker, card_count, toggled};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::number::Quantity;
@@ -41,28 +41,15 @@ impl ExamSetup {
         html! {
             <div>
                 <p class="lead">
-                    { "The same questions for everybody with the link, against the clock. Nothing is marked before the end." }
+                    { "Set a timed exam. Everybody with its link gets the same questions, marked when they hand in." }
                 </p>
                 { query_warnings(warnings) }
                 { self.other_attempt_notice() }
                 { client_only(|| html! { <ExamForm start={self.clone()} {loading} /> }) }
-                <ul class="prose">
-                    <li>
-                        { "Choose topics, how many questions and how long it may take. The seed decides which cards are asked, \
-                           their order and that of their choices. Each visit draws another seed. Everybody who opens the link \
-                           of an exam has the same questions, whatever they have studied before." }
-                    </li>
-                    <li>
-                        { "Move freely between the questions and mark those you want to come back to. Only cards that the page \
-                           can mark are asked. The clock goes on while the page is closed, and what you have answered is \
-                           kept in this browser." }
-                    </li>
-                    <li>
-                        { "When you hand in, or the time is up, you see the score, each answer beside the right one, and why. \
-                           Your answers then count as reviews. The report can be printed, or copied as text for a teacher, \
-                           with a short name that tells which questions they were." }
-                    </li>
-                </ul>
+                <p class="hint">
+                    { "The seed decides which questions are asked. Each visit draws a new one. After handing in, students \
+                       can print their result or copy it as a report for their teacher." }
+                </p>
             </div>
         }
     }
@@ -71,14 +58,14 @@ impl ExamSetup {
     pub fn other_attempt_notice(&self) -> Html {
         let Some(other) = &*self.attempt.other else { return placeholder() };
         let sentence = match other.submitted_at {
-            Some(_) => "The report of your last exam is still here. ",
-            None => "An exam is under way, and its clock goes on. Beginning another exam deletes its answers. ",
+            Some(_) => "Beginning a new exam replaces the result of your last one. ",
+            None => "Another exam is in progress, and its clock is running. Beginning this one deletes its answers. ",
         };
-        let name = if other.submitted_at.is_some() { "Look at it" } else { "Go on with it" };
+        let name = if other.submitted_at.is_some() { "See that result" } else { "Continue that exam" };
         let content = html! {
             <p>{ sentence }<Link to={Route::Exam} query={other.query.clone()}>{ name }</Link>{ "." }</p>
         };
-        notice("Another exam", content)
+        if other.submitted_at.is_some() { content } else { notice("Unfinished exam", content) }
     }
 
     /// Returns the number of questions, or `None` while the cards are loading.
@@ -162,22 +149,24 @@ struct ExamFormProps {
 fn ExamForm(props: &ExamFormProps) -> Html {
     let setup = &props.start;
     let message = use_state(String::new);
-    let on_toggle = {
+    let on_change = {
         let setup = setup.clone();
-        move |topic: &'static Topic, is_on: bool| {
-            setup.update(|config| config.topics = toggled(&setup.all_topics, &config.topics, topic, is_on));
-        }
+        Callback::from(move |change| {
+            setup.update(|config| config.topics = toggled(&setup.all_topics, &config.topics, &change))
+        })
+    };
+    let picker = TopicPicker {
+        topics: &setup.all_topics,
+        selected: &setup.config.topics,
+        note: String::new(),
+        detail: &card_count,
+        on_change,
     };
     let n = setup.n_questions();
     html! {
         <div>
-            <div class="choosing">
-                { topic_checkboxes(&setup.all_topics, &setup.config.topics, on_toggle) }
-                <div>
-                    { setup.size_fields() }
-                    { seed_field(setup) }
-                </div>
-            </div>
+            { picker.view() }
+            <div class="exam-settings">{ setup.size_fields() }{ seed_field(setup) }</div>
             { match n {
                 None => props.loading.clone(),
                 Some(n) => status(summary(n, &setup.config)),
@@ -237,7 +226,7 @@ fn seed_field(setup: &ExamSetup) -> Html {
     });
     let on_reseed = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = browser::new_seed() {
-            for_button.update(|config| config.seed = seed);
+            for_button.update(|config| (config.seed, config.edition) = (seed, CARD_EDITION));
         }
     });
     html! {

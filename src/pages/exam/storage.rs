@@ -19,8 +19,8 @@ const TICKS_PER_SAVE: u64 = 5;
 /// Handle for reading and updating the stored exam attempt.
 #[derive(Clone)]
 pub struct AttemptHandle {
-    /// The attempt at the exam in the URL, if one was started, aligned with the current questions.
-    pub current: Rc<Option<Attempt>>,
+    /// The attempt at the exam in the URL, if one was started, with its questions.
+    pub current: Rc<Option<(Attempt, QuestionSet)>>,
     /// An attempt at a different exam.
     pub other: Rc<Option<Attempt>>,
     /// False if saving failed, in which case the attempt is lost when the page closes.
@@ -60,14 +60,10 @@ impl AttemptHandle {
     /// Applies `update` to the attempt, unless it has been submitted or time is up.
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
         let (now, limit_ms) = (browser::local_time().at, self.limit_ms);
-        let Some(aligned) = (*self.current).clone() else { return };
+        let Some((_, questions)) = (*self.current).clone() else { return };
         self.state.dispatch(Box::new(move |tab| {
             tab.update(&LocalStorage, |latest| {
-                // The latest answers may be newer than the last render. Use them if they refer to the same questions.
-                let answers =
-                    if latest.fingerprint == aligned.fingerprint { latest.answers.clone() } else { aligned.answers };
-                let mut attempt =
-                    Attempt { fingerprint: aligned.fingerprint, answers, ..latest }.at_time(now, limit_ms);
+                let mut attempt = latest.aligned_to(&questions).at_time(now, limit_ms);
                 if attempt.submitted_at.is_none() {
                     update(&mut attempt);
                 }
@@ -103,10 +99,15 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
     use_storage_refresh(move || dispatcher.dispatch(Box::new(|tab| tab.refresh(&LocalStorage))));
     let query = config.to_query();
     let is_current = |attempt: &&Attempt| attempt.query == query;
-    let current = state.0.attempt.as_ref().filter(is_current).zip(questions.as_ref().as_ref());
-    let current = current.map(|(attempt, questions)| attempt.clone().aligned_to(questions));
+    let saved = state.0.attempt.as_ref().filter(is_current);
+    let cards =
+        saved.map(|it| (it.fingerprint.clone(), it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>()));
+    let asked =
+        use_memo((cards, questions), |(_, questions)| Some(questions.as_ref().as_ref()?.of_attempt(config, saved?)));
+    let current =
+        saved.zip((*asked).clone()).map(|(attempt, questions)| (attempt.clone().aligned_to(&questions), questions));
     let other = state.0.attempt.clone().filter(|attempt| !is_current(&attempt));
-    let is_running = current.as_ref().is_some_and(|attempt| attempt.submitted_at.is_none());
+    let is_running = current.as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_none());
     use_timer(is_running, limit_ms, state.dispatcher());
     AttemptHandle {
         current: Rc::new(current),

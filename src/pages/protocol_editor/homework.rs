@@ -10,7 +10,7 @@ use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::teachers::packages::STANDARDS;
-use crate::pages::topic_checkboxes::checkbox;
+use crate::pages::topic_picker::checkbox;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryParams};

@@ -1,130 +1,84 @@
-//! The Quiz page: today's cards, the topics, and links to the other ways of practising.
+//! The Quiz page: three ways to practise, and one topic picker for all of them.
 
 mod plan;
-mod today;
+mod ways;
 
 use yew::prelude::*;
 
 use self::plan::RevisionPlan;
+use self::ways::Ways;
 use super::cards::cards_location;
-use super::door::door;
-use super::due::schedule;
-use super::progress_marks::done_mark;
-use super::sketches::{self, Sketch};
+use super::due::use_study_scope;
+use super::study_settings::select_topics;
+use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
 use crate::platform::browser;
-use crate::platform::course_path;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
-use crate::study::progress::{CardCounts, Progress, StorageStatus, use_progress};
-use crate::study::scheduler::LocalTime;
+use crate::study::progress::{CardCounts, Progress, use_progress};
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
-const STOPWATCH: Sketch = Sketch {
-    view_box: "0 0 60 60",
-    paths: &[("paper", "M9 33a21 21 0 1 0 42 0a21 21 0 1 0-42 0M24 6H36M30 6V12"), ("pen-line", "M30 20V33L39 39")],
-    labels: &[],
-};
-const NUMBER: Sketch =
-    Sketch { view_box: "0 0 60 60", paths: &[("paper", "M5 12H55V50H5Z")], labels: &[("pen", ["30", "37"], "99.9")] };
-const NEW_DECK: Sketch = Sketch {
-    view_box: "0 0 60 60",
-    paths: &[("paper", "M11 9H55V43H11Z"), ("paper", "M5 17H49V51H5Z"), ("pen-line", "M27 26V42M19 34H35")],
-    labels: &[],
-};
-
 #[component]
 pub fn QuizPage() -> Html {
-    let handle = use_progress();
-    // The scheduler orders new cards by `topics`, whereas the student sees them in course order.
-    let topics = use_decks().all_topics();
-    let decks = topics.iter().copied().filter(|topic| content::is_user_topic(topic));
-    let listed: Vec<&'static Topic> = course_path::topics().chain(decks).collect();
-    let now = use_state(|| None::<LocalTime>);
-    {
-        let now = now.setter();
-        use_effect_with((), move |()| now.set(Some(browser::local_time())));
-    }
-    let now = (*now).filter(|_| *handle.status != StorageStatus::NotLoaded);
-    let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
+    let (handle, scope) = (use_progress(), use_study_scope());
+    let now =
+        *use_memo((scope.is_loaded, handle.progress.clone()), |(is_loaded, _)| is_loaded.then(browser::local_time));
+    // An empty selection cannot be saved, and is only a step towards another one.
+    let is_cleared = use_state_eq(|| false);
+    use_effect_with(handle.selected_topics.clone(), {
+        let is_cleared = is_cleared.setter();
+        move |_| is_cleared.set(false)
+    });
+    let selected = if *is_cleared { Vec::new() } else { scope.active.clone() };
+    let on_change = {
+        let (handle, all, selected, is_cleared) =
+            (handle.clone(), scope.all_topics.clone(), selected.clone(), is_cleared.setter());
+        Callback::from(move |change| {
+            let selected = toggled(&all, &selected, &change);
+            is_cleared.set(selected.is_empty());
+            if !selected.is_empty() {
+                select_topics(&handle, &selected);
+            }
+        })
+    };
+    let note = match selected.len() {
+        0 => "Tick at least one topic.".to_owned(),
+        1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
+        n => format!("New cards, problems and exams use the {n} topics ticked here."),
+    };
+    let detail = |topic| cards_link(&handle.progress, topic);
+    let to_picker = Callback::from(|_: MouseEvent| {
+        browser::scroll_to("topics");
+        browser::focus(".topic-picker input");
+    });
     html! {
         <div class="page quiz">
             <header>
                 <h1 tabindex="-1">{ "Quiz" }</h1>
-                <p>{ "A few cards a day. Each comes back just before you would forget it." }</p>
+                <button type="button" class="plain" onclick={to_picker}>
+                    { dynamic_text(format!("{}: change", pluralise(selected.len(), "topic"))) }
+                </button>
             </header>
-            <section class="quiz-today" aria-label="Today">
-                <div class="squared">{ sketches::flashcards() }</div>
-                <div class="quiz-summary">
-                    { today::summary(&handle.progress, schedule.as_ref()) }
-                    <p class="quiz-exam">{ for schedule.as_ref().map(today::exam_status) }</p>
-                    <RevisionPlan topics={listed.clone()} today={now.map(LocalTime::day)} />
-                </div>
+            <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
+            <section id="topics">
+                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &detail, on_change }.view() }
             </section>
-            { topic_list(&handle.progress, &listed) }
-            { other_ways() }
-            <p class="quiz-more">
-                <Link to={Route::Myths}>{ "Common myths" }</Link>
+            <div class="quiz-more">
+                <RevisionPlan scope={scope.clone()} {now} />
                 <Link to={Route::Progress}>{ "Calendar, forecast and settings" }</Link>
-            </p>
+                <Link to={Route::Cards}>{ "All cards" }</Link>
+                <Link to={Route::Deck}>{ "Your own decks" }</Link>
+                <Link to={Route::Myths}>{ "Common myths" }</Link>
+            </div>
         </div>
     }
 }
 
-fn topic_list(progress: &Progress, topics: &[&'static Topic]) -> Html {
-    let row = |topic: &&'static Topic| {
-        let CardCounts { n_cards, n_answered, n_known } = progress.count(content::card_ids(topic.id).iter().copied());
-        let count = if n_answered == 0 { pluralise(n_cards, "card") } else { format!("{n_known} of {n_cards} known") };
-        let (route, query) = cards_location(topic);
-        // A card that has only been tried counts half.
-        let mark = done_mark(n_known + n_answered, 2 * n_cards);
-        html! {
-            <li key={topic.id}>
-                <Link to={route} {query}>{ mark }<b>{ topic.title }</b>{ " " }<small>{ dynamic_text(count) }</small></Link>
-            </li>
-        }
-    };
-    let all = match progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied()) {
-        CardCounts { n_answered: 0, n_cards, .. } => format!("All {n_cards} cards"),
-        CardCounts { n_known, n_cards, .. } => format!("{n_known} of {n_cards} cards known"),
-    };
-    html! {
-        <section class="quiz-topics">
-            <header><h2>{ "Or pick a topic" }</h2><Link to={Route::Cards}>{ dynamic_text(all) }</Link></header>
-            <ol aria-label="Topics">{ for topics.iter().map(row) }</ol>
-        </section>
-    }
-}
-
-fn other_ways() -> Html {
-    let link = |to: Route, name: &'static str| html! { <Link {to}>{ name }</Link> };
-    let doors = [
-        door(
-            STOPWATCH.view(),
-            "Practice exam",
-            "Timed questions, marked only when you hand in.",
-            link(Route::Exam, "Set up an exam"),
-        ),
-        door(
-            sketches::person(1),
-            "Interview tonight?",
-            "Twelve predictions, each with an answer to say aloud.",
-            link(Route::InterviewPrep, "Start the 20 minutes"),
-        ),
-        door(
-            NUMBER.view(),
-            "Calculations",
-            "New numbers every time, with the working shown.",
-            link(Route::Practice, "Try a calculation"),
-        ),
-        door(
-            NEW_DECK.view(),
-            "Your own decks",
-            "Bring cards from Anki, Quizlet or a spreadsheet.",
-            link(Route::Deck, "Add a deck"),
-        ),
-    ];
-    html! { <div class="doors">{ for doors }</div> }
+/// Renders how many of a topic's cards have been started, as a link to all of them.
+fn cards_link(progress: &Progress, topic: &'static Topic) -> Html {
+    let CardCounts { n_cards, n_answered, .. } = progress.count(content::card_ids(topic.id).iter().copied());
+    let count = if n_answered == 0 { pluralise(n_cards, "card") } else { format!("{n_answered} of {n_cards} started") };
+    let (route, query) = cards_location(topic);
+    html! { <Link to={route} {query}>{ dynamic_text(count) }<span class="hidden-name">{ format!(": {}", topic.title) }</span></Link> }
 }

@@ -1,15 +1,16 @@
 //! "Plan my revision": a dialog for the date of the exam and its topics.
 
-use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
-use crate::pages::study_settings::update_settings;
-use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
+use crate::pages::due::StudyScope;
+use crate::pages::study_settings::{select_topics, update_settings};
+use crate::pages::topic_picker::{TopicPicker, card_count, toggled};
 use crate::platform::navigation::use_site;
 use crate::study::progress::{Progress, StudySettings, use_progress};
-use crate::study::scheduler::{Day, estimate_minutes, forecast};
+use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
+use crate::ui::dialog::Dialog;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
@@ -20,21 +21,23 @@ const ANSWERS_PER_NEW_CARD: usize = 5;
 
 #[derive(Properties, PartialEq)]
 pub struct RevisionPlanProps {
-    pub topics: Vec<&'static Topic>,
+    pub scope: StudyScope,
     /// `None` until the saved settings have been loaded.
-    pub today: Option<Day>,
+    pub now: Option<LocalTime>,
 }
 
 /// The countdown to the exam, with the button that opens the dialog.
 #[component]
-pub fn RevisionPlan(RevisionPlanProps { topics, today }: &RevisionPlanProps) -> Html {
-    let site = use_site();
-    let exam = use_progress().progress.settings.exam;
+pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Html {
+    let (site, progress) = (use_site(), use_progress().progress);
     let is_open = use_state(|| site.location.query.split('&').any(|pair| pair == OPEN_QUERY));
-    let (status, name) = match exam.zip(*today).map_or(0, |(exam, today)| exam.since(today)) {
-        0 => ("Exam soon?".to_owned(), "Plan my revision"),
-        n_days => (format!("Your exam is in {}.", pluralise(n_days as usize, "day")), "Change the plan"),
-    };
+    let upcoming = progress.settings.exam.zip(*now).filter(|(exam, now)| *exam > now.day());
+    let status = upcoming.map(|(exam, now)| {
+        let is_too_near = scope.schedule(&progress, now).is_exam_too_near();
+        let advice = if is_too_near { " That is too soon for all of these cards, so choose fewer topics." } else { "" };
+        format!("Your exam is in {}.{advice}", pluralise(exam.since(now.day()) as usize, "day"))
+    });
+    let name = if upcoming.is_some() { "Change the plan" } else { "Plan my revision" };
     let on_close = {
         let is_open = is_open.setter();
         Callback::from(move |_: Event| {
@@ -42,11 +45,12 @@ pub fn RevisionPlan(RevisionPlanProps { topics, today }: &RevisionPlanProps) -> 
             site.replace_query.emit(String::new());
         })
     };
-    let dialog =
-        today.filter(|_| *is_open).map(|today| html! { <PlanDialog topics={topics.clone()} {today} {on_close} /> });
+    let dialog = now.filter(|_| *is_open).map(|now| {
+        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} today={now.day()} /></Dialog> }
+    });
     html! {
         <div class="quiz-plan">
-            <span role="status">{ dynamic_text(status) }</span>
+            <span role="status">{ dynamic_text(status.unwrap_or_else(|| "Exam soon?".to_owned())) }</span>
             <button type="button" class="plain" onclick={move |_| is_open.set(true)}>{ dynamic_text(name) }</button>
             <>{ for dialog }</>
         </div>
@@ -54,75 +58,50 @@ pub fn RevisionPlan(RevisionPlanProps { topics, today }: &RevisionPlanProps) -> 
 }
 
 #[derive(Properties, PartialEq)]
-struct PlanDialogProps {
-    topics: Vec<&'static Topic>,
+struct PlanFormProps {
+    scope: StudyScope,
     today: Day,
-    on_close: Callback<Event>,
 }
 
 #[component]
-fn PlanDialog(PlanDialogProps { topics, today, on_close }: &PlanDialogProps) -> Html {
+fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
     let handle = use_progress();
-    let dialog = use_node_ref();
-    use_effect_with(dialog.clone(), |dialog| call(dialog, "showModal"));
     let typed = use_state(|| {
         handle.progress.settings.exam.filter(|exam| exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
-    // Ids rather than topics, because the user's decks may load after the dialog has opened.
-    let selected_ids = use_state(|| (*handle.selected_topics).clone());
-    let selected: Vec<&'static Topic> =
-        topics.iter().copied().filter(|topic| selected_ids.iter().any(|id| id == topic.id)).collect();
-    let workload = workload(&handle.progress, if selected.is_empty() { topics } else { &selected }, &typed, *today);
+    let selected = use_state(|| scope.active.clone());
+    let workload = workload(&handle.progress, &selected, &typed, *today);
     let onsubmit = {
-        let (dialog, exam, selected_ids) = (dialog.clone(), Day::parse(&typed), (*selected_ids).clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
+        let (exam, selected) = (Day::parse(&typed), (*selected).clone());
+        Callback::from(move |_: SubmitEvent| {
             update_settings(&handle, |settings| settings.exam = exam);
-            handle.set_selected_topics(selected_ids.clone());
-            call(&dialog, "close");
+            select_topics(&handle, &selected);
         })
     };
     let oninput = {
         let typed = typed.setter();
         Callback::from(move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value()))
     };
-    let on_toggle = {
-        let (topics, selected) = (topics.clone(), selected.clone());
-        move |topic: &'static Topic, is_on| {
-            selected_ids
-                .set(toggled(&topics, &selected, topic, is_on).iter().map(|topic| topic.id.to_owned()).collect());
-        }
+    let on_change = {
+        let (all, selected) = (scope.all_topics.clone(), selected.clone());
+        Callback::from(move |change| selected.set(toggled(&all, &selected, &change)))
     };
-    let on_cancel = {
-        let dialog = dialog.clone();
-        Callback::from(move |_: MouseEvent| call(&dialog, "close"))
-    };
+    let note = "Tick the topics in your exam.".to_owned();
     html! {
-        <dialog ref={dialog} class="quiz-dialog" aria-labelledby="plan" onclose={on_close.clone()}>
-            <form {onsubmit}>
-                <h2 id="plan">{ "Plan my revision" }</h2>
+        <>
+            <form id="plan" method="dialog" {onsubmit}>
                 <label class="field">
                     <span>{ "Date of the exam" }</span>
                     <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
                 </label>
-                { topic_checkboxes(topics, &selected, on_toggle) }
-                <p class="hint">{ "Tick the topics in your exam. If you tick none, the plan covers all of them." }</p>
+                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &card_count, on_change }.view() }
                 <p role="status">{ dynamic_text(workload) }</p>
-                <p class="actions">
-                    <button type="submit" class="primary">{ "Save the plan" }</button>
-                    <button type="button" onclick={on_cancel}>{ "Cancel" }</button>
-                </p>
             </form>
-        </dialog>
-    }
-}
-
-/// Calls a method of a `<dialog>` element.
-fn call(dialog: &NodeRef, method: &str) {
-    let Some(dialog) = dialog.get() else { return };
-    if let Ok(method) = js_sys::Reflect::get(&dialog, &JsValue::from_str(method)) {
-        // Fails only if the dialog has left the page.
-        let _ = method.unchecked_into::<js_sys::Function>().call0(&dialog);
+            <form method="dialog" class="actions">
+                <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>
+                <button>{ "Cancel" }</button>
+            </form>
+        </>
     }
 }
 
@@ -137,6 +116,7 @@ fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: 
     let n_days = exam.map_or(0, |exam| exam.since(today));
     let days = pluralise(n_days as usize, "day");
     match exam {
+        _ if topics.is_empty() => "Tick at least one topic.".to_owned(),
         None if !typed.is_empty() => "Choose a date after today.".to_owned(),
         _ if n_unseen == 0 => "You have tried all of these cards, so only reviews are left.".to_owned(),
         None => format!("{cards} to learn. Without an exam date, you get {daily}."),

@@ -1,21 +1,9 @@
 //! The search index and its ranking. Results are the entries that match the most query words, with labs first.
+//!
+//! A query that is phrased as a question puts the card that asks it before them.
 
-use super::stemming::{edit_distance, is_significant, stem, stems_of, tokenise};
-use crate::content::{self, ListEntry, Term, plain};
-use crate::pages::cards;
-use crate::platform::route::{Route, term_query};
-
-/// A searchable topic, lab, term or card.
-pub struct Entry {
-    pub kind: &'static str,
-    pub title: String,
-    pub text: String,
-    /// Extra search keywords that are not displayed.
-    keywords: String,
-    pub route: Route,
-    /// Query string that opens the entry on its page.
-    pub query: String,
-}
+use super::entries::{Entry, LAB, PAGE, entries};
+use super::stemming::{edit_distance, is_question, is_significant, stem, stems_of, tokenise};
 
 /// All searchable entries with their stems.
 pub struct Index {
@@ -47,16 +35,35 @@ struct Stems {
     title: Vec<String>,
     keywords: Vec<String>,
     text: Vec<String>,
+    /// The significant words of each question that the entry asks.
+    questions: Vec<Vec<String>>,
 }
 
 impl Stems {
     fn new(entry: &Entry) -> Stems {
         let (title, text) = (stems_of(&entry.title), stems_of(&format!("{} {}", entry.kind, entry.text)));
-        Stems { title, keywords: stems_of(&entry.keywords), text }
+        let significant = |question: &&str| {
+            tokenise(question).iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect()
+        };
+        Stems {
+            title,
+            keywords: stems_of(&entry.keywords),
+            text,
+            questions: entry.questions.iter().map(significant).collect(),
+        }
     }
 
     fn all(&self) -> impl Iterator<Item = &String> {
         self.title.iter().chain(&self.keywords).chain(&self.text)
+    }
+
+    /// Scores the entry's closest question that has all the typed words: 1,000 less its number of other words.
+    fn question_score(&self, typed: &[String]) -> Option<usize> {
+        let n_others = |question: &Vec<String>| {
+            let has_all = typed.iter().all(|word| question.contains(word));
+            has_all.then(|| question.iter().filter(|word| !typed.contains(word)).count())
+        };
+        self.questions.iter().filter_map(n_others).min().filter(|_| !typed.is_empty()).map(|n_others| 1_000 - n_others)
     }
 
     fn best_match(&self, word: &str) -> Option<Match> {
@@ -98,9 +105,13 @@ impl Index {
         let max_matches = matched.iter().map(Vec::len).max().unwrap_or_default();
         let is_found =
             |matched: &Vec<Match>| matched.len() == max_matches && (max_matches > 0 || query_stems.is_empty());
+        let (words, is_asking) = (tokenise(typed), is_question(typed));
+        let words: Vec<String> =
+            words.iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect();
         let mut ranked: Vec<(usize, &Entry)> = Vec::new();
         for ((entry, stems), matched) in self.entries.iter().zip(&matched).filter(|(_, matched)| is_found(matched)) {
-            let rank = rank(entry, stems, matched);
+            let asks = stems.question_score(&words).filter(|score| is_asking || *score == 1_000 && words.len() > 2);
+            let rank = asks.map_or_else(|| rank(entry, stems, matched), |score| 2_000 + score);
             let position = ranked.partition_point(|(before, _)| *before >= rank);
             ranked.insert(position, (rank, entry));
         }
@@ -155,17 +166,20 @@ impl Index {
     }
 
     /// Corrects a typo to the first indexed word with the smallest edit distance. Short words are too similar to
-    /// correct.
+    /// correct, and a word with another first letter or with many differences is more likely a word of its own.
     fn correct_spelling(&self, word: &str) -> Option<String> {
         let mut min_distance = match word.len() {
             0..4 => return None,
-            4..7 => 2,
+            4..9 => 2,
             _ => 3,
         };
         let mut nearest = None;
         for (entry, _) in &self.entries {
             for known in tokenise(&format!("{} {} {}", entry.title, entry.keywords, entry.text)) {
-                if known.len() > 3 && known.len().abs_diff(word.len()) < min_distance {
+                if known.len() > 3
+                    && known.chars().next() == word.chars().next()
+                    && known.len().abs_diff(word.len()) < min_distance
+                {
                     let n = edit_distance(word, &known);
                     if n < min_distance {
                         (min_distance, nearest) = (n, Some(known));
@@ -185,56 +199,11 @@ fn rank(entry: &Entry, stems: &Stems, matched: &[Match]) -> usize {
     let is_lab = entry.kind == LAB && matched.iter().all(|quality| *quality > Match::Prefix);
     let is_whole_title = stems.title.len() == matched.len() && matched.iter().all(|quality| *quality == Match::Title);
     let points: usize = matched.iter().map(|quality| *quality as usize).sum();
-    usize::from(is_lab) * 1_000 + points * 2 + usize::from(is_whole_title)
-}
-
-const LAB: &str = "Lab";
-
-/// Lists all searchable entries in teaching order.
-fn entries() -> Vec<Entry> {
-    let (terms, prompts, keywords) = loaded_content();
-    let keywords_of = |id: &str| keywords.iter().find(|line| line.id == id).map_or("", |line| line.text.as_str());
-    let entry = |kind, title: &str, text: &str, route| Entry {
-        kind,
-        title: title.to_owned(),
-        text: text.to_owned(),
-        keywords: String::new(),
-        route,
-        query: String::new(),
-    };
-    let topics = content::TOPICS.iter().filter(|topic| topic.is_published);
-    let topics = topics.map(|topic| entry("Topic", topic.title, content::outline(topic).summary, Route::Topic(topic)));
-    let labs = content::LABS.iter().map(|lab| Entry {
-        keywords: keywords_of(lab.id).to_owned(),
-        ..entry(LAB, lab.title, lab.question, Route::Lab(lab))
-    });
-    let terms = terms.iter().map(|term| Entry {
-        keywords: format!("{} {}", term.synonyms.join(" "), term.keywords.join(" ")),
-        query: term_query(&term.id),
-        ..entry(
-            "Term",
-            &term.title,
-            &[&[plain(&term.definition)], term.synonyms.as_slice()].concat().join(" · "),
-            Route::Glossary,
-        )
-    });
-    let cards = prompts.iter().filter_map(|prompt| Some((content::topic_of_card(&prompt.id)?, prompt)));
-    let cards = cards.map(|(topic, prompt)| Entry {
-        // A card's id names its subject even if the question must not give it away.
-        keywords: format!("{} {}", prompt.id.replace('-', " "), keywords_of(&prompt.id)),
-        query: cards::card_query(&prompt.id),
-        ..entry("Card", &prompt.text, topic.title, Route::TopicCards(topic))
-    });
-    topics.chain(labs).chain(terms).chain(cards).collect()
-}
-
-/// Returns the terms, card questions and keywords that have loaded. All are empty during prerendering.
-fn loaded_content() -> (&'static [Term], &'static [ListEntry], &'static [ListEntry]) {
-    if content::is_prerendering() {
-        (&[], &[], &[])
-    } else {
-        (content::terms(), content::prompts(), content::search_keywords())
-    }
+    let is_page = entry.kind == PAGE && matched.contains(&Match::Title) && !matched.contains(&Match::Prefix);
+    usize::from(is_lab) * 1_000
+        + points * 2
+        + usize::from(is_whole_title)
+        + usize::from(is_page && matched.len() > 1) * 4
 }
 
 #[cfg(test)]
@@ -264,6 +233,26 @@ mod tests {
             }
         });
         expect_test::expect_file!["../../../tests/native/searches.txt"].assert_eq(&found.collect::<String>());
+    }
+
+    #[test]
+    fn every_question_of_the_notes_finds_its_card_among_the_first_three() {
+        let index = Index::new();
+        let lists = crate::content::TextBundle::Lists.texts().expect("always loaded in native builds");
+        assert_eq!(lists.questions.len(), 77);
+        for question in &lists.questions {
+            let (results, query) = (index.find(&question.text), crate::pages::cards::card_query(&question.id));
+            assert!(results.entries.iter().take(3).any(|entry| entry.query == query), "{}", question.text);
+            assert_eq!(results.corrections, [], "{}", question.text);
+        }
+    }
+
+    #[test]
+    fn ordinary_words_are_not_corrected() {
+        let index = Index::new();
+        for word in ["Explain", "achieve", "ensures", "zone", "Gifford"] {
+            assert_eq!(index.find(&format!("{word} quorum")).corrections, [], "{word}");
+        }
     }
 
     #[test]

@@ -1,8 +1,9 @@
 //! The search page: lists all content and filters it as the user types.
 //!
-//! The prerendered page lists only topics and labs. Terms and cards would make up most of its size, and are already
+//! The prerendered page lists only topics, labs and pages. Terms and cards would make up most of its size, and are already
 //! prerendered in the glossary and the topic pages. They are fetched after the page has rendered.
 
+mod entries;
 mod index;
 mod stemming;
 
@@ -60,7 +61,7 @@ pub fn Search() -> Html {
             <h1 tabindex="-1">{ "Search" }</h1>
             <p>
                 <label class="field">
-                    <span>{ "Labs, topics, terms and cards that mention" }</span>
+                    <span>{ "Labs, lessons, terms, cards and pages that mention" }</span>
                     <input type="search" value={search_text.clone()} {oninput} maxlength="100" />
                 </label>
             </p>

@@ -6,6 +6,17 @@ const STOP_WORDS: &str = " a about after an and are as at be between but can dif
                      their them then there they this to versus vs was we were what when where which who why will with \
                      work works you your ";
 
+/// Verbs that introduce a question. They are ignored too.
+const QUESTION_VERBS: [&str; 7] = ["compare", "define", "describe", "discuss", "explain", "outline", "summarise"];
+const QUESTION_WORDS: [&str; 7] = ["does", "how", "if", "what", "when", "which", "why"];
+
+/// Returns whether a query is phrased as a question.
+pub fn is_question(text: &str) -> bool {
+    let starts_one =
+        |first: &String| QUESTION_VERBS.contains(&first.as_str()) || QUESTION_WORDS.contains(&first.as_str());
+    text.trim_end().ends_with('?') || tokenise(text).first().is_some_and(starts_one)
+}
+
 /// Splits text into lower-case words and operators, so `R+W>N` equals `R + W > N` and `read-repair` equals `read
 /// repair`.
 pub fn tokenise(text: &str) -> Vec<String> {
@@ -27,7 +38,7 @@ pub fn stems_of(text: &str) -> Vec<String> {
 
 /// Returns whether a word is not a stop word.
 pub fn is_significant(word: &str) -> bool {
-    !STOP_WORDS.contains(&format!(" {word} "))
+    !STOP_WORDS.contains(&format!(" {word} ")) && !QUESTION_VERBS.contains(&word)
 }
 
 /// Strips inflectional suffixes, so `quorums` matches `quorum` and `caching` matches `cache`. The stem need not be a

@@ -8,7 +8,7 @@ use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
 use crate::pages::query_state::use_query_state;
-use crate::pages::topic_checkboxes::{checkbox, topic_checkboxes};
+use crate::pages::topic_picker::{TopicChange, TopicPicker, card_count, checkbox};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, use_site};
@@ -44,8 +44,8 @@ const OUTPUTS: [Output; 5] = [
         name: "Moodle",
         format: Some(Format::Moodle),
         action: "Download for Moodle",
-        help: "XML for the question bank, with one category per topic and feedback for each wrong choice. Recall cards \
-               become essay questions. Delete the old “Faultline” category before you import again.",
+        help: "XML for the question bank, with a category for each topic. A calculation has its own, with up to five \
+               variants to draw from. Recall cards become essay questions. Delete the old “Faultline” category before you import again.",
     },
     Output {
         name: "GIFT",
@@ -139,16 +139,17 @@ fn selection_form(
 ) -> Html {
     let topics = {
         let (change, all) = (change.clone(), all_topics.to_vec());
-        topic_checkboxes(all_topics, &selection.topics, move |topic, is_on| {
-            change(&|selection| selection.set_topic(topic, is_on, &all));
-        })
-    };
-    let has_all = selection.topics.len() == all_topics.len();
-    let on_toggle_all = {
-        let (change, all) = (change.clone(), all_topics.to_vec());
-        Callback::from(move |_: MouseEvent| {
-            change(&|selection| all.iter().for_each(|topic| selection.set_topic(topic, !has_all, &all)));
-        })
+        let on_change = Callback::from(move |(topics, is_on): TopicChange| {
+            change(&|selection| topics.iter().for_each(|topic| selection.set_topic(topic, is_on, &all)));
+        });
+        TopicPicker {
+            topics: all_topics,
+            selected: &selection.topics,
+            note: String::new(),
+            detail: &card_count,
+            on_change,
+        }
+        .view()
     };
     let kinds = {
         let change = change.clone();
@@ -171,9 +172,6 @@ fn selection_form(
     });
     html! {
         <div class="choosing">
-            <button type="button" class="plain" onclick={on_toggle_all}>
-                { dynamic_text(if has_all { "Clear all topics" } else { "Select all topics" }) }
-            </button>
             { topics }
             <div class="fields">{ kinds }{ answers }</div>
             <CardPicker selection={selection.clone()} all_topics={all_topics.to_vec()} {on_toggle_cards} />

@@ -9,7 +9,7 @@
 //! the topic.
 
 use crate::content::{self, Card, TextBundle, Topic};
-use crate::pages::topic_checkboxes::toggled;
+use crate::pages::topic_picker::toggled;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
 use crate::study::exam::{take_topics, topics_param};
@@ -106,7 +106,7 @@ impl Selection {
         for ids in [&mut self.cards, &mut self.excluded] {
             ids.retain(|id| !content::topic_has_card(topic, id));
         }
-        self.topics = toggled(all_topics, &self.topics, topic, is_on);
+        self.topics = toggled(all_topics, &self.topics, &(vec![topic], is_on));
     }
 
     /// Selects or deselects individual cards.

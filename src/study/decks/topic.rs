@@ -51,7 +51,7 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
     };
     let evidence = draft.lab.as_ref().map(to_evidence);
     let (term, picture) = (String::new(), content::Picture::default());
-    Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence, term, picture }
+    Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence, term, picture, edition: 1 }
 }
 
 /// Converts a built-in topic to a deck, as a starting point for the user's own.

@@ -14,8 +14,8 @@
 //! card id rather than position, so they survive changes to the question set.
 
 use super::clock::ExamClock;
-use super::question::{ExamQuestion, Response};
 use super::question_set::QuestionSet;
+use crate::study::question::{Question, Response};
 
 const FORMAT: &str = "faultline-exam";
 const VERSION: u32 = 1;
@@ -51,7 +51,7 @@ pub struct Answer {
 impl Attempt {
     /// Starts an attempt at time `now`.
     pub fn begin(questions: &QuestionSet, query: String, now: u64) -> Attempt {
-        let answer = |item: &ExamQuestion| Answer { card: item.card.id.clone(), response: None, is_flagged: false };
+        let answer = |item: &Question| Answer { card: item.card.id.clone(), response: None, is_flagged: false };
         Attempt {
             fingerprint: questions.fingerprint.clone(),
             query,
@@ -122,7 +122,7 @@ impl Attempt {
     /// Aligns the answers with `questions`, dropping any that no longer apply.
     #[must_use]
     pub fn aligned_to(self, questions: &QuestionSet) -> Attempt {
-        let align = |item: &ExamQuestion| {
+        let align = |item: &Question| {
             let saved = self.answers.iter().find(|answer| answer.card == item.card.id);
             let response = saved.and_then(|answer| answer.response.clone()).filter(|response| item.accepts(response));
             Answer { card: item.card.id.clone(), response, is_flagged: saved.is_some_and(|answer| answer.is_flagged) }
@@ -166,7 +166,8 @@ fn answer(rest: &str) -> Option<Answer> {
 mod tests {
     use super::*;
     use crate::content::{self, Topic};
-    use crate::study::exam::{ExamConfig, QuestionKind};
+    use crate::study::exam::ExamConfig;
+    use crate::study::question::QuestionKind;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -4,11 +4,11 @@
 //! exam/?seed=7&n=20&minutes=15&topics=cap,quorums
 //! ```
 
-use super::question::QuestionKind;
-use crate::content::{self, Card, CardKind, Topic};
+use crate::content::{self, CARD_EDITION, Card, CardKind, Topic};
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_count, parse_seed, take_choice};
 use crate::study::decks::PREFIX as OWN_PREFIX;
+use crate::study::question::QuestionKind;
 
 /// Filter on the kind of card that an exam asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,6 +36,8 @@ pub struct ExamConfig {
     /// gets the same exam.
     pub topics: Vec<&'static Topic>,
     pub kinds: QuestionFilter,
+    /// The latest edition of the cards that it draws from.
+    pub edition: u8,
 }
 
 impl ExamConfig {
@@ -46,7 +48,7 @@ impl ExamConfig {
 
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
-    const KEYS: [&str; 5] = ["seed", "n", "minutes", "topics", "kinds"];
+    const KEYS: [&str; 6] = ["seed", "n", "minutes", "topics", "kinds", "edition"];
 
     /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, all_topics: &[&'static Topic]) -> (ExamConfig, Vec<QueryWarning>) {
@@ -61,6 +63,7 @@ impl ExamConfig {
             minutes: params.take("minutes", default.minutes, |text| parse_count(text, 1, ExamConfig::MINUTES_MAX)),
             topics: take_topics(&mut params, all_topics, &default.topics),
             kinds: take_choice(&mut params, "kinds", default.kinds, KINDS),
+            edition: take_edition(&mut params, ExamConfig::has_seed(query)),
         };
         (config, params.finish(&ExamConfig::KEYS))
     }
@@ -70,7 +73,9 @@ impl ExamConfig {
     pub fn to_query(&self) -> String {
         let implied = content::published_topics().take(N_IMPLIED_TOPICS).map(|topic| topic.id);
         let ids: Vec<&str> = self.topics.iter().map(|topic| topic.id).collect();
-        query::write(&self.pairs((!implied.eq(ids.iter().copied())).then(|| ("topics", ids.join(",")))))
+        let mut pairs = self.pairs((!implied.eq(ids.iter().copied())).then(|| ("topics", ids.join(","))));
+        pairs.extend(edition_param(self.edition));
+        query::write(&pairs)
     }
 
     fn pairs(&self, topics: Option<(&'static str, String)>) -> Vec<(&'static str, String)> {
@@ -96,7 +101,7 @@ impl ExamConfig {
     /// Returns whether a card passes the filter and can be graded automatically.
     pub fn is_eligible(&self, card: &'static Card) -> bool {
         let is_wanted = self.kinds == QuestionFilter::All || matches!(card.kind, CardKind::Predict(_));
-        is_wanted && QuestionKind::from_card(card, self.seed).is_some()
+        is_wanted && card.edition <= self.edition && QuestionKind::from_card(card, self.seed).is_some()
     }
 
     /// Returns the time limit in milliseconds.
@@ -113,8 +118,19 @@ impl Default for ExamConfig {
             minutes: 20,
             topics: content::published_topics().collect(),
             kinds: QuestionFilter::All,
+            edition: CARD_EDITION,
         }
     }
+}
+
+/// Consumes the `edition` parameter. Without it, a link with a seed is from the first edition, and keeps its questions.
+pub fn take_edition(params: &mut QueryParams, has_seed: bool) -> u8 {
+    params.take("edition", if has_seed { 1 } else { CARD_EDITION }, |text| parse_count(text, 1, CARD_EDITION))
+}
+
+/// Returns the `edition` parameter of a link with a seed, if it needs one.
+pub fn edition_param(edition: u8) -> Option<(&'static str, String)> {
+    (edition > 1).then(|| ("edition", edition.to_string()))
 }
 
 /// Consumes the `topics` parameter and returns the topics in the order of `all_topics`, or `default` if it is absent.
@@ -163,7 +179,7 @@ mod tests {
             assert_eq!(ExamConfig::from_query(&config.to_query(), &known()).0, config, "{query}");
         }
         let (config, _) = ExamConfig::from_query("topics=quorums,cap", &known());
-        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap");
+        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=2");
         assert_eq!(config.to_unseeded_query(), "n=20&minutes=20&topics=quorums,cap");
         assert_eq!([config.to_query(), config.to_unseeded_query()].map(|it| ExamConfig::has_seed(&it)), [true, false]);
     }

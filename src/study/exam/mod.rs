@@ -15,15 +15,13 @@ mod attempt;
 pub mod class_results;
 mod clock;
 mod config;
-mod question;
 mod question_set;
 mod report;
 mod sampling;
 mod tab;
 
 pub use attempt::{Answer, Attempt};
-pub use config::{ExamConfig, QuestionFilter, take_topics, topics_param};
-pub use question::{AnswerText, ExamQuestion, Grade, QuestionKind, Response};
+pub use config::{ExamConfig, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
 pub use question_set::QuestionSet;
 pub use report::{Report, format_duration};
 pub use tab::AttemptTab;

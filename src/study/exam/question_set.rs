@@ -2,16 +2,17 @@
 
 use faultline_model::prng::{self, Fnv1a};
 
+use super::attempt::Attempt;
 use super::config::ExamConfig;
-use super::question::{ExamQuestion, QuestionKind};
 use super::sampling::{Pool, sample};
-use crate::content::{TextBundle, Topic, plain};
+use crate::content::{Card, TextBundle, Topic, plain};
+use crate::study::question::{Question, QuestionKind};
 
 /// The questions of one exam.
 #[derive(Debug, Clone, PartialEq)]
 pub struct QuestionSet {
     /// The questions in the order they are asked.
-    pub items: Vec<ExamQuestion>,
+    pub items: Vec<Question>,
     /// Short hash of the questions, their choices, their order and the time limit.
     pub fingerprint: String,
 }
@@ -19,23 +20,26 @@ pub struct QuestionSet {
 impl QuestionSet {
     /// Samples the questions for `config` from the cards that have loaded.
     pub fn new(config: &ExamConfig) -> QuestionSet {
-        let cards = |topic: &'static Topic| TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
-        let eligible = |topic: &'static Topic| cards(topic).iter().filter(|card| config.is_eligible(card));
+        let eligible = |topic: &'static Topic| cards_of(topic).iter().filter(|card| config.is_eligible(card));
         let pool = |topic: &&'static Topic| Pool {
             topic: topic.id,
             cards: eligible(topic).map(|card| card.id.as_str()).collect(),
         };
         let pools: Vec<Pool> = config.topics.iter().map(pool).collect();
-        let find = |id: &str| {
-            config.topics.iter().find_map(|topic| {
-                let card = cards(topic).iter().find(|card| card.id == id)?;
-                Some(ExamQuestion { topic, card, kind: QuestionKind::from_card(card, config.seed)? })
-            })
-        };
-        let items: Vec<ExamQuestion> =
-            sample(config.seed, config.n.into(), &pools).into_iter().filter_map(find).collect();
+        let items: Vec<Question> =
+            sample(config.seed, config.n.into(), &pools).into_iter().filter_map(|id| find(config, id)).collect();
         let hash = fingerprint(&items, config.minutes);
         QuestionSet { items, fingerprint: hash }
+    }
+
+    /// Returns the questions that an attempt at this exam was begun with, even if cards have been added or reworded
+    /// since. A damaged attempt, or one whose cards are gone, gets the exam's current questions.
+    pub fn of_attempt(&self, config: &ExamConfig, attempt: &Attempt) -> QuestionSet {
+        let saved: Option<Vec<Question>> = attempt.answers.iter().map(|answer| find(config, &answer.card)).collect();
+        match saved.filter(|items| items.len() == self.items.len() || attempt.fingerprint != self.fingerprint) {
+            Some(items) if !items.is_empty() => QuestionSet { items, fingerprint: attempt.fingerprint.clone() },
+            _ => self.clone(),
+        }
     }
 
     /// Counts the loaded cards that the exam could ask.
@@ -45,8 +49,20 @@ impl QuestionSet {
     }
 }
 
+fn cards_of(topic: &'static Topic) -> &'static [Card] {
+    TextBundle::Cards(topic).texts().map_or(&[], |texts| &texts.cards)
+}
+
+/// Instantiates the card with this id, if it is in one of the exam's topics.
+fn find(config: &ExamConfig, id: &str) -> Option<Question> {
+    config.topics.iter().find_map(|topic| {
+        let card = cards_of(topic).iter().find(|card| card.id == id)?;
+        Some(Question { topic, card, kind: QuestionKind::from_card(card, config.seed)? })
+    })
+}
+
 /// Computes [`QuestionSet::fingerprint`].
-fn fingerprint(items: &[ExamQuestion], minutes: u8) -> String {
+fn fingerprint(items: &[Question], minutes: u8) -> String {
     let mut hash = Fnv1a::default();
     let mut feed = |text: &str| {
         hash.bytes(text.as_bytes());
@@ -81,6 +97,31 @@ mod tests {
         assert_ne!(one.fingerprint, question_set("seed=7&n=12&minutes=5").fingerprint);
         let orders = |questions: &QuestionSet| questions.items.iter().map(|item| item.kind.clone()).collect::<Vec<_>>();
         assert_ne!(orders(&one), orders(&question_set("seed=8&n=12")));
+    }
+
+    #[test]
+    fn a_released_attempt_opens_with_its_cards_answers_and_marks() {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        for (text, score) in [
+            (include_str!("../../../tests/saved/exam-1.txt"), (5, 20)),
+            (include_str!("../../../tests/saved/exam-1-handed-in.txt"), (3, 10)),
+        ] {
+            let saved = Attempt::parse(text).expect("a released format parses");
+            let (config, _) = ExamConfig::from_query(&saved.query, &all_topics);
+            let questions = QuestionSet::new(&config).of_attempt(&config, &saved);
+            assert_eq!(saved.clone().aligned_to(&questions), saved);
+            assert_eq!(super::super::Report::new(&config, &questions, &saved).score(), score);
+        }
+    }
+
+    /// If this fails after adding a card, give that card the latest `edition`.
+    #[test]
+    fn a_released_link_keeps_its_cards() {
+        let all: Vec<&str> = content::published_topics().map(|topic| topic.id).collect();
+        let questions = question_set(&format!("seed=7&n=100&topics={}", all.join(",")));
+        let mut hash = Fnv1a::default();
+        questions.items.iter().for_each(|item| hash.bytes(item.card.id.as_bytes()));
+        expect_test::expect![""].assert_eq(&prng::base32_id(hash.finalize()));
     }
 
     #[test]

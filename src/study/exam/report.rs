@@ -2,17 +2,18 @@
 
 use super::attempt::Attempt;
 use super::config::ExamConfig;
-use super::question::{ExamQuestion, Grade};
 use super::question_set::QuestionSet;
 use crate::content::{Distractor, Topic, feedback_for, plain};
+use crate::platform::course_path::in_course_order;
 use crate::study::progress::{Rating, Review};
+use crate::study::question::{Grade, Question};
 
 /// A graded attempt.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Report<'a> {
-    config: &'a ExamConfig,
-    questions: &'a QuestionSet,
-    attempt: &'a Attempt,
+    pub config: &'a ExamConfig,
+    pub questions: &'a QuestionSet,
+    pub attempt: &'a Attempt,
     /// One grade per question, in order.
     pub grades: Vec<Grade>,
 }
@@ -31,18 +32,23 @@ impl<'a> Report<'a> {
     }
 
     /// Iterates over the questions with their grades.
-    pub fn items(&self) -> impl Iterator<Item = (&'a ExamQuestion, &Grade)> {
+    pub fn items(&self) -> impl Iterator<Item = (&'a Question, &Grade)> {
         self.questions.items.iter().zip(&self.grades)
     }
 
-    /// Returns (topic, correct answers, questions) for each topic that was asked, in teaching order.
+    /// Returns (topic, correct answers, questions) for each topic that was asked, in course order.
     pub fn by_topic(&self) -> Vec<(&'static Topic, usize, usize)> {
         let score_of = |topic: &'static Topic| {
             let grades = self.items().filter(|(item, _)| item.topic == topic).map(|(_, grade)| grade.is_right);
             let (n_right, n) = grades.fold((0, 0), |(n_right, n), is_right| (n_right + usize::from(is_right), n + 1));
             (topic, n_right, n)
         };
-        self.config.topics.iter().map(|topic| score_of(topic)).filter(|(_, _, n)| *n > 0).collect()
+        in_course_order(&self.config.topics).into_iter().map(score_of).filter(|(_, _, n)| *n > 0).collect()
+    }
+
+    /// Returns whether the time ran out before the exam was handed in.
+    pub fn is_timed_out(&self) -> bool {
+        self.attempt.clock.left_ms(self.config.limit_ms()) == 0
     }
 
     /// Formats the time taken.
@@ -60,7 +66,7 @@ impl<'a> Report<'a> {
     /// is deterministic, so recording it twice has no effect.
     pub fn reviews(&self, utc_offset_min: i16) -> Vec<Review> {
         let Some(submitted_at) = self.attempt.submitted_at else { return Vec::new() };
-        let review = |(item, grade): (&ExamQuestion, &Grade)| {
+        let review = |(item, grade): (&Question, &Grade)| {
             grade.given.as_ref()?;
             let rating = if grade.is_right { Rating::Good } else { Rating::Again };
             Some(Review {
@@ -116,8 +122,8 @@ pub fn format_duration(ms: u64) -> String {
 mod tests {
     use super::*;
     use crate::content;
-    use crate::study::exam::{QuestionKind, Response};
     use crate::study::progress::Progress;
+    use crate::study::question::{QuestionKind, Response};
 
     /// Runs `check` on a six-question exam with two correct answers, one wrong and three unanswered.
     fn with_report(check: impl Fn(&Report)) {

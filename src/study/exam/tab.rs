@@ -105,8 +105,8 @@ fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::study::exam::Response;
     use crate::study::progress::fault_tests::FakeStorage;
+    use crate::study::question::Response;
 
     fn attempt(started_at: u64) -> Attempt {
         let text = format!("faultline-exam,1\nexam,f,seed=7\nclock,{started_at},0,0\nat,0\ncard,a,,\ncard,b,,\n");

@@ -1,7 +1,8 @@
 //! Exports GIFT (Moodle documentation, *GIFT format*), a text format with feedback for each choice.
 //!
 //! ```text
-//! ::nines-week::[html]<p>How much …</p> {
+//! // [id:nines-week]
+//! ::How much …::[html]<p>How much …</p> {
 //!   =<p>10 min 4.8 s</p>
 //!   ~<p>1 min 5 s</p>#<p>Common mistake\: “…” In fact\: …</p>
 //!   ####<p>…</p>
@@ -12,25 +13,25 @@
 //! arrow inside a step is safe, because it is HTML-escaped as `-&gt;`. A recall card becomes an essay question, with
 //! the answer as its general feedback.
 
-use super::{COLLECTION, Choice, Export, choices, html, number, steps};
-use crate::content::{Card, Inline};
+use super::bank::{self, BankQuestion};
+use super::{Choice, Export, choices, html, steps};
+use crate::content::Inline;
 
 pub fn write(export: &Export) -> String {
-    let mut text = String::new();
-    let mut category = "";
-    for (topic, card) in &export.cards {
-        if category != topic.id {
-            category = topic.id;
-            text += &format!("$CATEGORY: top/{COLLECTION}/{}\n\n", topic.title.replace('/', "//"));
+    let (mut text, mut category) = (String::new(), String::new());
+    for entry in bank::questions(export) {
+        if category != entry.category {
+            category.clone_from(&entry.category);
+            text += &format!("$CATEGORY: {category}\n\n");
         }
-        text += &question(export, card);
+        text += &question(export, &entry);
     }
     text
 }
 
-fn question(export: &Export, card: &'static Card) -> String {
-    let number = number(card);
-    let answers: String = match &number {
+fn question(export: &Export, entry: &BankQuestion) -> String {
+    let BankQuestion { card, ref number, ref id, .. } = *entry;
+    let answers: String = match number {
         Some((number, tolerance, _)) => format!("  #{number}:{tolerance}\n"),
         None => {
             let pair = |(at, text): &(usize, &'static [Inline])| {
@@ -46,9 +47,8 @@ fn question(export: &Export, card: &'static Card) -> String {
         false => explanation,
     };
     let feedback = if explanation.is_empty() { String::new() } else { format!("  ####{}\n", escape(&explanation)) };
-    let unit = number.map_or_else(String::new, |(_, _, unit)| format!(" ({unit})"));
-    let prompt = escape(&(html::html(&card.prompt, &export.root) + &unit));
-    format!("// question: {id}  name: {id}\n::{id}::[html]<p>{prompt}</p> {{\n{answers}{feedback}}}\n\n", id = card.id)
+    let (name, prompt) = (escape(&entry.name), escape(&(html::html(&card.prompt, &export.root) + &entry.unit_note())));
+    format!("// [id:{id}]\n::{name}::[html]<p>{prompt}</p> {{\n{answers}{feedback}}}\n\n")
 }
 
 fn answer(export: &Export, choice: &Choice) -> String {

@@ -1,18 +1,19 @@
 //! Exports a selection of cards for Anki, Moodle (XML or GIFT) or a spreadsheet.
 //!
 //! An export has the same texts as the site: question, answer and explanation, and for each distractor its
-//! misconception and why it is wrong. Choices are in the site's order. Every card keeps its id, so a second import can
+//! misconception and why it is wrong. Choices are in a fixed order. Every card keeps its id, so a second import can
 //! update the first.
 //!
 //! Links point to the site that made the export, so a card in Anki still opens its run.
 //!
-//! Numeric templates are instantiated with one fixed seed, because the other tools cannot generate values. An ordering
+//! Numeric templates are instantiated with fixed seeds, because the other tools cannot generate values. An ordering
 //! card becomes a matching question from step to position. A prediction becomes a multiple-choice question with a link
 //! to the run.
 //!
 //! Images and the student's review history are not exported.
 
 mod anki;
+mod bank;
 mod csv;
 mod gift;
 mod html;
@@ -21,8 +22,7 @@ mod moodle;
 use crate::content::{Card, CardKind, Feedback, Inline, Topic, feedback_for};
 use crate::platform::query;
 use crate::study::practice::NumericQuestion;
-use crate::study::shuffle::Arrangement;
-use crate::study::shuffle::shuffled;
+use crate::study::shuffle::{shuffled, shuffled_steps};
 
 /// Cards to be exported.
 #[derive(Debug, Clone)]
@@ -77,12 +77,11 @@ impl Format {
 
     /// Serialises the cards in this format.
     pub fn write(self, export: &Export) -> String {
-        let export = &export.instantiated();
         match self {
-            Format::Anki => anki::write(export),
+            Format::Anki => anki::write(&export.instantiated()),
             Format::Moodle => moodle::write(export),
             Format::Gift => gift::write(export),
-            Format::Csv => csv::write(export),
+            Format::Csv => csv::write(&export.instantiated()),
         }
     }
 }
@@ -123,19 +122,14 @@ const RUN_LINK_TEXT: &str = "See it in the lab";
 /// Name of the parent deck or category in the target tool.
 const COLLECTION: &str = "Faultline";
 
-/// Returns a numeric card's answer, tolerance and unit phrase.
-fn number(card: &'static Card) -> Option<(String, String, &'static str)> {
-    NumericQuestion::from_card(card, SEED).map(|question| question.number())
-}
-
-/// Returns an ordering card's steps, shuffled as on the site, each with its 1-based correct position. Empty for other
+/// Returns an ordering card's steps, shuffled, each with its 1-based correct position. Empty for other
 /// cards.
 pub fn steps(card: &'static Card) -> Vec<(usize, &'static [Inline])> {
     let CardKind::Order(steps) = &card.kind else { return Vec::new() };
-    Arrangement::initial(steps.len(), &card.id).order.into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
+    shuffled_steps(steps.len(), &card.id).into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
 }
 
-/// Returns a card's choices in the site's order. Empty for other cards.
+/// Returns a card's choices, shuffled. Empty for other cards.
 fn choices(card: &'static Card) -> Vec<Choice> {
     if card.distractors.is_empty() {
         return Vec::new();
@@ -154,7 +148,7 @@ mod tests {
     use crate::study::decks;
     use expect_test::{Expect, expect};
 
-    fn export(ids: &[&str]) -> Export {
+    pub fn export(ids: &[&str]) -> Export {
         let lookup = |topic: &'static Topic| {
             let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
             cards.iter().map(move |card| (topic, card))
@@ -303,7 +297,7 @@ mod tests {
     #[test]
     fn units_are_named_only_in_auto_graded_formats() {
         let export = deck_export("id,question,answer,unit\na,How long?,90 s,duration\n");
-        let asks = Format::ALL.map(|format| format.write(&export).contains("(in seconds)"));
+        let asks = Format::ALL.map(|format| format.write(&export).contains("(Answer in seconds.)"));
         assert_eq!(asks, [false, true, true, false], "{:?}", Format::ALL);
         assert!(Format::Moodle.write(&export).contains("type=\"numerical\""));
     }

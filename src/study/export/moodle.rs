@@ -1,48 +1,44 @@
-//! Exports Moodle XML (Moodle documentation, *Moodle XML format*): one category per topic and one question per card.
+//! Exports Moodle XML (Moodle documentation, *Moodle XML format*).
 //!
 //! A numeric card becomes a numerical question with its tolerance, and an ordering card a matching question from step
 //! to position. A card with choices becomes a single-answer multiple-choice question with feedback for each distractor.
 //! A recall card becomes an essay question, with the answer in the information for graders. The card id is the
 //! question's ID number in the question bank.
 
-use super::{COLLECTION, Choice, Export, choices, html, number, steps};
-use crate::content::{Card, Inline, Topic};
+use super::bank::{self, BankQuestion};
+use super::{Choice, Export, choices, html, steps};
+use crate::content::{Card, Inline};
 
 pub fn write(export: &Export) -> String {
     let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n");
-    let mut category = "";
-    for (topic, card) in &export.cards {
-        if category != topic.id {
-            category = topic.id;
-            xml += &category_question(topic);
+    let mut category = String::new();
+    for entry in bank::questions(export) {
+        if category != entry.category {
+            category.clone_from(&entry.category);
+            xml +=
+                &format!("<question type=\"category\">{}</question>\n", element("category", &text_element(&category)));
         }
-        xml += &question(export, topic, card);
+        xml += &question(export, &entry);
     }
     xml + "</quiz>\n"
 }
 
-fn category_question(topic: &Topic) -> String {
-    let path = format!("top/{COLLECTION}/{}", topic.title.replace('/', "//"));
-    format!("<question type=\"category\">{}</question>\n", element("category", &text_element(&path)))
-}
-
-fn question(export: &Export, topic: &Topic, card: &'static Card) -> String {
-    let choices = choices(card);
-    let (number, steps) = (number(card), steps(card));
-    let unit = number.as_ref().map_or_else(String::new, |(_, _, unit)| format!(" ({unit})"));
-    let (kind, answers) = match number {
-        Some((number, tolerance, _)) => ("numerical", numerical(&number, &tolerance)),
+fn question(export: &Export, entry: &BankQuestion) -> String {
+    let BankQuestion { topic, card, .. } = *entry;
+    let (choices, steps, unit) = (choices(card), steps(card), entry.unit_note());
+    let (kind, answers) = match &entry.number {
+        Some((number, tolerance, _)) => ("numerical", numerical(number, tolerance)),
         None if !steps.is_empty() => ("matching", matching(export, &steps)),
         None if choices.is_empty() => ("essay", essay(export, card)),
         None => ("multichoice", multiple_choice(export, &choices)),
     };
     let prompt = format!("<p>{}{unit}</p>", html::html(&card.prompt, &export.root));
     let parts = [
-        element("name", &text_element(&card.id)),
+        element("name", &text_element(&entry.name)),
         html_element("questiontext", &prompt),
         html_element("generalfeedback", &export.explanation_html(card)),
         "<defaultgrade>1</defaultgrade>\n<hidden>0</hidden>\n".to_owned(),
-        element("idnumber", &html::escape(&card.id)),
+        element("idnumber", &html::escape(&entry.id)),
         answers,
         element("tags", &element("tag", &text_element(topic.id))),
     ];

@@ -65,12 +65,8 @@ pub const FORMULAS: &[Formula] = &[
     // e^(−t/MTBF); see `mtbf::reliability`.
     formula("reliability", reliability, "e^(−{time} / {mtbf})"),
     // Aⁿ and 1 − Uⁿ; see `maths::probability`.
-    formula("series", |args| share(Probability::series(args.members()?)), "{availability} % to the power of {n}"),
-    formula(
-        "parallel",
-        |args| share(Probability::parallel(args.members()?)),
-        "1 − (1 − {availability} %) to the power of {n}",
-    ),
+    formula("series", |args| share(Probability::series(args.members()?)), "({availability} %)^{n}"),
+    formula("parallel", |args| share(Probability::parallel(args.members()?)), "1 − (1 − {availability} %)^{n}"),
     // Σ C(n,i)·Aⁱ·Uⁿ⁻ⁱ from i = k; see `Probability::at_least`.
     formula(
         "k_of_n",
@@ -105,11 +101,11 @@ pub const FORMULAS: &[Formula] = &[
         "{rate} a second × {time}",
     ),
     formula("response_time", response_time, "{service} / (1 − {utilisation} %)"),
-    formula("slowest_of", slowest_of, "1 − (1 − {chance} %) to the power of {n}"),
+    formula("slowest_of", slowest_of, "1 − (1 − {chance} %)^{n}"),
     formula("cached_time", cached_time, "{hits} % × {hit} + (1 − {hits} %) × {miss}"),
     formula("drain_time", drain_time, "{backlog} / ({served} − {arriving}) seconds"),
-    formula("retries_in_layers", retries_in_layers, "{attempts} to the power of {layers}"),
-    formula("backoff", backoff, "{first} × (2 to the power of {retries} − 1)"),
+    formula("retries_in_layers", retries_in_layers, "{attempts}^{layers}"),
+    formula("backoff", backoff, "{first} × (2^{retries} − 1)"),
     formula("admitted", admitted, "{burst} + {rate} a second × {time}"),
     formula("storage_overhead", storage_overhead, "({data} + {parity}) / {data}"),
     formula("checkpoint_interval", checkpoint_interval, "√(2 × {cost} × {mtbf})"),

@@ -60,9 +60,14 @@ impl NumericQuestion {
         let mut values: Vec<(&str, String)> =
             args.values.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
         let answer_text = answer.format(numeric.unit);
-        let working = format!("{} = {answer_text}", substitute(formula.working, &values));
+        let working = format!("{} = {answer_text}", raise_exponents(&substitute(formula.working, &values)));
         values.extend([("answer", answer_text), ("working", working)]);
         Some(NumericQuestion { numeric, values, answer })
+    }
+
+    /// Returns the unit of the answer.
+    pub fn unit(&self) -> Unit {
+        self.numeric.unit
     }
 
     /// Formats the correct answer.
@@ -78,15 +83,7 @@ impl NumericQuestion {
     /// Returns the answer and tolerance as plain numbers, and a phrase naming their unit.
     pub fn number(&self) -> (String, String, &'static str) {
         let Numeric { unit, tolerance, .. } = self.numeric;
-        let (number, tolerance_text) = self.answer.number(*unit, *tolerance);
-        let unit_phrase = match unit {
-            Unit::Duration => "in seconds",
-            Unit::Percent => "in percent",
-            Unit::Count => "as a number",
-            Unit::Share => "as a part of 1",
-            Unit::Ms => "in milliseconds",
-        };
-        (number, tolerance_text, unit_phrase)
+        self.answer.number(*unit, *tolerance)
     }
 
     /// Returns a copy of the card with the values substituted, for exports. The copy is leaked.
@@ -184,6 +181,17 @@ fn substitute(text: &str, values: &[(&str, String)]) -> String {
         }
     }
     out
+}
+
+/// Writes the digits after each `^` as superscripts: `2^10` becomes `2¹⁰`.
+fn raise_exponents(text: &str) -> String {
+    const SUPERSCRIPTS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
+    let mut is_exponent = false;
+    let raise = |c: char| {
+        is_exponent = c == '^' || is_exponent && c.is_ascii_digit();
+        if is_exponent { c.to_digit(10).map(|digit| SUPERSCRIPTS[digit as usize]) } else { Some(c) }
+    };
+    text.chars().filter_map(raise).collect()
 }
 
 /// Puts a non-breaking space between each number and a following unit.

@@ -12,6 +12,10 @@ const NEAR_FACTOR: u64 = 10;
 /// Values are displayed with four significant digits, that is, with a mantissa below this.
 const MANTISSA_LIMIT: u64 = 10_000;
 
+/// The units of an exported duration, in microseconds.
+const TIME_UNITS: [(u64, &str); 3] =
+    [(3_600 * MILLION, "in hours"), (60 * MILLION, "in minutes"), (MILLION, "in seconds")];
+
 /// The answer to a numeric question.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Value {
@@ -47,25 +51,31 @@ impl Value {
 }
 
 impl Value {
-    /// Returns the value and its absolute tolerance as plain numbers, for tools that grade numbers themselves. The unit
-    /// is seconds, milliseconds, per cent, a fraction of one or a count.
-    pub fn number(self, unit: Unit, tolerance: Tolerance) -> (String, String) {
-        let places = if unit == Unit::Ms { 3 } else { 6 };
-        match (self, tolerance) {
-            (Value::Time(Tick(value)) | Value::Count(value), Tolerance::Relative(ppm)) => {
-                let deviation = u128::from(value) * u128::from(ppm) / u128::from(MILLION);
-                (decimal(value, places), decimal(deviation as u64, places))
+    /// Returns the value and its absolute tolerance as plain numbers, for tools that grade numbers themselves, and a
+    /// phrase that names their unit. A duration is in the unit that a person would choose.
+    pub fn number(self, unit: Unit, tolerance: Tolerance) -> (String, String, &'static str) {
+        let deviation = |value: u64| match tolerance {
+            Tolerance::Relative(ppm) => (u128::from(value) * u128::from(ppm) / u128::from(MILLION)) as u64,
+            Tolerance::Absolute(deviation) => deviation,
+        };
+        match self {
+            Value::Time(Tick(us)) => {
+                // Six decimal places must be enough to give the answer within its tolerance.
+                let suits = |size: u64| us >= 2 * size && (us % size == 0 || deviation(us) >= size / 1_000);
+                let natural = TIME_UNITS.iter().find(|(size, _)| unit != Unit::Ms && suits(*size));
+                let (size, phrase) = natural.copied().unwrap_or((1_000, "in milliseconds"));
+                let scaled = |us: u64| decimal((u128::from(us) * u128::from(MILLION) / u128::from(size)) as u64, 6);
+                (scaled(us), scaled(deviation(us)), phrase)
             }
-            (Value::Time(Tick(value)) | Value::Count(value), Tolerance::Absolute(deviation)) => {
-                (decimal(value, places), decimal(deviation, places))
-            }
-            (Value::Share(share), tolerance) => {
-                let Tolerance::Relative(ppm) = tolerance else { return (share.percent(), "0".to_owned()) };
-                // In billionths of the unit.
-                let whole = if unit == Unit::Percent { 100.0 } else { 1.0 };
-                let deviation = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
-                let text = if unit == Unit::Percent { share.percent() } else { percent_to_fraction(&share.percent()) };
-                (text, decimal((deviation + 0.5) as u64, 9))
+            Value::Count(value) => (decimal(value, 6), decimal(deviation(value), 6), "as a number"),
+            Value::Share(share) => {
+                let (text, whole, phrase) = match unit {
+                    Unit::Percent => (share.percent(), 100.0, "in per cent"),
+                    _ => (percent_to_fraction(&share.percent()), 1.0, "as a decimal between 0 and 1"),
+                };
+                let ppm = if let Tolerance::Relative(ppm) = tolerance { ppm } else { 0 };
+                let billionths = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
+                (text, decimal((billionths + 0.5) as u64, 9), phrase)
             }
         }
     }
@@ -169,10 +179,13 @@ mod tests {
     fn a_value_is_a_plain_number_with_its_tolerance() {
         let one = Tolerance::Relative(10_000);
         let check = |value: Value, unit, tolerance, number: &str, deviation: &str| {
-            assert_eq!(value.number(unit, tolerance), (number.to_owned(), deviation.to_owned()));
+            let (found_number, found_deviation, _) = value.number(unit, tolerance);
+            assert_eq!((found_number.as_str(), found_deviation.as_str()), (number, deviation));
         };
         check(Value::Time(Tick(2_500_000)), Unit::Duration, one, "2.5", "0.025");
         check(Value::Time(Tick(12_500)), Unit::Ms, Tolerance::Absolute(500), "12.5", "0.5");
+        check(Value::Time(Tick(71_992_800 * MILLION)), Unit::Duration, one, "19998", "199.98");
+        check(Value::Time(Tick(150 * MILLION)), Unit::Duration, Tolerance::Absolute(0), "150", "0");
         check(share(0.999), Unit::Percent, one, "99.9", "0.001");
         check(share(0.25), Unit::Share, one, "0.25", "0.0025");
         check(Value::Count(7 * MILLION), Unit::Count, Tolerance::Absolute(0), "7", "0");

@@ -35,7 +35,7 @@ pub struct ProgressHandle {
     pub quarantined: Rc<Quarantined>,
     /// Whether to show the backup reminder, because the browser may evict the data.
     pub is_backup_due: bool,
-    /// Ids of the topics being studied. Empty means all.
+    /// Ids of the topics being studied. Empty until the student chooses some.
     pub selected_topics: Rc<SelectedTopics>,
     state: UseReducerHandle<State>,
 }

@@ -1,4 +1,4 @@
-//! Persists which topics the student is studying, usually those of their exam. An empty selection means all.
+//! Persists which topics the student is studying, usually those of their exam. It is empty until they choose.
 //!
 //! The selection has its own storage key. An earlier release may share the storage, from a tab that was never closed or
 //! from the offline cache, and it would quarantine an unknown line in the progress text. In a backup file the selection
@@ -27,7 +27,7 @@ pub fn save(storage: &dyn Storage, selected_ids: &SelectedTopics) -> Result<(), 
     if selected_ids.is_empty() { storage.remove(KEY) } else { storage.write(KEY, &selected_ids.join(",")) }
 }
 
-/// Formats the line for a backup file. It is empty if all topics are selected.
+/// Formats the line for a backup file. It is empty if no topics have been chosen.
 pub fn to_line(selected_ids: &SelectedTopics) -> String {
     if selected_ids.is_empty() { String::new() } else { format!("{LINE_PREFIX}{}\n", selected_ids.join(",")) }
 }

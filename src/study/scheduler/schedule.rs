@@ -4,13 +4,13 @@ use super::backlog::{self, BACKLOG_PER_DAY_MAX};
 use super::forecast::new_card_quota;
 use super::fsrs_state::{CardMemory, ReviewStep, Scheduler};
 use crate::platform::local_date::{Day, LocalTime};
-use crate::study::progress::{Progress, Rating, StudySettings, sorted_indices};
+use crate::study::progress::{Progress, StudySettings, sorted_indices};
 
 /// All cards with their memory states at a point in time.
 pub struct Schedule<'a> {
     pub(super) scheduler: Scheduler,
     pub settings: StudySettings,
-    /// Today's quota of new cards, which the student can raise.
+    /// Today's quota of new cards.
     pub new_today: usize,
     pub today: Day,
     /// The cards in the order they are introduced. Unseen ones have no memory state.
@@ -21,8 +21,6 @@ pub struct Schedule<'a> {
     pub(super) n_backlog_today: usize,
     /// The day of return from a break, while a backlog remains. No new cards are introduced until it is cleared.
     pub returned_on: Option<Day>,
-    /// Cards rated Again at least once today.
-    missed: Vec<&'a str>,
 }
 
 /// Today's queue and its statistics.
@@ -36,31 +34,10 @@ pub struct DailyPlan<'a> {
     pub n_new: usize,
     /// Days until the next non-empty queue after today, and the number of reviews due then.
     pub next: Option<(u32, usize)>,
-    /// Number of cards answered today.
-    pub n_done: usize,
     /// Number of backlog cards postponed to later days.
     pub n_postponed: usize,
-    /// Number of cards first seen today, across all topics regardless of the filter.
-    n_started: usize,
     /// Number of unseen cards that are not in today's queue.
     pub n_unseen: usize,
-    /// Cards rated Again at least once today.
-    pub missed: Vec<&'a str>,
-}
-
-impl DailyPlan<'_> {
-    /// Maximum number of extra new cards per request.
-    const EXTRA_NEW: usize = 10;
-
-    /// Returns how many extra new cards can be offered.
-    pub fn n_extra(&self) -> usize {
-        self.n_unseen.min(DailyPlan::EXTRA_NEW)
-    }
-
-    /// Returns the raised quota to pass to [`Schedule::with_quota`].
-    pub fn raised_quota(&self) -> usize {
-        self.n_started + DailyPlan::EXTRA_NEW
-    }
 }
 
 impl<'a> Schedule<'a> {
@@ -77,26 +54,14 @@ impl<'a> Schedule<'a> {
                 histories[order[index]].push(ReviewStep { day: now.day_of(review), at: review.at, rating });
             }
         }
-        let is_missed =
-            |steps: &[ReviewStep]| steps.iter().any(|step| step.day == today && step.rating == Rating::Again);
-        let missed = ids.iter().zip(&histories).filter(|(_, steps)| is_missed(steps)).map(|(id, _)| *id).collect();
         let answered = progress.reviews().iter().filter(|review| review.rating.is_some() && !now.is_far_before(review));
         let returned_on = backlog::return_day(answered.map(|review| now.day_of(review)), today);
         let overdue =
             returned_on.map_or_else(Vec::new, |returned_on| overdue_cards(&scheduler, &ids, &histories, returned_on));
         let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
         let (backlog, n_backlog_today, new_today) = (Vec::new(), 0, 0);
-        let mut schedule = Schedule {
-            scheduler,
-            settings,
-            new_today,
-            today,
-            cards,
-            backlog,
-            n_backlog_today,
-            returned_on: None,
-            missed,
-        };
+        let mut schedule =
+            Schedule { scheduler, settings, new_today, today, cards, backlog, n_backlog_today, returned_on: None };
         if let Some(returned_on) = returned_on.filter(|_| overdue.len() > BACKLOG_PER_DAY_MAX) {
             schedule.catch_up(returned_on, overdue);
         }
@@ -130,19 +95,12 @@ impl<'a> Schedule<'a> {
         self.memories().filter(|memory| memory.first == self.today).count()
     }
 
-    /// Raises today's quota of new cards to at least `n_today`.
-    #[must_use]
-    pub fn with_quota(self, n_today: usize) -> Schedule<'a> {
-        Schedule { new_today: self.new_today.max(n_today), ..self }
-    }
-
     /// Builds today's queue from the cards that pass `filter`. The quota of new cards is shared by all cards.
     pub fn plan(&self, filter: impl Fn(&str) -> bool) -> DailyPlan<'a> {
         let n_started = self.n_started();
         let mut n_new_left = self.new_today.saturating_sub(n_started);
-        let missed = self.missed.iter().copied().filter(|id| filter(id)).collect();
         let postponed = &self.backlog[self.n_backlog_today..];
-        let mut plan = DailyPlan { n_started, missed, ..DailyPlan::default() };
+        let mut plan = DailyPlan::default();
         let (mut due, mut new, mut again) = (Vec::new(), Vec::new(), Vec::new());
         for (id, memory) in self.cards.iter().filter(|(id, _)| filter(id)) {
             match memory {
@@ -167,10 +125,6 @@ impl<'a> Schedule<'a> {
         } else if plan.n_unseen > 0 && new_card_quota(self.settings, self.today.plus(1), plan.n_unseen) > 0 {
             plan.next = Some(plan.next.filter(|(days, _)| *days == 1).unwrap_or((1, 0)));
         }
-        let is_done = |(id, memory): &&(&str, Option<CardMemory>)| {
-            filter(id) && memory.as_ref().is_some_and(|memory| memory.last >= self.today)
-        };
-        plan.n_done = self.cards.iter().filter(is_done).count();
         (plan.n_due, plan.n_new) = (due.len() + again.len(), new.len());
         let ids = |ranked: Vec<(Day, &'a str)>| ranked.into_iter().map(|(_, id)| id);
         plan.queue = ids(due).chain(new).chain(again.into_iter().map(|(_, id)| id)).collect();
@@ -282,19 +236,6 @@ pub(super) mod tests {
     fn two_missed_cards_alternate() {
         check("e 100.9 again, f 100.10 again", 100, expect!["e f · 2 due, 0 new · 0 in 1 days"]);
         check("e 100.9 again, f 100.10 again, e 100.11 again", 100, expect!["f e · 2 due, 0 new · 0 in 1 days"]);
-    }
-
-    #[test]
-    fn extra_study_offers_new_cards_and_todays_mistakes() {
-        let progress = progress("f 99.9 again, f 100.9 good, e 100.10 again, e 100.11 good, d 100.12 good");
-        let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
-        let plan = schedule.plan(|_| true);
-        assert_eq!((plan.queue.len(), plan.n_extra(), plan.missed.as_slice()), (0, 3, &["e"][..]));
-        let more = schedule.with_quota(plan.raised_quota()).plan(|_| true);
-        assert_eq!((more.queue.as_slice(), more.n_extra()), (&["c", "b", "a"][..], 0));
-        // The next day has the normal quota and its own mistakes.
-        let plan = Schedule::new(CARDS.into_iter(), &progress, noon(101)).plan(|_| true);
-        assert_eq!((plan.n_new, plan.missed.len()), (2, 0));
     }
 
     #[test]

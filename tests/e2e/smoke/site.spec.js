@@ -1,5 +1,6 @@
 // Smoke tests of everything around the labs. Like labs.spec.js, they run on the development build.
 import { CHOICE_CARD, cardPage, RECALL_CARD } from "../pages/cards.js";
+import { examPage } from "../pages/exam.js";
 import { labPage, labPath } from "../pages/lab.js";
 import { protocolEditor } from "../pages/protocol-editor.js";
 import { courseTopic, navLink } from "../pages/site.js";
@@ -58,7 +59,7 @@ test("the daily quiz marks an answer and moves on", async ({ page }) => {
   await open(page, "study/");
   const first = await question.textContent();
   await choices.first().click();
-  await expect(button("✓ Correct")).toBeVisible();
+  await expect(button(/✓ (Correct|Answer)/)).toBeVisible();
   await page.keyboard.press("Enter");
   await expect(question).not.toHaveText(first);
 });
@@ -67,10 +68,9 @@ test("an exam is handed in and marked", async ({ page }) => {
   await open(page, "exam/?seed=7&n=4&minutes=10&topics=cap,quorums");
   await page.getByRole("button", { name: "Begin" }).click();
   await expect(page.getByRole("article", { name: /^Question/ })).toBeVisible();
-  await page.getByText("Hand in", { exact: true }).click();
-  await page.getByRole("button", { name: "Hand in now" }).click();
-  await expect(page.getByText(/^0 of 4 right/)).toBeVisible();
-  await expect(page.getByText("○ No answer")).toHaveCount(4);
+  await examPage(page).handIn();
+  await expect(examPage(page).score).toHaveText("0 of 4 correct");
+  await expect(examPage(page).unanswered).toHaveCount(4);
 });
 
 test("an imported deck can be studied", async ({ page }) => {

@@ -1,6 +1,7 @@
 // axe finds nothing to complain about in the states that clicks lead to, in both themes and both widths. The pages as they
 // open: pages.spec.js and every-lab.spec.js.
 import { availabilityLab as lab } from "../pages/availability.js";
+import { examPage } from "../pages/exam.js";
 import { expect, labLink, open, serveAtRoot, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -70,7 +71,17 @@ check("a lab with a definition open", "labs/quorum/", async (page) => {
 check("a card that is studied, and the end of the day", "study/?topic=reliability", async (page) => {
   await page.evaluate(() => localStorage.setItem("faultline.progress", "faultline-progress,2\nsettings,1,retention=90,new=0\ncard,at,rating,how,misconception,zone\n"));
   await open(page, "study/");
-  await expect(page.getByRole("heading", { name: "Done for today" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Nothing is due today" })).toBeVisible();
+});
+check("an exam in progress", "exam/?seed=7&n=6&topics=cap,quorums", async (page) => {
+  await page.getByRole("button", { name: "Begin" }).click();
+  await examPage(page).choices.first().click();
+});
+check("the result of an exam", "exam/?seed=7&n=6&topics=cap,quorums", async (page) => {
+  await page.getByRole("button", { name: "Begin" }).click();
+  await examPage(page).choices.first().click();
+  await examPage(page).handIn();
+  await examPage(page).share();
 });
 check("progress with reviews", "progress/", async (page) => {
   const now = await page.evaluate(() => Date.now());

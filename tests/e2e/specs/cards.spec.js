@@ -14,9 +14,9 @@ test("a wrong choice names its misconception and shows the right one", async ({ 
   await open(page, CHOICES);
   await choice(page, WRONG).click();
   await expect(choice(page, WRONG)).toContainText("You said");
-  await expect(choice(page, RIGHT)).toContainText("✓ Correct");
+  await expect(choice(page, RIGHT)).toContainText("✓ Answer");
   const note = card(page).locator(".misconception");
-  await expect(note.locator("p")).toHaveText([/^Common mistake: “.+”/, /^In fact: .{20,}/]);
+  await expect(note.locator("p:not([hidden], .evidence)")).toHaveText([/^Common mistake: “.+”/, /^In fact: .{20,}/]);
   await expect(note.locator("b, strong")).toHaveText(["Common mistake:", "In fact:"]);
   await expect(card(page)).toContainText("Availability is about doing the job");
   for (const button of await card(page).getByRole("list", { name: "Choices" }).getByRole("button").all()) {
@@ -41,7 +41,9 @@ test("a card without choices is revealed and rated, and links to its evidence", 
   await card(page).getByRole("button", { name: "Reveal the answer" }).click();
   await expect(card(page).getByRole("status").filter({ hasText: "Maintainability is a factor" })).toBeVisible();
   await card(page).getByRole("button", { name: "Again today" }).click();
-  await expect(card(page).getByRole("button", { name: "Again today" })).toHaveAttribute("aria-pressed", "true");
+  await expect(card(page).getByRole("heading")).not.toContainText("A database never fails");
+  await page.goBack();
+  await expect(card(page).getByRole("button", { name: "Again" })).toHaveAttribute("aria-pressed", "true");
   await expect(entry(page, "A database never fails")).toContainText("not yet known");
 
   await test.step("the evidence of a card opens the lab at the state that proves it", async () => {
@@ -50,7 +52,8 @@ test("a card without choices is revealed and rated, and links to its evidence", 
     await lab(page).tabs.open("This run");
     await expect(lab(page).result).toContainText("99.7262 %");
     await expect(page.getByText("A database never fails")).toBeVisible();
-    await page.getByRole("link", { name: "Back to the cards" }).click();
+    await page.getByRole("link", { name: "Back to the question" }).click();
+    await expect(card(page)).toContainText("Maintainability is a factor");
     await expect(card(page).getByRole("heading")).toContainText("A database never fails");
   });
 });
@@ -129,19 +132,44 @@ test("a run waits for the answer, plays in place, and can be skipped", async ({ 
 test("a run that would give the answer away appears only afterwards", async ({ page }) => {
   await open(page, "cards/quorums/?card=quorum-half-and-half");
   const { picture, button } = cardPage(page);
-  await expect(card(page)).toContainText("Answer first");
   await expect(picture).toHaveCount(0);
   await button("I don’t know").click();
   await expect(picture).toBeVisible();
+  await expect(card(page).getByText("You gave no answer")).toBeVisible();
+  await expect(card(page)).not.toContainText("✓ Correct");
   await expect(entry(page, "N = 4, W = 2")).toContainText("not yet known");
 
-  await test.step("the set ends with its score, its terms, a retry and the next step", async () => {
-    await open(page, "cards/quorums/?page=summary");
-    await expect(page.getByRole("heading", { name: /^0 of \d+ correct$/ })).toBeVisible();
+  await test.step("the round ends with its score, its terms, a retry and the next round", async () => {
+    await open(page, "cards/quorums/?card=quorum-half-and-half&page=summary");
+    await expect(page.getByRole("heading", { name: "0 of 10 correct" })).toBeVisible();
     await expect(page.getByRole("listitem").filter({ hasText: "Quorum overlap" })).toBeVisible();
-    await expect(page.getByRole("link", { name: /^Next: / })).toBeVisible();
-    await page.getByRole("button", { name: "Retry the 1 you missed" }).click();
-    await expect(card(page).getByRole("heading")).toContainText("N = 4, W = 2");
-    await expect(button("Finish")).toBeVisible();
+    await expect(page.getByRole("button", { name: "Retry the 10 you missed or skipped" })).toBeVisible();
+    await page.getByRole("button", { name: "Next round" }).click();
+    await expect(page.getByText(/1 of 10 · round 2 of \d/)).toBeVisible();
   });
+});
+
+test("the options stand in different orders on different visits", async ({ page }) => {
+  const orders = new Set();
+  for (let visit = 0; visit < 8 && orders.size < 2; visit += 1) {
+    await open(page, CHOICES);
+    orders.add((await cardPage(page).choices.allTextContents()).join());
+  }
+  expect(orders.size).toBe(2);
+});
+
+test("an answer on a phone keeps the premise, the picture's size and the button's place @phone-only", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, "cards/quorums/?round=quorum");
+  const { picture, choices, next, question } = cardPage(page);
+  await expect(picture).toBeVisible();
+  await expect(choices.last()).toBeInViewport({ ratio: 1 });
+  const { height } = await picture.boundingBox();
+  await choices.last().click();
+  await expect(question.getByText("Replica C was down")).toBeVisible();
+  expect((await picture.boundingBox()).height).toBe(height);
+  const place = await next.boundingBox();
+  await next.click();
+  await choices.first().click();
+  expect(await next.boundingBox()).toEqual(place);
 });

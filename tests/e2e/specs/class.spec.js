@@ -1,4 +1,5 @@
 // A lecturer puts the reports of an exam together.
+import { examPage } from "../pages/exam.js";
 import { expect, open, test } from "../support/faultline.js";
 import { sample } from "../support/samples.js";
 
@@ -8,15 +9,15 @@ test("the reports of a class become a table, and the common mistake leads to its
   for (const name of ["Mia", "Noah"]) {
     await open(page, "exam/?seed=7&n=5&minutes=10&topics=quorums");
     await page.getByRole("button", { name: "Begin" }).click();
-    await page.getByText("Hand in", { exact: true }).click();
-    await page.getByRole("button", { name: "Hand in now" }).click();
+    await examPage(page).handIn();
+    await examPage(page).share();
     await page.getByLabel("Your name").fill(name);
     await page.evaluate(() => {
       navigator.clipboard.writeText = (text) => ((window.copied = text), Promise.resolve());
     });
     await page.getByRole("button", { name: "Copy the report" }).click();
     reports.push(await page.evaluate(() => window.copied));
-    await page.getByRole("button", { name: "Close the report" }).click();
+    await page.getByRole("button", { name: "Delete this result" }).click();
   }
   expect(reports[0]).toMatch(/^Name: Mia\nFaultline: 0 of 5 right/);
   await open(page, "class/");

@@ -1,5 +1,7 @@
 // Exams: the same questions for everybody with the link, a clock that goes on, answers that survive, a report.
-import { expect, open, ready, test } from "../support/faultline.js";
+import { readFileSync } from "node:fs";
+import { examPage } from "../pages/exam.js";
+import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 
 const LINK = "exam/?seed=7&n=4&minutes=10&topics=cap,quorums";
 const KEY = "faultline.exam";
@@ -15,19 +17,16 @@ async function begin(page, link = LINK) {
 
 /** Answers the question on screen, whatever kind it is. */
 async function answer(page) {
-  const radio = question(page).getByRole("radio").first();
+  const choice = examPage(page).choices.first();
   const field = question(page).getByRole("textbox");
-  if (await radio.count()) await radio.check();
+  if (await choice.count()) await choice.click();
   else if (await field.count()) await field.fill("1");
   else await question(page).getByRole("button", { name: /^Move down/ }).first().click();
 }
 
 const next = (page) => page.getByRole("button", { name: "Next" }).click();
 
-async function handIn(page) {
-  await page.getByText("Hand in", { exact: true }).click();
-  await page.getByRole("button", { name: "Hand in now" }).click();
-}
+const handIn = (page) => examPage(page).handIn();
 
 /** The questions and their choices, from the first to the last. */
 async function paper(page) {
@@ -63,18 +62,19 @@ test("a visit without a seed has an exam of its own, whose link asks the same of
   await expect(prompt(page)).toBeFocused();
   expect(page.url()).toBe(address);
   await handIn(page);
+  await examPage(page).share();
   await expect(link).toHaveText(address);
-  await page.getByRole("button", { name: "Close the report" }).click();
+  await page.getByRole("button", { name: "Delete this result" }).click();
   await expect(link).not.toHaveText(address);
 });
 
 test("the link of an exam leads to its door, and only who set it changes it", async ({ page }) => {
   await open(page, LINK);
   await expect(page.getByText("4 questions, 10 minutes")).toBeVisible();
-  await expect(page.getByText(/^About .+ and .+\.$/)).toBeVisible();
+  await expect(page.getByText(/^Topics: .+; .+\.$/)).toBeVisible();
   await expect(page.getByRole("textbox", { name: "Seed" })).toBeHidden();
   await page.locator("summary", { hasText: "For teachers" }).click();
-  await expect(page.getByText("It is no fair way to grade people at home.")).toBeVisible();
+  await expect(page.getByText("not to grade work done at home.")).toBeVisible();
   await page.getByRole("button", { name: "Change this exam" }).click();
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("7");
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveAttribute("inputmode", "numeric");
@@ -98,12 +98,12 @@ test("an exam can ask for predictions only, and its link says so", async ({ page
 
 test("the keys choose and lead on, and a step can be dragged", async ({ page }) => {
   await begin(page, "exam/?seed=7&n=100&minutes=60&topics=cap,quorums");
-  const radios = question(page).getByRole("radio");
+  const { choices } = examPage(page);
   const steps = question(page).locator(".to-order > li");
   for (let seen = { choice: false, order: false }; !(seen.choice && seen.order); ) {
-    if (await radios.count()) {
-      await page.keyboard.press("2");
-      await expect(radios.nth(1)).toBeChecked();
+    if (await choices.count()) {
+      await page.keyboard.press("b");
+      await expect(choices.nth(1)).toHaveAttribute("aria-pressed", "true");
       seen.choice = true;
     } else if (await steps.count()) {
       const before = await steps.locator(".step-text").allTextContents();
@@ -126,24 +126,24 @@ test("the keys choose and lead on, and a step can be dragged", async ({ page }) 
 test("nothing is marked before the end, and neither a reload nor another link loses an answer", async ({ page }) => {
   await begin(page);
   await answer(page);
-  await expect(page.getByText("1 of 4 answered")).toBeVisible();
+  await expect(examPage(page).answered).toHaveCount(1);
   await expect(question(page).locator(".right, .wrong, .misconception, .why")).toHaveCount(0);
   await next(page);
-  await question(page).getByRole("checkbox", { name: "Come back to this one" }).check();
+  await question(page).getByRole("checkbox", { name: "Flag for later" }).check();
   const asked = await prompt(page).textContent();
   await page.reload();
   await ready(page);
   await expect(prompt(page)).toHaveText(asked);
-  await expect(page.getByText("1 of 4 answered")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Question 2, not answered, to come back to" })).toHaveAttribute(
+  await expect(examPage(page).answered).toHaveCount(1);
+  await expect(page.getByRole("button", { name: "Question 2, not answered, flagged" })).toHaveAttribute(
     "aria-current",
     "step",
   );
 
   await test.step("an exam under way is not lost by opening another link", async () => {
     await open(page, "exam/?seed=8&n=4");
-    await page.getByRole("link", { name: "Go on with it" }).click();
-    await expect(page.getByText("1 of 4 answered")).toBeVisible();
+    await page.getByRole("link", { name: "Continue that exam" }).click();
+    await expect(examPage(page).answered).toHaveCount(1);
   });
 });
 
@@ -154,23 +154,22 @@ test("handing in gives a report that can be copied, and the answers become revie
   await next(page);
   await answer(page);
   await handIn(page);
-  await expect(page.getByRole("heading", { name: "Exam", level: 1 })).toBeFocused();
-  await expect(page.getByText(/^\d of 4 right/)).toBeVisible();
-  await expect(page.getByText(/^Exam [0-9a-z]{7}, seed 7, 4 questions, 10 min$/)).toBeVisible();
-  await expect(page.getByText("○ No answer")).toHaveCount(2);
+  await expect(examPage(page).score).toBeFocused();
+  await expect(examPage(page).unanswered).toHaveCount(2);
   const kept = () => page.evaluate(() => localStorage.getItem("faultline.progress") ?? "");
   await expect.poll(async () => (await kept()).trim().split("\n").length).toBe(4);
   const reviews = await kept();
   await page.reload();
   await ready(page);
-  await expect(page.getByText(/^\d of 4 right/)).toBeVisible();
+  await expect(examPage(page).score).toContainText("of 4");
   expect(await kept()).toBe(reviews);
+  await examPage(page).share();
   await page.getByRole("button", { name: "Copy the report" }).click();
   await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^Faultline: \d of 4 right in .*\nExam [0-9a-z]{7}, seed 7, 4 questions, 10 min\nhttp.*exam\/\?seed=7/);
   expect(text.match(/ {3}answered: /g)).toHaveLength(4);
-  await page.getByRole("button", { name: "Close the report" }).click();
+  await page.getByRole("button", { name: "Delete this result" }).click();
   await expect(page.getByRole("button", { name: "Begin" })).toBeVisible();
 });
 
@@ -188,8 +187,8 @@ test("the time ends the exam, also while the page is closed, and a clock set bac
   await page.clock.setSystemTime(new Date("2026-11-21T12:00:00Z"));
   await page.reload();
   await ready(page);
-  await expect(page.getByText(/^\d of 4 right/)).toBeVisible();
-  await expect(page.getByText("in 10 min")).toBeVisible();
+  await expect(examPage(page).score).toContainText("of 4");
+  await expect(page.getByText("in 10 min. Time ran out.")).toBeVisible();
 });
 
 test("what stands in a field when the time is up counts", async ({ page }) => {
@@ -200,8 +199,8 @@ test("what stands in a field when the time is up counts", async ({ page }) => {
   await field.pressSequentially("99 %");
   await expect(field).toHaveValue("99 %");
   await page.clock.fastForward("05:01");
-  await expect(page.getByText(/^\d+ of 20 right/)).toBeVisible();
-  await expect(page.getByText("○ No answer")).toHaveCount(19);
+  await expect(examPage(page).score).toContainText("of 20");
+  await expect(examPage(page).unanswered).toHaveCount(19);
 });
 
 test("a damaged or later text is no exam, and the page says how to begin", async ({ page }) => {
@@ -229,4 +228,44 @@ test("settings make the link, and the link the settings", async ({ page }) => {
   await page.getByRole("textbox", { name: "Seed" }).press("Enter");
   await page.getByRole("checkbox", { name: /^CAP/ }).uncheck();
   await expect(page).toHaveURL(/seed=42&n=10&minutes=7&topics=(?!.*cap)/);
+});
+
+test("an exam from the Quiz page ends with Hand in, and its mistakes are revised one by one @phone-only", async ({ page }) => {
+  const { score, numbers } = examPage(page);
+  await open(page, "quiz/");
+  await page.getByRole("link", { name: "Start exam" }).click();
+  await expect(page.getByText("Topics: Reliability and availability; Leaderless replication and quorums; CAP")).toBeVisible();
+  await page.getByRole("button", { name: "Begin" }).click();
+  await expect(question(page).getByRole("link")).toHaveCount(0);
+  await numbers.getByRole("button", { name: /^Question 6/ }).click();
+  await question(page).getByRole("button", { name: "Hand in" }).click();
+  const dialog = page.getByRole("dialog", { name: "Hand in now?" });
+  await expect(dialog).toContainText("You have not answered 6 questions.");
+  await dialog.getByRole("button", { name: "Keep working" }).click();
+  await expect(dialog).toBeHidden();
+  await handIn(page);
+  await expect(score).toHaveText("0 of 6 correct");
+  await page.getByRole("button", { name: "Revise my mistakes" }).click();
+  for (let nth = 1; nth < 6; nth += 1) {
+    await expect(question(page)).toHaveAccessibleName(`Question ${nth} of 6`);
+    await expect(question(page).getByText("You gave no answer")).toBeVisible();
+    await page.getByRole("button", { name: "Next mistake" }).click();
+  }
+  await page.reload();
+  await expect(question(page)).toHaveAccessibleName("Question 6 of 6");
+  await page.getByRole("button", { name: "Back to the result" }).click();
+  await page.getByRole("button", { name: "Take another exam" }).click();
+  await page.getByRole("link", { name: "See that result" }).click();
+  await expect(score).toHaveText("0 of 6 correct");
+});
+
+test("a result from an earlier release opens with its answers and marks", async ({ page }) => {
+  const saved = readFileSync(new URL("../../saved/exam-1-handed-in.txt", import.meta.url), "utf8");
+  await seedStorage(page, KEY, saved);
+  await open(page, "exam/?seed=8&n=10&minutes=5&topics=cap,quorums");
+  await expect(examPage(page).score).toHaveText("3 of 10 correct");
+  await expect(examPage(page).unanswered).toHaveCount(2);
+  await page.getByRole("button", { name: "Review question 1", exact: true }).click();
+  await expect(prompt(page)).toContainText("N = 4, W = 2");
+  await expect(question(page)).toContainText("✓ Correct");
 });

@@ -6,7 +6,7 @@ const card = (page) => page.getByRole("article", { name: /^Card/ });
 const field = (page) => card(page).getByLabel("Your answer");
 const check = (page) => card(page).getByRole("button", { name: "Check" });
 const PRACTICE = "practice/?topic=reliability&seed=3";
-const ORDER = "cards/cap/";
+const ORDER = "cards/cap/?card=order-agreement";
 
 test("a number is read as people write it, marked with its working, and asked anew", async ({ page }) => {
   await open(page, PRACTICE);
@@ -21,17 +21,17 @@ test("a number is read as people write it, marked with its working, and asked an
   await field(page).fill("0");
   await field(page).press("Enter");
   await expect(card(page)).toContainText("You said 0");
-  const working = await card(page).locator(".working").textContent();
-  await expect(page.getByText("0 of 1 correct")).toBeVisible();
+  const answer = await card(page).locator(".answer > :first-child").textContent();
+  await expect(card(page).locator(".feedback")).toContainText(`= ${answer}`);
 
-  // The link asks the same question again, and what the working comes to is accepted.
+  // In another tab, the link asks the same question again, and what the working comes to is accepted.
+  await page.evaluate(() => sessionStorage.clear());
   await page.reload();
   await ready(page);
   await expect(card(page).getByRole("heading")).toHaveText(question);
-  await field(page).fill(working.split(" = ").pop());
+  await field(page).fill(answer);
   await field(page).press("Enter");
   await expect(card(page)).toContainText("✓ Correct");
-  await expect(page.getByText("1 of 1 correct")).toBeVisible();
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/seed=4/);
   await expect(check(page)).toBeVisible();
@@ -39,29 +39,35 @@ test("a number is read as people write it, marked with its working, and asked an
   await expect(card(page).getByRole("heading")).toHaveText(question);
 });
 
+test("each visit to Problems draws new numbers, in a round of ten", async ({ page }) => {
+  const seeds = new Set();
+  for (let visit = 0; visit < 3; visit += 1) {
+    await open(page, "practice/");
+    await expect(page).toHaveURL(/topics=reliability,quorums,cap&.*seed=\d+/);
+    seeds.add(parameter(page, "seed"));
+  }
+  expect(seeds.size).toBeGreaterThan(1);
+  for (let nth = 1; nth <= 10; nth += 1) {
+    await expect(card(page)).toHaveAccessibleName(`Card ${nth} of 10`);
+    await page.getByRole("button", { name: nth < 10 ? "Next problem" : "Finish" }).click();
+  }
+  await page.getByRole("button", { name: "Ten more problems" }).click();
+  await expect(card(page)).toHaveAccessibleName("Card 1 of 10");
+});
+
 test("practice stays with a question where it is asked to, and draws other numbers @phone-only", async ({ page }) => {
   await open(page, PRACTICE);
-  await page.getByRole("button", { name: "Only this question, other numbers" }).click();
+  await page.getByRole("button", { name: "More like this one" }).click();
   const template = parameter(page, "template");
   expect(template).toMatch(/^[a-z0-9-]+$/);
-  await page.getByRole("button", { name: "Next question" }).click();
+  await page.getByRole("button", { name: "Next problem" }).click();
   expect(parameter(page, "template")).toBe(template);
   expect(await page.evaluate(() => localStorage.getItem("faultline.progress"))).toBeNull();
 });
 
-/** Goes through the cards until one asks for what has this part. */
-async function find(page, path, part) {
-  await open(page, path);
-  for (let at = 0; at < 80; at += 1) {
-    if (await part.count()) return;
-    await page.getByRole("button", { name: "Next card" }).click();
-  }
-  throw new Error(`no card of ${path} has it`);
-}
-
 test("steps are put in order by keyboard, and each is marked", async ({ page }) => {
   const list = card(page).locator(".to-order");
-  await find(page, ORDER, list);
+  await open(page, ORDER);
   const texts = () => list.locator(".step-text").allTextContents();
   const before = await texts();
   const down = list.getByRole("button", { name: /^Move down/ });
@@ -87,8 +93,8 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   const right = await card(page).locator(".marked-answer .step-text").allTextContents();
   expect([...right].sort()).toEqual([...before].sort());
 
-  await page.reload();
-  await ready(page);
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect(list).toBeVisible();
   for (let place = 0; place < right.length; place += 1) {
     for (let at = (await texts()).indexOf(right[place]); at > place; at -= 1) {
       await list.getByRole("button", { name: /^Move up/ }).nth(at).click();
@@ -104,7 +110,7 @@ test("a prediction hides the result of its diagram until it is answered, and the
   await expect(picture).toHaveAccessibleName(/\?/);
   await expect(picture).not.toContainText("98.99");
   await choices.first().click();
-  await expect(button("✓ Correct")).toContainText("About 99 %");
+  await expect(button(/✓ (Correct|Answer)/)).toContainText("About 99 %");
   await expect(picture).toContainText("98.99");
   await expect(caption).toContainText("0.9999 × 0.99 = 0.9899");
 });

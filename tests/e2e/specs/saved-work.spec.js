@@ -101,7 +101,7 @@ test("an older tab does not overwrite a newer one's changes to an exam", async (
   await expect.poll(() => stored(page, "faultline.exam")).toContain("at,0");
   const other = await context.newPage();
   await open(other, link);
-  await other.getByRole("checkbox", { name: "Come back to this one" }).check();
+  await other.getByRole("checkbox", { name: "Flag for later" }).check();
   await expect.poll(() => stored(page, "faultline.exam")).toContain(",flag,");
   await other.close();
   await page.getByRole("button", { name: "Next" }).click();

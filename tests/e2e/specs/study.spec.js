@@ -19,7 +19,9 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 const card = (page) => page.getByRole("article", { name: /^Card/ });
 const question = (page) => card(page).getByRole("heading");
-const done = (page) => page.getByRole("heading", { name: "Done for today" });
+const done = (page) => page.getByRole("heading", { name: /^\d+ of \d+ correct$|^Nothing is due today$/ });
+const length = (page, n) => expect(card(page)).toHaveAccessibleName(`Card 1 of ${n}`);
+const start = (page) => page.getByRole("link", { name: "Start cards" });
 const kept = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
 
 /** Opens the page at a moment, with the settings and reviews that are kept; without reviews, with new cards. */
@@ -33,9 +35,8 @@ async function study(page, { at = NOW, newADay = 0, reviews = [] } = {}) {
 
 test("a day's cards are studied by keyboard alone, until it is done", async ({ page }) => {
   await study(page, { reviews: [[RECALL, 9, "good"], [CHOICE, 3, "good"]] });
-  await expect(page.getByText("2 due · 0 new")).toBeVisible();
+  await length(page, 2);
   // The one that has waited longest.
-  await expect(question(page)).toBeFocused();
   await expect(question(page)).toContainText("A database never fails");
   await page.keyboard.press("Space");
   await expect(card(page)).toContainText("Maintainability is a factor");
@@ -48,7 +49,8 @@ test("a day's cards are studied by keyboard alone, until it is done", async ({ p
   await page.keyboard.press(await cardPage(page).keyOf(WRONG));
   await expect(card(page).getByRole("button", { name: WRONG })).toContainText("You said");
   await page.keyboard.press("Enter");
-  await expect(page.getByText("1 due · 0 new")).toBeVisible();
+  await expect(done(page)).toHaveText("1 of 2 correct");
+  await page.getByRole("button", { name: "Retry the 1 you missed" }).press("Enter");
   await expect(question(page)).toBeFocused();
   await page.keyboard.press(await cardPage(page).keyOf(RIGHT));
   await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
@@ -58,7 +60,7 @@ test("a day's cards are studied by keyboard alone, until it is done", async ({ p
 
 test("a click on the empty space beside a card leaves its keys at work", async ({ page }) => {
   await study(page, { reviews: [[RECALL, 9, "good"]] });
-  await expect(question(page)).toBeFocused();
+  await expect(question(page)).toBeVisible();
   await page.locator("#main").click({ position: { x: 3, y: 200 } });
   await page.keyboard.press("Space");
   await expect(card(page)).toContainText("Maintainability is a factor");
@@ -69,7 +71,7 @@ test("a card rests until its day, and a day begins at four in the morning", asyn
   await page.getByRole("button", { name: "Reveal the answer" }).click();
   await card(page).getByRole("button", { name: "Good tomorrow" }).click();
   await expect(done(page)).toBeVisible();
-  await expect(page.getByText("Tomorrow, 1 card, 1 minute")).toBeVisible();
+  await expect(page.getByText("That is all for today. Tomorrow: 1 card.")).toBeVisible();
   for (const [at, isDue] of [["2026-11-22T03:59:00Z", false], ["2026-11-22T04:00:00Z", true]]) {
     await page.clock.setFixedTime(new Date(at));
     await open(page, "study/");
@@ -79,66 +81,71 @@ test("a card rests until its day, and a day begins at four in the morning", asyn
 
 test("the last review is taken back, also at the end", async ({ page }) => {
   await study(page, { reviews: [[RECALL, 9, "good"]] });
-  await expect(page.getByRole("button", { name: "Undo" })).toHaveAttribute("aria-disabled", "true");
+  await expect(page.getByRole("button", { name: "Undo" })).toBeHidden();
   await page.getByRole("button", { name: "Reveal the answer" }).click();
   await card(page).getByRole("button", { name: "Easy" }).click();
   await expect(done(page)).toBeFocused();
   await page.keyboard.press("Control+z");
   await expect(question(page)).toBeFocused();
-  await expect(page.getByText("1 due · 0 new")).toBeVisible();
+  await length(page, 1);
   expect(await kept(page)).toMatch(/,undone,recall,,0\n$/);
 });
 
-test("a right choice counts as good and can be called hard", async ({ page }) => {
-  await study(page, { reviews: [[CHOICE, 9, "good"]] });
+test("a right choice counts as good, and a round goes on after a reload", async ({ page }) => {
+  await study(page, { reviews: [[CHOICE, 9, "good"], [RECALL, 3, "good"]] });
   await card(page).getByRole("button", { name: RIGHT }).click();
-  const ratings = card(page).getByRole("group", { name: "How well did you know it?" });
-  expect(await kept(page)).toMatch(/,good,choice,,0\n$/);
-  await expect(ratings.getByRole("button", { name: "Again" })).toHaveCount(0);
-  await page.keyboard.press("2");
-  await expect(done(page)).toBeVisible();
-  const lines = (await kept(page)).trim().split("\n").slice(-2).map((line) => line.split(",")[2]);
-  expect(lines).toEqual(["undone", "hard"]);
+  await expect.poll(() => kept(page)).toMatch(/,good,choice,,0\n$/);
+  await page.getByRole("link", { name: "Quiz", exact: true }).click();
+  await start(page).click();
+  await expect(card(page)).toHaveAccessibleName("Card 2 of 2");
+  await page.reload();
+  await page.getByRole("button", { name: "Previous" }).click();
+  await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
+});
+
+test("the Quiz page starts with the topics whose stories are finished, and keeps a choice", async ({ page }) => {
+  const ticked = page.getByRole("group", { name: "Topics" }).getByRole("checkbox", { checked: true });
+  await open(page, "quiz/");
+  await expect(ticked).toHaveCount(3);
+  await open(page, "labs/raft/?step=summary");
+  await expect(page.getByRole("link", { name: "Try five cards" })).toBeVisible();
+  await open(page, "quiz/");
+  await expect(ticked).toHaveAccessibleName("Consensus");
+  await page.getByRole("button", { name: "None" }).click();
+  await expect(page.getByRole("button", { name: "Start cards" })).toBeDisabled();
+  await page.getByRole("checkbox", { name: "Sharding" }).check();
+  await start(page).click();
+  await expect(card(page)).toContainText("Sharding");
+  await open(page, "quiz/");
+  await expect(ticked).toHaveAccessibleName("Sharding");
 });
 
 test("new cards come as many a day as the settings say, of one topic if one is chosen", async ({ page }) => {
   await study(page, { newADay: 5 });
-  await expect(page.getByText("0 due · 5 new")).toBeVisible();
-  await page.getByRole("combobox", { name: "Topic" }).selectOption("CAP and consistency");
-  await expect(page).toHaveURL(/topic=cap/);
+  await length(page, 5);
+  await open(page, "study/?topic=cap");
   await expect(card(page)).toContainText("CAP and consistency");
   await open(page, "progress/");
   await page.getByLabel("New cards a day").selectOption("20");
   await page.getByRole("link", { name: "Quiz", exact: true }).click();
-  await page.getByRole("link", { name: "Start", exact: true }).click();
-  await expect(page.getByText("0 due · 20 new")).toBeVisible();
+  await expect(page.getByText("Today: 20 new, in rounds of ten.")).toBeVisible();
+  await start(page).click();
+  await length(page, 10);
 });
 
-test("whoever is done can repeat today's mistakes and take ten more cards", async ({ page }) => {
-  await study(page, { reviews: [[CHOICE, 0.02, "again"], [CHOICE, 0.01, "good"]] });
+test("whoever is done can take ten more cards, or revise the mistakes", async ({ page }) => {
+  await study(page, { reviews: [[CHOICE, 0.01, "good"]] });
   await expect(done(page)).toBeVisible();
-  await page.getByRole("button", { name: "Today’s mistakes again (1)" }).click();
-  await expect(question(page)).toContainText("All application servers are down");
-  await card(page).getByRole("button", { name: RIGHT }).click();
-  await card(page).getByRole("button", { name: /^Good/ }).click();
-  await expect(done(page)).toBeFocused();
-  await page.getByRole("button", { name: "10 more new cards" }).click();
-  await expect(page.getByText("0 due · 10 new")).toBeVisible();
-  await expect(question(page)).toBeFocused();
-});
-
-test("the choices stand in another order the next time", async ({ page }) => {
-  const choices = async () => {
-    const buttons = card(page).getByRole("list", { name: "Choices" }).getByRole("button");
-    await expect(buttons.first()).toBeVisible();
-    return buttons.allTextContents();
-  };
-  await study(page, { reviews: [[CHOICE, 9, "good"]] });
-  const first = await choices();
-  await study(page, { reviews: [[CHOICE, 99, "good"], [CHOICE, 96, "good"]] });
-  const second = await choices();
-  expect([...second].sort()).toEqual([...first].sort());
-  second.forEach((choice, at) => expect(choice).not.toBe(first[at]));
+  await page.getByRole("link", { name: "10 new cards" }).click();
+  await length(page, 10);
+  const missed = await question(page).textContent();
+  await page.getByRole("button", { name: "I don’t know" }).click();
+  await page.getByRole("link", { name: "Quiz", exact: true }).click();
+  await expect(page.getByRole("link", { name: /^2 of \d+ started/ })).toBeVisible();
+  await page.getByRole("combobox", { name: "Which cards" }).selectOption("My mistakes (1)");
+  await start(page).click();
+  await length(page, 1);
+  await expect(question(page)).toHaveText(missed);
 });
 
 test("what leads on is in sight after an answer, and covers nothing that has the focus @phone-only", async ({ page }) => {
@@ -169,6 +176,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "quiz/?plan=1");
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
   await plan.getByLabel("Date of the exam").fill("2026-12-16");
+  await plan.getByRole("button", { name: "None" }).click();
   await plan.getByRole("checkbox", { name: "CAP and consistency" }).check();
   await plan.getByRole("checkbox", { name: "Sharding" }).check();
   await expect(plan.getByRole("status")).toHaveText(/^\d+ cards to learn in 25 days: \d+ new cards a day, or about \d+ minutes/);
@@ -178,7 +186,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await plan.getByRole("checkbox", { name: "Sharding" }).uncheck();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Change the plan" })).toBeFocused();
-  await page.getByRole("link", { name: "Start", exact: true }).click();
+  await start(page).click();
   await expect(card(page)).toContainText("CAP and consistency");
   await open(page, "");
   await open(page, "study/");
@@ -195,20 +203,18 @@ test("after a break the cards that wait are spread, and the Quiz page says so", 
     links.slice(0, 40).map((link) => new URL(link.href).searchParams.get("card")),
   );
   await study(page, { newADay: 10, reviews: ids.map((id, nth) => [id, 9 + nth / 1000, "good"]) });
-  await expect(page.getByText("20 due · 0 new")).toBeVisible();
-  await expect(page.getByText("20 more spread over the next days")).toBeVisible();
+  await length(page, 10);
   await open(page, "");
   await page.getByRole("link", { name: "20 cards due today" }).click();
-  await expect(page.getByRole("heading", { name: "Welcome back: 20 cards today" })).toBeVisible();
-  await expect(page.getByRole("link", { name: /^Forecast/ })).toContainText("Today 20 Sun 7");
-  await page.getByRole("link", { name: "Start", exact: true }).click();
+  await expect(page.getByText("Today: 20 to review. Another 20 are spread over the next days.")).toBeVisible();
+  await start(page).click();
   await expect(question(page)).toBeVisible();
 });
 
 test("the keys choose after a click anywhere on the page, and units are typed by buttons", async ({ page }) => {
   await study(page, { reviews: [[CHOICE, 9, "good"]] });
   await expect(card(page)).toBeVisible();
-  await page.getByText("1 due · 0 new").click();
+  await page.getByText("1 of 1").click();
   await page.keyboard.press(await cardPage(page).keyOf(RIGHT));
   await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
   await open(page, "practice/?template=number-downtime&seed=1");
@@ -223,11 +229,13 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
   await study(page, { newADay: 5 });
   await open(page, "progress/");
   await page.getByLabel("Day of your exam").fill("2026-12-05");
-  await expect(page.getByText(/^Your exam is in 14 days\. That is too soon to see every card: 40 are new today/)).toBeVisible();
+  await expect(page.getByText(/^Your exam is in 14 days\. To see every card before it, \d\d are new today/)).toBeVisible();
   await expect(page.getByRole("img", { name: /cards due in the next 30 days/ }).getByText("exam")).toBeAttached();
   expect(await kept(page)).toMatch(/,new=5,exam=2026-12-05\n/);
-  await page.getByRole("link", { name: "Quiz yourself" }).click();
-  await expect(page.getByText(/^0 due · [2-9]\d new$/)).toBeVisible();
+  await page.getByRole("link", { name: "Choose the topics" }).click();
+  await page.getByRole("button", { name: "All", exact: true }).click();
+  await expect(page.getByText("Today: 40 new, in rounds of ten.")).toBeVisible();
+  await expect(page.getByText("Your exam is in 14 days. That is too soon")).toBeVisible();
 });
 
 test("a day that is past stays in its field until another tab moves the exam", async ({ page, context }) => {
@@ -251,7 +259,7 @@ test("the progress page shows what was done, what is to come and how much is kno
   await expect(page.getByRole("img", { name: /cards due in the next 30 days, 1 of them today/ })).toBeVisible();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
   await expect(row.getByRole("cell").nth(2)).toHaveText("2");
-  await expect(page.getByText(/^You know 2 of \d+ cards\. You are learning 0, and \d+ are new to you\.$/)).toBeVisible();
+  await expect(page.getByText(/^You have started 2 of \d+ cards\. You know 2, and are still learning 0\.$/)).toBeVisible();
   await expect(page.getByText("Today: 1 due · 0 new.")).toBeVisible();
   await page.getByText("Show as a table").first().click();
   await expect(page.getByRole("row", { name: /^16 Nov/ }).getByRole("cell").nth(5)).toHaveText("1");

@@ -35,7 +35,8 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
   await test.step("a GIFT parser finds every question with its choices and their feedback", async () => {
     const questions = gift.parse(readFileSync(await saveCards(page, "GIFT"), "utf8"));
     const cards = questions.filter(({ type }) => type !== "Category");
-    expect(cards).toHaveLength(n);
+    // A calculation has several variants.
+    expect(cards.filter(({ title }) => !/\(variant [2-5]\)$/.test(title))).toHaveLength(n);
     const choices = cards.filter(({ type }) => type === "MC");
     expect(choices.length).toBeGreaterThan(10);
     for (const type of ["Numerical", "Matching"]) expect(cards.some((card) => card.type === type)).toBe(true);
@@ -54,7 +55,8 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
       const html = of("multichoice").map((question) => question.querySelector("questiontext > text").textContent);
       return {
         faults: quiz.querySelectorAll("parsererror").length,
-        n_categories: of("category").length,
+        categories: [...new Set(of("category").map((question) => question.textContent.trim()))],
+        n_variants: of("numerical").filter((it) => /-v\d$/.test(it.querySelector("idnumber").textContent)).length,
         kinds: ["multichoice", "essay", "numerical", "matching"].map((kind) => of(kind).length),
         numbers: of("numerical").map((question) => {
           const part = (name) => Number(question.querySelector(`answer[fraction='100'] > ${name}`).textContent);
@@ -65,9 +67,11 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
       };
     }, xml);
     expect(found).toMatchObject({ faults: 0, right: [1], isHtml: true });
-    expect(found.n_categories).toBe(2);
+    const nCalculations = found.kinds[2] - found.n_variants;
+    expect(found.n_variants).toBeGreaterThan(nCalculations);
+    expect(found.categories).toHaveLength(2 + nCalculations);
     expect(Math.min(...found.kinds)).toBeGreaterThan(0);
-    expect(found.kinds.reduce((sum, of) => sum + of, 0)).toBe(n);
+    expect(found.kinds.reduce((sum, of) => sum + of, 0)).toBe(n + found.n_variants);
     for (const [number, off] of found.numbers) expect(number > 0 && off >= 0 && off < number).toBe(true);
   });
 });
@@ -75,7 +79,7 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
 test("a selection is a link, and the sheet has answers only where they are asked for @phone-only", async ({ page }) => {
   await open(page, "teachers/cards/");
   const topics = page.getByRole("group", { name: "Topics" });
-  await page.getByRole("button", { name: "Clear all topics" }).click();
+  await page.getByRole("button", { name: "None", exact: true }).click();
   await expect(page.getByRole("status").filter({ hasText: "0 cards chosen" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Print" })).toBeDisabled();
   await topics.getByRole("checkbox", { name: /CAP/ }).check();

@@ -13,6 +13,8 @@ mod store;
 mod summary;
 mod sync;
 
+#[cfg(test)]
+pub use log::tests::activity;
 pub use log::{Activity, Kind, is_in_backup};
 pub use recorder::record;
 pub(super) use store::{delete_all, import, to_backup};

@@ -1,4 +1,4 @@
-//! The `answer` message that an embedded flashcard posts to its host page. Nothing is sent outside an iframe.
+//! The `answer` message that an embedded card posts to its host page. Nothing is sent outside an iframe.
 
 use wasm_bindgen::JsValue;
 

@@ -1,31 +1,11 @@
-//! Ordering flashcards: steps that are reordered with buttons, Alt and an arrow key, or by dragging, and then marked.
+//! A list of steps that are reordered with buttons, with Alt and an arrow key, or by dragging.
 
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::content::{Inline, plain};
 use crate::platform::browser;
-use crate::study::shuffle::{Arrangement, moved};
 use crate::ui::rich_text::definition;
-
-/// Renders the unanswered question.
-pub fn ordering_question(steps: &[Vec<Inline>], arrangement: &Arrangement, set: &UseStateSetter<Arrangement>) -> Html {
-    let announcement = arrangement.moved_to.map(|position| {
-        let step = plain(&steps[arrangement.order[position]]);
-        format!("{step}: now {} of {}", position + 1, arrangement.order.len())
-    });
-    let texts: Vec<&[Inline]> = arrangement.order.iter().map(|step| steps[*step].as_slice()).collect();
-    let (order, set) = (arrangement.order.clone(), set.clone());
-    let on_move = Callback::from(move |by: [usize; 2]| {
-        set.set(Arrangement { order: moved(&order, by), moved_to: Some(by[1]) });
-    });
-    html! {
-        <div>
-            { sortable_list(&texts, &on_move) }
-            <p class="hidden-name" role="status">{ announcement }</p>
-        </div>
-    }
-}
 
 /// Renders a sortable list of steps. `on_move` receives the source and destination positions.
 pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
@@ -77,7 +57,7 @@ pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Htm
     html! {
         <div>
             <p class="hint">
-                { "Put the earliest step first. Drag a step, press its arrows, or press Alt and an arrow key." }
+                { "Put the earliest step first. Drag a step, or press its arrows." }
             </p>
             <ol class="to-order" onpointerdown={Callback::from(|event| { start_drag(&event); })} {onpointermove}>
                 { for steps.iter().enumerate().map(step) }
@@ -136,26 +116,10 @@ fn drop_position(dragged_index: usize, y: f64, middles: impl Iterator<Item = f64
     middles.enumerate().filter(|(position, middle)| *position != dragged_index && *middle < y).count()
 }
 
-/// Renders the steps in the correct order, each marked with where the student put it. `order` is empty if they gave up.
-pub fn ordering_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
-    let step = |(position, text): (usize, &Vec<Inline>)| {
-        let (class, mark) = match order.iter().position(|step| *step == position) {
-            None => ("", String::new()),
-            Some(given) if given == position => ("", "✓ Correct".to_owned()),
-            Some(given) => ("wrong", format!("✗ You said {}", given + 1)),
-        };
-        html! {
-            <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>
-                <span class="step-text">{ definition(text) }</span><span class="mark">{ mark }</span>
-            </li>
-        }
-    };
-    html! { <ol class="marked-answer" aria-label="The correct order">{ for steps.iter().enumerate().map(step) }</ol> }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::study::shuffle::moved;
 
     #[test]
     fn a_dragged_step_passes_others_at_their_midpoints() {

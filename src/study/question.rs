@@ -1,15 +1,15 @@
-//! An exam question: its presentation, the student's response and automatic grading.
+//! A card that the page can mark, as it is asked in a round or an exam: its options, the student's response and its grade.
 
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
-use crate::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain};
+use crate::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain, topic_of_card};
 use crate::study::practice::{NumericQuestion, Verdict};
 use crate::study::progress::AnswerMode;
 
-/// A card as it is asked in one exam.
+/// A card with the order of its options, or its numbers, drawn from a seed.
 #[derive(Debug, Clone, PartialEq)]
-pub struct ExamQuestion {
+pub struct Question {
     pub topic: &'static Topic,
     pub card: &'static Card,
     pub kind: QuestionKind,
@@ -98,7 +98,17 @@ impl QuestionKind {
     }
 }
 
-impl ExamQuestion {
+impl Question {
+    /// Instantiates a card with `seed`. Returns `None` for a card that the student must mark.
+    pub fn new(card: &'static Card, seed: u64) -> Option<Question> {
+        Some(Question { topic: topic_of_card(&card.id)?, card, kind: QuestionKind::from_card(card, seed)? })
+    }
+
+    /// Returns the generated values of a numeric card.
+    pub fn numeric(&self) -> Option<&NumericQuestion> {
+        if let QuestionKind::Number(numeric) = &self.kind { Some(numeric) } else { None }
+    }
+
     /// Returns the choices or steps in their initial display order.
     pub fn options(&self) -> Vec<AnswerText> {
         match &self.kind {
@@ -181,11 +191,13 @@ impl ExamQuestion {
         }
     }
 
+    /// Returns a choice by its index in the card. Index 0 is the correct answer.
+    pub fn choice_text(&self, at: usize) -> &'static [Inline] {
+        at.checked_sub(1).map_or(&self.card.answer, |at| &self.card.distractors[at].text)
+    }
+
     fn choice(&self, at: usize) -> AnswerText {
-        AnswerText::Text(match at.checked_sub(1) {
-            None => &self.card.answer,
-            Some(at) => &self.card.distractors[at].text,
-        })
+        AnswerText::Text(self.choice_text(at))
     }
 }
 
@@ -222,11 +234,13 @@ impl Response {
         (!text.is_empty()).then_some(Response::Text(text))
     }
 
-    fn choice(&self) -> Option<usize> {
+    /// Returns the index of the chosen option in the card.
+    pub fn choice(&self) -> Option<usize> {
         if let Response::Choice(at) = self { Some(*at) } else { None }
     }
 
-    fn order(&self) -> Option<&[usize]> {
+    /// Returns the steps in the student's order.
+    pub fn order(&self) -> Option<&[usize]> {
         if let Response::Order(order) = self { Some(order) } else { None }
     }
 
@@ -277,7 +291,7 @@ mod tests {
         let deck = decks::deck_to_topic(&decks::csv::parse_stored(deck).into_deck("x.csv", 0));
         let card = Box::leak(Box::new(deck.texts.cards[0].clone()));
         for seed in 0..20 {
-            let question = ExamQuestion {
+            let question = Question {
                 topic: all.items[0].topic,
                 card,
                 kind: QuestionKind::from_card(card, seed).expect("an ordering card is gradable"),
@@ -291,7 +305,7 @@ mod tests {
         }
     }
 
-    fn check_item(question: &ExamQuestion) {
+    fn check_item(question: &Question) {
         let id = &question.card.id;
         let check = |response: Response, is_right: bool| {
             assert!(

@@ -1,0 +1,115 @@
+//! Renders a marked answer and its explanation. Marks are in words, never in colour alone.
+
+use yew::prelude::*;
+
+use super::ordering::ordering_result;
+use super::{displayed, explanation, letter};
+use crate::content::{Card, Distractor, feedback_for, plain};
+use crate::study::practice::{NumericQuestion, Verdict};
+use crate::study::question::{Question, QuestionKind, Response};
+use crate::ui::evidence_link::run_link;
+use crate::ui::rich_text::{definition, rich_text};
+use crate::ui::widgets::placeholder;
+
+/// Renders the marked response, the explanation, and the correction of a wrong choice.
+pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {
+    let grade = question.grade(response);
+    // Many explanations begin with the working, which need not be shown twice.
+    let working = question.numeric().filter(|_| !plain(&question.card.why).contains("{working}"));
+    html! {
+        <div key="marked">
+            { answer_rows(question, response) }
+            <div class="feedback">
+                <p class="why working" hidden={working.is_none()}>{ working.map(NumericQuestion::working) }</p>
+                { why(question.card, question.numeric()) }
+                { grade.distractor.map_or_else(placeholder, correction) }
+            </div>
+        </div>
+    }
+}
+
+/// Renders a card's explanation.
+pub fn why(card: &Card, numeric: Option<&NumericQuestion>) -> Html {
+    let why = explanation(card, numeric);
+    html! { <p class="why" hidden={why.is_empty()}><b hidden={card.why.is_empty()}>{ "Why: " }</b>{ rich_text(&why) }</p> }
+}
+
+/// Renders what the student said beside the correct answer.
+pub fn answer_rows(question: &Question, response: Option<&Response>) -> Html {
+    let response = response.filter(|response| question.accepts(response));
+    let rows = match &question.kind {
+        QuestionKind::Choice(order) => choice_rows(question, order, response.and_then(Response::choice)),
+        QuestionKind::Order(order) => {
+            let steps: Vec<_> = (0..order.len()).map(|step| question.step(step)).collect();
+            ordering_result(&steps, response.and_then(Response::order).unwrap_or_default())
+        }
+        QuestionKind::Number(numeric) => number_rows(question.card, numeric, response.and_then(Response::text)),
+    };
+    html! { <><p class="no-answer" hidden={response.is_some()}>{ "✗ You gave no answer." }</p>{ rows }</> }
+}
+
+fn choice_rows(question: &Question, order: &[usize], chosen: Option<usize>) -> Html {
+    let row = |(index, &choice): (usize, &usize)| {
+        let (class, mark) = match (choice, chosen) {
+            (0, Some(0)) => ("right", "✓ Correct"),
+            (0, _) => ("right", "✓ Answer"),
+            _ if chosen == Some(choice) => ("wrong", "✗ You said"),
+            _ => ("unused", ""),
+        };
+        html! {
+            <li key={index}>
+                <button type="button" class={classes!("choice", class)} data-key={letter(index)} disabled=true>
+                    <span>{ definition(&displayed(question.choice_text(choice), None)) }</span>
+                    <span class="mark">{ mark }</span>
+                </button>
+            </li>
+        }
+    };
+    html! { <ul class="choices" aria-label="Choices">{ for order.iter().enumerate().map(row) }</ul> }
+}
+
+fn number_rows(card: &Card, numeric: &NumericQuestion, typed: Option<&str>) -> Html {
+    let given = typed.map(str::trim).map(|typed| {
+        let checked = numeric.check(typed).ok();
+        let (class, mark) = match checked.map(|(_, verdict)| verdict) {
+            Some(Verdict::Right) => ("right", "✓ Correct"),
+            Some(Verdict::Near) => ("wrong", "✗ Not close enough"),
+            Some(Verdict::Wrong) => ("wrong", "✗ Not correct"),
+            None => ("wrong", "✗ Not readable"),
+        };
+        let reading = checked.map(|(value, _)| numeric.value_text(value)).filter(|reading| reading != typed);
+        let reading = reading.map(|reading| format!(", read as {reading}")).unwrap_or_default();
+        html! {
+            <p class={classes!("choice", class)}>
+                <span>{ format!("You said {typed}{reading}") }</span><span class="mark">{ mark }</span>
+            </p>
+        }
+    });
+    html! {
+        <div class="marked-answer">
+            { for given }
+            <p class="choice right answer">
+                <span>{ definition(&numeric.text(&card.answer)) }</span><span class="mark">{ "✓ Answer" }</span>
+            </p>
+        </div>
+    }
+}
+
+/// Renders why a choice is wrong. The false belief is labelled and never bold, and its correction starts a new line.
+///
+/// A misconception's general explanation often repeats the card's own, so it starts folded.
+fn correction(wrong: &Distractor) -> Html {
+    let note = feedback_for(wrong).map(|note| {
+        html! {
+            <details class="misconception" open={!wrong.because.is_empty()}>
+                <summary>{ "Why your answer is wrong" }</summary>
+                <p class="belief" hidden={note.misconception.is_empty()}><b>{ "Common mistake: " }</b>{ note.quoted() }</p>
+                <p hidden={note.because.is_empty()}>
+                    <b hidden={note.misconception.is_empty()}>{ "In fact: " }</b>{ rich_text(&displayed(note.because, None)) }
+                </p>
+                { run_link(wrong.refuted.as_ref(), "See it in the lab") }
+            </details>
+        }
+    });
+    note.unwrap_or_else(placeholder)
+}

@@ -1,0 +1,161 @@
+//! A card that is marked as soon as it is answered: by the page if it can, and otherwise by the student.
+
+use yew::prelude::*;
+
+use super::answer_event::AnswerEvent;
+use super::recall::{self, Ratings};
+use super::{AnswerControls, CardFrame, Phase, answer_controls, marked, marked_answer, use_glossary};
+use crate::content::{Card, CardKind, Distractor, plain};
+use crate::platform::browser;
+use crate::study::progress::{AnswerMode, Rating, Review, use_progress};
+use crate::study::question::{AnswerText, Question, QuestionKind, Response};
+use crate::study::round::Answer;
+use crate::study::scheduler::Schedule;
+use crate::ui::widgets::dynamic_text;
+
+#[derive(Properties, PartialEq)]
+pub struct PracticeCardProps {
+    pub card: &'static Card,
+    /// Determines the order of the options and the numbers.
+    pub seed: u64,
+    /// The accessible name, such as "Card 3 of 10".
+    pub name: AttrValue,
+    pub answer: Option<Answer>,
+    pub on_answer: Callback<Answer>,
+    /// The round's buttons, which follow the card's own.
+    pub moves: Html,
+    /// Further text to show under the explanation.
+    pub aside: Html,
+}
+
+#[component]
+pub fn PracticeCard(props: &PracticeCardProps) -> Html {
+    let PracticeCardProps { card, seed, ref answer, .. } = *props;
+    let progress = use_progress().progress;
+    let draft = use_state(|| None::<Response>);
+    let error = use_state(|| None::<String>);
+    let (notes, ticked, is_revealed) = (use_state(String::new), use_state(Vec::new), use_state(|| false));
+    use_glossary(!card.term.is_empty());
+    let is_answered = answer.is_some() || *is_revealed;
+    let was_answered = use_mut_ref(|| is_answered);
+    use_effect_with(is_answered, move |is_answered| {
+        // The pressed control has been removed.
+        if was_answered.replace(*is_answered) != *is_answered {
+            browser::focus(".prompt");
+        }
+    });
+    let button = |class: &'static str, name: &'static str, onclick: Callback<MouseEvent>| {
+        html! { <button key={name} type="button" {class} {onclick}>{ name }</button> }
+    };
+    let question = Question::new(card, seed);
+    let (body, buttons) = match (&question, answer) {
+        (Some(question), Some(answer)) => (marked_answer(question, answer.response.as_ref()), Vec::new()),
+        (Some(question), None) => {
+            let submit = marker(question, &props.on_answer);
+            let mut buttons = vec![button("plain", "I don’t know", submit.reform(|_| None))];
+            let on_change = if let QuestionKind::Choice(_) = question.kind {
+                submit
+            } else {
+                buttons.push(button("primary", "Check", checker(question, (*draft).clone(), submit, error.setter())));
+                let (draft, error) = (draft.setter(), error.setter());
+                Callback::from(move |response| {
+                    draft.set(response);
+                    error.set(None);
+                })
+            };
+            let (response, reading) = ((*draft).as_ref(), (*error).clone().map_or(Ok(String::new()), Err));
+            (answer_controls(AnswerControls { question, response, is_selectable: false, reading, on_change }), buttons)
+        }
+        (None, _) if is_answered => {
+            let intervals =
+                || Schedule::new([card.id.as_str()].into_iter(), &progress, browser::local_time()).intervals(&card.id);
+            let given = answer.as_ref().and_then(|answer| answer.review.rating).ok_or_else(intervals);
+            let on_rate = props.on_answer.reform(move |rating| rate(card, rating));
+            let body = html! {
+                <>{ recall::model_answer(card, &notes, &ticked) }<div class="feedback">{ marked::why(card, None) }</div></>
+            };
+            (body, vec![recall::ratings(card, Ratings { n_ticked: ticked.len(), given, on_rate })])
+        }
+        (None, _) => {
+            let reveal = Callback::from(move |_| is_revealed.set(true));
+            (recall::notes_field(&notes), vec![button("primary", "Reveal the answer", reveal)])
+        }
+    };
+    let verdict = match answer.as_ref().filter(|_| question.is_some()) {
+        Some(answer) if answer.review.is_right() => "Correct.",
+        Some(_) => "Not correct.",
+        None => "",
+    };
+    let actions = html! { <><>{ for buttons }</><div class="session-moves">{ props.moves.clone() }</div></> };
+    let (numeric, phase) = (
+        question.as_ref().and_then(Question::numeric).cloned(),
+        if is_answered { Phase::Answered } else { Phase::Open },
+    );
+    html! {
+        <CardFrame {card} {numeric} {phase} name={&props.name} {actions}>
+            <p class="hidden-name" role="status">{ dynamic_text(verdict) }</p>
+            <div>{ body }</div>
+            <div hidden={!is_answered}>{ props.aside.clone() }</div>
+        </CardFrame>
+    }
+}
+
+/// Returns the handler of Check. It submits the steps as they stand, or a number if it can be read.
+fn checker(
+    question: &Question,
+    draft: Option<Response>,
+    submit: Callback<Option<Response>>,
+    error: UseStateSetter<Option<String>>,
+) -> Callback<MouseEvent> {
+    let kind = question.kind.clone();
+    Callback::from(move |_| match &kind {
+        QuestionKind::Number(numeric) => {
+            match numeric.check(draft.as_ref().and_then(Response::text).unwrap_or_default()) {
+                Ok(_) => submit.emit(draft.clone()),
+                Err(message) => {
+                    error.set(Some(message));
+                    browser::focus("#number-answer");
+                }
+            }
+        }
+        QuestionKind::Order(initial) | QuestionKind::Choice(initial) => {
+            submit.emit(draft.clone().or_else(|| Some(Response::Order(initial.clone()))));
+        }
+    })
+}
+
+/// Returns the callback that rates a response as Good if it is correct, and as Again otherwise.
+fn marker(question: &Question, on_answer: &Callback<Answer>) -> Callback<Option<Response>> {
+    let question = question.clone();
+    on_answer.reform(move |response: Option<Response>| {
+        let (card, grade) = (question.card, question.grade(response.as_ref()));
+        let rating = if grade.is_right { Rating::Good } else { Rating::Again };
+        let mode =
+            if let CardKind::Predict(_) = card.kind { AnswerMode::Prediction } else { question.kind.answer_mode() };
+        let (given, expected) = (grade.given.as_ref().map(AnswerText::plain).unwrap_or_default(), grade.right.plain());
+        AnswerEvent {
+            card: &card.id,
+            mode,
+            is_right: Some(grade.is_right),
+            rating,
+            given: given.trim(),
+            expected: &expected,
+        }
+        .post();
+        let misconception = grade.distractor.and_then(Distractor::misconception_id).map(str::to_owned);
+        Answer { response, review: Review { misconception, ..review(card, rating, mode) } }
+    })
+}
+
+/// Returns the answer for a rating of a recall card.
+fn rate(card: &Card, rating: Rating) -> Answer {
+    let mode = AnswerMode::Recall;
+    AnswerEvent { card: &card.id, mode, is_right: None, rating, given: "", expected: &plain(&card.answer) }.post();
+    Answer { response: None, review: review(card, rating, mode) }
+}
+
+fn review(card: &Card, rating: Rating, mode: AnswerMode) -> Review {
+    let now = browser::local_time();
+    let (card, rating, utc_offset_min) = (card.id.clone(), Some(rating), Some(now.utc_offset_min));
+    Review { card, at: now.at, rating, mode, misconception: None, utc_offset_min }
+}

@@ -1,0 +1,37 @@
+//! Rounds of cards. One [`RoundPlayer`] asks them, wherever they come from: the day's schedule ([`daily`]), a list
+//! such as a topic, a deck or the interview questions ([`list`]), or generated calculations.
+
+mod daily;
+mod header;
+mod interview;
+mod list;
+mod player;
+mod state;
+mod summary;
+
+pub use self::daily::{DailyCards, DailySet};
+pub use self::header::{Mark, progress_line};
+pub use self::list::CardList;
+pub use self::player::{RoundKind, RoundPlayer};
+pub use self::state::use_round;
+pub use self::summary::Ending;
+use crate::content::{self, Topic};
+use crate::platform::query;
+use crate::platform::route::Route;
+use crate::study::decks;
+
+/// The value of `page=` that shows the summary of a round.
+pub const SUMMARY: &str = "summary";
+
+/// Returns the route and query of the cards of a topic or user deck.
+pub fn cards_location(topic: &'static Topic) -> (Route, String) {
+    match topic.id.strip_prefix(decks::PREFIX) {
+        Some(deck) if content::is_user_topic(topic) => (Route::Cards, query::write(&[("deck", deck.to_owned())])),
+        _ => (Route::TopicCards(topic), String::new()),
+    }
+}
+
+/// Builds the query that opens a card.
+pub fn card_query(id: &str) -> String {
+    query::write(&[("card", id.to_owned())])
+}

@@ -1,0 +1,33 @@
+//! The row of numbered buttons that leads to each question of an exam.
+
+use yew::prelude::*;
+
+use crate::platform::browser;
+
+/// A question's state: its CSS classes, a sign beside its number, and the words that complete its accessible name.
+pub struct NumberState {
+    pub class: Classes,
+    pub sign: &'static str,
+    pub words: String,
+}
+
+pub fn numbers(states: impl Iterator<Item = NumberState>, current: usize, on_move: &Callback<usize>) -> Html {
+    let button = |(at, NumberState { class, sign, words }): (usize, NumberState)| {
+        html! {
+            <button key={at} type="button" {class} aria-current={(at == current).then_some("step")}
+                aria-label={format!("Question {}, {words}", at + 1)} onclick={on_move.reform(move |_: MouseEvent| at)}>
+                { at + 1 }<span key={sign}>{ sign }</span>
+            </button>
+        }
+    };
+    html! { <nav class="exam-numbers" aria-label="Questions">{ for states.enumerate().map(button) }</nav> }
+}
+
+/// Centres the current number, if the row is too long for the screen.
+pub fn scroll_to_current() -> Option<()> {
+    let current = browser::document()?.query_selector(".exam-numbers [aria-current]").ok()??;
+    let row = current.parent_element()?;
+    let (inner, outer) = (current.get_bounding_client_rect(), row.get_bounding_client_rect());
+    row.scroll_by_with_x_and_y(inner.left() - outer.left() - (outer.width() - inner.width()) / 2.0, 0.0);
+    Some(())
+}

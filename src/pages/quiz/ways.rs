@@ -1,0 +1,205 @@
+//! The three entries of the Quiz page: Cards, Problems and Exam.
+
+use yew::prelude::*;
+
+use crate::content;
+use crate::pages::cards::{DailySet, cards_location};
+use crate::pages::due::StudyScope;
+use crate::pages::sketches::{self, Sketch};
+use crate::platform::browser;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::exam::ExamConfig;
+use crate::study::progress::{Mastery, Progress, use_progress};
+use crate::study::round::ROUND_LENGTH;
+use crate::study::scheduler::{DailyPlan, LocalTime};
+use crate::ui::format::pluralise;
+use crate::ui::widgets::{dynamic_text, select};
+
+const DIAGRAM: Sketch = Sketch {
+    view_box: "0 0 300 160",
+    paths: &[
+        ("pen-line", "M18 80H126M126 54V106H214V54ZM214 80H232"),
+        ("paper", "M39 63h64v34H39ZM138 37h64v34H138ZM138 89h64v34H138Z"),
+    ],
+    labels: &[
+        ("", ["71", "86"], "99 %"),
+        ("", ["170", "60"], "99 %"),
+        ("", ["170", "112"], "99 %"),
+        ("pen", ["258", "86"], "= ?"),
+    ],
+};
+const PAPER: Sketch = Sketch {
+    view_box: "0 0 300 160",
+    paths: &[
+        ("paper", "M72 18H182V142H72Z"),
+        ("faint", "M106 42h56M106 67h56M106 92h56M106 117h56"),
+        ("solid", "M85 42a6 6 0 1 0 12 0a6 6 0 1 0-12 0M85 67a6 6 0 1 0 12 0a6 6 0 1 0-12 0"),
+        ("dashed", "M85 92a6 6 0 1 0 12 0a6 6 0 1 0-12 0M85 117a6 6 0 1 0 12 0a6 6 0 1 0-12 0"),
+        ("paper", "M164 101a34 34 0 1 0 68 0a34 34 0 1 0-68 0M189 58h18M198 58v9"),
+        ("pen-line", "M198 80V101l15 10"),
+    ],
+    labels: &[],
+};
+/// The number of questions and the minutes of each exam on offer.
+const EXAMS: [(u8, u8); 3] = [(6, 10), (20, 30), (40, 60)];
+const ABOUT_CARDS: &str = "Up to ten quick questions, each explained straight away.";
+
+/// An entry of a menu, and where it leads.
+#[derive(Clone)]
+struct Offer {
+    name: String,
+    about: String,
+    route: Route,
+    query: String,
+    needs_topics: bool,
+}
+
+impl Offer {
+    fn new(name: String, about: &str, route: Route, query: String) -> Offer {
+        Offer { name, about: about.to_owned(), route, query, needs_topics: true }
+    }
+
+    fn value(&self) -> String {
+        format!("{}?{}", self.route.path(), self.query)
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct WaysProps {
+    pub scope: StudyScope,
+    /// `None` until the saved answers have been read.
+    pub now: Option<LocalTime>,
+    pub has_topics: bool,
+}
+
+#[component]
+pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
+    let progress = use_progress().progress;
+    let (chosen_cards, chosen_exam) = (use_state(String::new), use_state(|| 0_usize));
+    let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
+    let way = |art: Html, title: &'static str, offer: &Offer, menu: Html| {
+        let class = if title == "Cards" { "button primary" } else { "button" };
+        let name =
+            html! { <>{ "Start" }<span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span></> };
+        let is_possible = *has_topics || !offer.needs_topics;
+        html! {
+            <section class="way">
+                <div class="squared">{ art }</div>
+                <h2>{ title }</h2>
+                <p>{ dynamic_text(if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() }) }</p>
+                <div>
+                    { menu }
+                    if is_possible {
+                        <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
+                    } else {
+                        <button type="button" disabled=true>{ name }</button>
+                    }
+                </div>
+            </section>
+        }
+    };
+    let cards = card_offers(scope, &progress, *now);
+    let card_offer = cards.iter().find(|offer| offer.value() == *chosen_cards).unwrap_or(&cards[0]);
+    let options = cards.iter().map(|offer| (offer.value(), offer.name.clone())).collect();
+    let card_menu =
+        select("Which cards", options, &card_offer.value(), Callback::from(move |value| chosen_cards.set(value)));
+
+    let about = "Ten calculations with the working, and new numbers every time.";
+    let problems = Offer::new(String::new(), about, Route::Practice, String::new());
+
+    let (n, minutes) = EXAMS[*chosen_exam];
+    let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
+    let config = ExamConfig { seed: seed.unwrap_or_default(), n, minutes, topics, ..ExamConfig::default() };
+    let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
+    let exam = Offer::new(String::new(), "Against the clock, and marked only when you hand in.", Route::Exam, query);
+    let options =
+        EXAMS.iter().enumerate().map(|(at, (n, minutes))| (at.to_string(), format!("{n} questions, {minutes} min")));
+    let exam_menu = select("Length of the exam", options.collect(), &chosen_exam.to_string(), {
+        Callback::from(move |at: String| chosen_exam.set(at.parse().unwrap_or_default()))
+    });
+    html! {
+        <div class="ways">
+            { way(sketches::flashcards(), "Cards", card_offer, card_menu) }
+            { way(DIAGRAM.view(), "Problems", &problems, Html::default()) }
+            { way(PAPER.view(), "Exam", &exam, exam_menu) }
+        </div>
+    }
+}
+
+/// Lists the sets of cards, the most urgent first. Until `now` is known, they are those of a first visit.
+fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) -> Vec<Offer> {
+    let daily = |set: DailySet, name, about: &str| Offer::new(name, about, Route::Study, set.query(None));
+    let count = |set: DailySet, unknown: usize| now.map_or(unknown, |now| set.cards(scope, progress, now).len());
+    let plan = now.map(|now| scope.plan(progress, now)).unwrap_or_default();
+    let (n_new, n_missed) = (count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH), count(DailySet::Mistakes, 0));
+    let mut offers = Vec::new();
+    if progress.reviews().is_empty() && (now.is_none() || !plan.queue.is_empty()) {
+        let n = now.map_or(ROUND_LENGTH, |_| plan.queue.len().min(ROUND_LENGTH));
+        let about = if plan.queue.len() > n { queue_summary(progress, &plan) } else { ABOUT_CARDS.to_owned() };
+        offers.push(daily(DailySet::Due, pluralise(n, "new card"), &about));
+    } else {
+        if !plan.queue.is_empty() {
+            offers.push(daily(
+                DailySet::Due,
+                format!("{} due today", plan.queue.len()),
+                &queue_summary(progress, &plan),
+            ));
+        }
+        if n_new > 0 {
+            let about =
+                if plan.queue.is_empty() { "Nothing more is due today. You can start new cards." } else { ABOUT_CARDS };
+            offers.push(daily(DailySet::New, pluralise(n_new, "new card"), about));
+        }
+    }
+    let mut of_any_topic = Vec::new();
+    if n_missed > 0 {
+        let about = "The cards that you last got wrong, from any topic.";
+        of_any_topic.push(daily(DailySet::Mistakes, format!("My mistakes ({n_missed})"), about));
+    }
+    let about = "The questions that interviewers ask most, with answers to say aloud.";
+    of_any_topic.push(Offer::new(Route::InterviewPrep.title(), about, Route::InterviewPrep, String::new()));
+    for deck in scope.all_topics.iter().filter(|topic| content::is_user_topic(topic)) {
+        let (route, query) = cards_location(deck);
+        of_any_topic.push(Offer::new(
+            format!("My deck: {}", deck.title),
+            "Your own cards, in rounds of ten.",
+            route,
+            query,
+        ));
+    }
+    offers.extend(of_any_topic.into_iter().map(|offer| Offer { needs_topics: false, ..offer }));
+    offers
+}
+
+/// Describes today's queue: the numbers of reviews, missed cards and new cards, and of those put off after a break.
+fn queue_summary(progress: &Progress, plan: &DailyPlan) -> String {
+    let masteries = progress.masteries(&plan.queue);
+    let count = |wanted: Mastery| masteries.iter().filter(|mastery| **mastery == wanted).count();
+    let (n_missed, n_new) = (count(Mastery::Missed), count(Mastery::New));
+    let parts = [(plan.queue.len() - n_missed - n_new, "to review"), (n_missed, "you missed"), (n_new, "new")];
+    let parts: Vec<String> = parts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| format!("{n} {name}")).collect();
+    let rest = match plan.n_postponed {
+        0 if plan.queue.len() > ROUND_LENGTH => ", in rounds of ten.".to_owned(),
+        0 => ".".to_owned(),
+        n => format!(". Another {n} are spread over the next days."),
+    };
+    format!("Today: {}{rest}", parts.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn queue_summary_counts_reviews_missed_and_new_cards() {
+        let [first, second, third] = [0, 1, 2].map(|at| content::card_ids("cap")[at]);
+        let text = format!("faultline-progress,2\n{first},1,again,choice,,0\n{second},2,good,choice,,0\n");
+        let (progress, _) = Progress::parse(&text).expect("valid progress file");
+        let summary = |queue: &[&'static str], n_postponed| {
+            queue_summary(&progress, &DailyPlan { queue: queue.to_vec(), n_postponed, ..DailyPlan::default() })
+        };
+        assert_eq!(summary(&[first, second, third], 0), "Today: 1 to review, 1 you missed, 1 new.");
+        assert_eq!(summary(&[second], 7), "Today: 1 to review. Another 7 are spread over the next days.");
+    }
+}

@@ -1,0 +1,77 @@
+//! The topic picker of the quiz, the revision plan, the exam and the card export.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::content::{self, Topic};
+use crate::platform::course_path::in_course_order;
+use crate::ui::format::pluralise;
+use crate::ui::widgets::dynamic_text;
+
+/// A change to the selection: some topics, and whether they are now selected.
+pub type TopicChange = (Vec<&'static Topic>, bool);
+
+/// A checkbox for each topic, in course order, with All and None.
+pub struct TopicPicker<'a> {
+    pub topics: &'a [&'static Topic],
+    pub selected: &'a [&'static Topic],
+    /// Says what the selection is used for.
+    pub note: String,
+    /// Renders what stands beside a topic, such as [`card_count`].
+    pub detail: &'a dyn Fn(&'static Topic) -> Html,
+    pub on_change: Callback<TopicChange>,
+}
+
+impl TopicPicker<'_> {
+    pub fn view(&self) -> Html {
+        let row = |topic: &'static Topic| {
+            let on_change = self.on_change.clone();
+            let on_change = move |is_on| on_change.emit((vec![topic], is_on));
+            html! {
+                <li key={topic.id}>
+                    { checkbox(topic.id, topic.title.to_owned(), self.selected.contains(&topic), on_change) }
+                    <small>{ (self.detail)(topic) }</small>
+                </li>
+            }
+        };
+        let set_all = |name: &'static str, is_on: bool| {
+            let topics = self.topics.to_vec();
+            let onclick = self.on_change.reform(move |_: MouseEvent| (topics.clone(), is_on));
+            html! { <button type="button" class="plain" {onclick}>{ name }</button> }
+        };
+        html! {
+            <div class="topic-picker" role="group" aria-label="Topics">
+                <div>
+                    <h2>{ "Topics" }</h2>
+                    <p aria-live="polite">{ dynamic_text(self.note.clone()) }</p>
+                    { set_all("All", true) }
+                    { set_all("None", false) }
+                </div>
+                <ul>{ for in_course_order(self.topics).into_iter().map(row) }</ul>
+            </div>
+        }
+    }
+}
+
+pub fn card_count(topic: &'static Topic) -> Html {
+    html! { { pluralise(content::card_ids(topic.id).len(), "card") } }
+}
+
+/// Returns the selection after a change, in the order of `topics`.
+pub fn toggled(
+    topics: &[&'static Topic],
+    selected: &[&'static Topic],
+    (changed, is_on): &TopicChange,
+) -> Vec<&'static Topic> {
+    let is_chosen = |topic: &&'static Topic| if changed.contains(topic) { *is_on } else { selected.contains(topic) };
+    topics.iter().copied().filter(is_chosen).collect()
+}
+
+/// Renders a labelled checkbox.
+pub fn checkbox(key: &'static str, name: String, is_on: bool, on_change: impl Fn(bool) + 'static) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        on_change(field.checked());
+    });
+    html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ name }</label> }
+}

@@ -117,8 +117,6 @@ mod tests {
     use crate::study::progress::activity::activity;
     use crate::study::progress::{Review, StudySettings};
     use crate::study::scheduler::Day;
-    use faultline_model::prng;
-    use rand::RngExt;
 
     const NOW: LocalTime = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
 
@@ -170,51 +168,5 @@ mod tests {
         let plan =
             scope(&[], &Activity::default(), &progress).limited_to(content::topic("sharding")).plan(&progress, NOW);
         assert_eq!(plan.queue, content::card_ids("sharding")[..10]);
-    }
-
-    /// A simulated student preparing for an exam, who gets 65% of new cards and 88% of reviews right.
-    struct Student {
-        selected_ids: Vec<String>,
-        progress: Progress,
-        rng: prng::SimRng,
-    }
-
-    impl Student {
-        /// Answers one day's queue and returns the number of answers.
-        fn study(&mut self, day: u64) -> usize {
-            let scope = scope(&self.selected_ids, &Activity::default(), &self.progress);
-            for n_answers in 0.. {
-                let now = LocalTime { at: (day * 24 + 19) * 3_600_000 + n_answers * 30_000, utc_offset_min: 0 };
-                let plan = scope.plan(&self.progress, now);
-                let Some(card) = plan.queue.first() else { return n_answers as usize };
-                let is_new = self.progress.latest(card).is_none();
-                let rating = if self.rng.random_bool(if is_new { 0.65 } else { 0.88 }) { "good" } else { "again" };
-                let line = format!("{card},{},{rating},choice,,0", now.at);
-                self.progress.merge(&[Review::parse(&line).expect("a review")]);
-            }
-            unreachable!("the daily queue is finite")
-        }
-
-        /// Returns (cards seen, total cards) for each selected topic.
-        fn seen(&self) -> Vec<(usize, usize)> {
-            let count = |id: &String| self.progress.count(content::card_ids(id).iter().copied());
-            self.selected_ids.iter().map(count).map(|counts| (counts.n_answered, counts.n_cards)).collect()
-        }
-    }
-
-    #[test]
-    fn a_break_neither_overloads_a_day_nor_leaves_cards_unseen() {
-        const FIRST: u64 = 20_000;
-        const EXAM: u64 = FIRST + 50;
-        let selected_ids = ["single-leader", "quorums", "cap", "sharding", "consensus"].map(str::to_owned).to_vec();
-        let settings = StudySettings { at: 1, exam: Some(Day(EXAM as i64)), ..StudySettings::default() };
-        let rng = prng::stream(1, "three weeks and a break", "student");
-        let mut student = Student { selected_ids, progress: Progress::from_settings(settings), rng };
-        let before: Vec<usize> = (FIRST..FIRST + 21).map(|day| student.study(day)).collect();
-        assert!(student.seen().iter().all(|(n_seen, _)| *n_seen > 5), "{:?}", student.seen());
-        let usual = before[7..].iter().sum::<usize>() / 14;
-        let after: Vec<usize> = (FIRST + 28..EXAM).map(|day| student.study(day)).collect();
-        assert!(after.iter().all(|n_answers| *n_answers <= 2 * usual), "usually {usual}, then {after:?}");
-        assert!(student.seen().iter().all(|(n_seen, n_cards)| n_seen == n_cards), "{:?}", student.seen());
     }
 }

@@ -24,6 +24,9 @@ pub fn generate_index(content: &Content) -> String {
     table("PARTS", "Part", list(&content.parts, part));
     table("OUTLINES", "Outline", list(topics, outline));
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
+    let n_problems =
+        |entry: &TopicContent| entry.cards.iter().filter(|card| card.numeric.is_some()).count().to_string();
+    table("PROBLEM_COUNTS", "u8", list(topics, n_problems));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("BUNDLES", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
     table("EXERCISES", "(&str, &[u8])", list(&content.labs, include_exercises));

@@ -112,11 +112,7 @@ fn convert_term(term: &Term) -> types::Term {
 }
 
 fn convert_interview_question(question: &InterviewQuestion) -> types::InterviewQuestion {
-    types::InterviewQuestion {
-        name: question.name.clone(),
-        question: question.asks.clone(),
-        model_answer: text(&question.say),
-    }
+    types::InterviewQuestion { question: question.asks.clone(), model_answer: text(&question.say) }
 }
 
 fn convert_misconception(misconception: &Misconception) -> types::Misconception {

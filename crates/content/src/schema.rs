@@ -373,8 +373,6 @@ pub struct SearchKeywords {
 pub struct InterviewQuestion {
     /// The id of the card that asks it.
     pub card: Spanned<String>,
-    /// The subject, in a word or two.
-    pub name: String,
     /// The interviewer's question.
     pub asks: String,
     /// Inline Markdown: a spoken model answer of about two sentences, with the key terms emphasised.

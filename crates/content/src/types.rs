@@ -180,8 +180,6 @@ pub struct Texts {
 /// An interview question, shown with a prediction card.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InterviewQuestion {
-    /// The subject, in a word or two.
-    pub name: String,
     /// The interviewer's question.
     pub question: String,
     /// A spoken model answer, with the key terms emphasised.

@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::content::{Card, CardKind};
 use crate::platform::browser;
 
 /// Listens for the shortcuts until the result is dropped.
@@ -19,6 +20,16 @@ pub fn listen() -> Option<EventListener> {
             control.click();
         }
     }))
+}
+
+/// Lists the keys that work on a card.
+pub fn key_hint(card: &Card) -> &'static str {
+    match card.kind {
+        CardKind::Choice | CardKind::Predict(_) => "Keys: letters choose, and Enter continues.",
+        CardKind::Recall => "Keys: Enter reveals the answer, letters tick its points, and 1 to 4 rate.",
+        CardKind::Numeric(_) => "Keys: type the number, and Enter continues.",
+        CardKind::Order(_) => "Keys: Alt and an arrow move the step that has the focus.",
+    }
 }
 
 fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {

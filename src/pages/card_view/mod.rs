@@ -5,6 +5,7 @@
 
 mod answer_event;
 mod controls;
+mod draft;
 mod keyboard;
 mod marked;
 mod numeric;
@@ -19,6 +20,8 @@ mod timeline;
 use yew::prelude::*;
 
 pub use self::controls::{AnswerControls, answer_controls};
+pub use self::draft::{is_session_kept, kept_draft};
+pub use self::keyboard::key_hint;
 pub use self::marked::{answer_rows, marked_answer};
 pub use self::practice::PracticeCard;
 use crate::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};

@@ -125,7 +125,7 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     };
     let can_play = is_answered && end > Tick::ZERO;
     let control = html! {
-        <button type="button" hidden={!can_play} {onclick}>{ dynamic_text(if is_playing { "Skip" } else { "Replay" }) }</button>
+        <button type="button" hidden={!can_play} {onclick}>{ dynamic_text(if is_playing { "Skip to end" } else { "Replay" }) }</button>
     };
     let frame = clip.frame.clone();
     html! {

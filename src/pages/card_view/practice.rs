@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::answer_event::AnswerEvent;
+use super::draft::use_draft;
 use super::recall::{self, Ratings};
 use super::{AnswerControls, CardFrame, Phase, answer_controls, marked, marked_answer, use_glossary};
 use crate::content::{Card, CardKind, Distractor, plain};
@@ -32,9 +33,10 @@ pub struct PracticeCardProps {
 pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     let PracticeCardProps { card, seed, ref answer, .. } = *props;
     let progress = use_progress().progress;
-    let draft = use_state(|| None::<Response>);
+    // The notes on a recall card, or else the response so far.
+    let (draft, on_draft) = use_draft(&card.id, seed);
     let error = use_state(|| None::<String>);
-    let (notes, ticked, is_revealed) = (use_state(String::new), use_state(Vec::new), use_state(|| false));
+    let (ticked, is_revealed) = (use_state(Vec::new), use_state(|| false));
     use_glossary(!card.term.is_empty());
     let is_answered = answer.is_some() || *is_revealed;
     let was_answered = use_mut_ref(|| is_answered);
@@ -51,19 +53,20 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     let (body, buttons) = match (&question, answer) {
         (Some(question), Some(answer)) => (marked_answer(question, answer.response.as_ref()), Vec::new()),
         (Some(question), None) => {
+            let draft = Response::parse(&draft).filter(|response| question.accepts(response));
             let submit = marker(question, &props.on_answer);
             let mut buttons = vec![button("plain", "I don’t know", submit.reform(|_| None))];
             let on_change = if let QuestionKind::Choice(_) = question.kind {
                 submit
             } else {
-                buttons.push(button("primary", "Check", checker(question, (*draft).clone(), submit, error.setter())));
-                let (draft, error) = (draft.setter(), error.setter());
-                Callback::from(move |response| {
-                    draft.set(response);
+                buttons.push(button("primary", "Check", checker(question, draft.clone(), submit, error.setter())));
+                let error = error.setter();
+                Callback::from(move |response: Option<Response>| {
+                    on_draft.emit(response.as_ref().map(Response::to_string).unwrap_or_default());
                     error.set(None);
                 })
             };
-            let (response, reading) = ((*draft).as_ref(), (*error).clone().map_or(Ok(String::new()), Err));
+            let (response, reading) = (draft.as_ref(), (*error).clone().map_or(Ok(String::new()), Err));
             (answer_controls(AnswerControls { question, response, is_selectable: false, reading, on_change }), buttons)
         }
         (None, _) if is_answered => {
@@ -72,13 +75,13 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
             let given = answer.as_ref().and_then(|answer| answer.review.rating).ok_or_else(intervals);
             let on_rate = props.on_answer.reform(move |rating| rate(card, rating));
             let body = html! {
-                <>{ recall::model_answer(card, &notes, &ticked) }<div class="feedback">{ marked::why(card, None) }</div></>
+                <>{ recall::model_answer(card, &draft, &ticked) }<div class="feedback">{ marked::why(card, None) }</div></>
             };
             (body, vec![recall::ratings(card, Ratings { n_ticked: ticked.len(), given, on_rate })])
         }
         (None, _) => {
             let reveal = Callback::from(move |_| is_revealed.set(true));
-            (recall::notes_field(&notes), vec![button("primary", "Reveal the answer", reveal)])
+            (recall::notes_field(&draft, &on_draft), vec![button("primary", "Reveal the answer", reveal)])
         }
     };
     let verdict = match answer.as_ref().filter(|_| question.is_some()) {

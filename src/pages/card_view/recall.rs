@@ -10,13 +10,11 @@ use crate::ui::format::format_interval;
 use crate::ui::rich_text::{definition, rich_text};
 use crate::ui::widgets::dynamic_text;
 
-pub fn notes_field(notes: &UseStateHandle<String>) -> Html {
-    let set = notes.setter();
-    let oninput =
-        Callback::from(move |event: InputEvent| set.set(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+pub fn notes_field(notes: &str, on_type: &Callback<String>) -> Html {
+    let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
     html! {
         <textarea class="notes" aria-label="Your notes (optional)" placeholder="Say it aloud, or jot it down here."
-            value={(**notes).clone()} {oninput} />
+            value={notes.to_owned()} {oninput} />
     }
 }
 

@@ -15,7 +15,7 @@ use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::{CHOSEN_KEY, ROUND_KEY, Route};
 use crate::platform::{browser, embed};
 use crate::study::decks::{StorageStatus, use_decks};
-use crate::study::progress::{Mastery, Progress, use_progress};
+use crate::study::progress::{self, Mastery, Progress, use_progress};
 use crate::study::round::{ROUND_LENGTH, round_around};
 use crate::ui::next_link::{after_story_link, next_link};
 use crate::ui::notice::query_warnings;
@@ -33,7 +33,8 @@ pub struct CardListProps {
 
 #[component]
 pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
-    let (site, progress, decks) = (use_site(), use_progress().progress, use_decks());
+    let (site, saved, decks) = (use_site(), use_progress(), use_decks());
+    let (progress, is_loaded) = (saved.progress, *saved.status != progress::StorageStatus::NotLoaded);
     let mut params = QueryParams::parse(&site.location.query);
     let deck = (*route == Route::Cards).then(|| params.take_text("deck")).flatten();
     let own = deck.as_deref().and_then(|id| decks.topic(id));
@@ -53,6 +54,18 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
         close_card_list();
     });
     use_former_interview_question(&site.location, &site.push_in_page, warnings.is_empty());
+    {
+        // A student who returns to a topic or deck continues with its first round that has a new card.
+        let is_whole = list.story.is_none() && !list.is_chosen && !is_everything && !embed::is_embedded();
+        let (list, progress, replace_query) = (list.clone(), progress.clone(), site.replace_query.clone());
+        let can_resume = is_whole && !list.names_position && warnings.is_empty() && is_loaded;
+        use_effect_with((can_resume, list.entries.len()), move |(can_resume, n)| {
+            let first_new = list.masteries(&progress).iter().position(|mastery| *mastery == Mastery::New);
+            if let Some(at) = first_new.filter(|at| *can_resume && round_around(*at, *n).start > 0) {
+                replace_query.emit(list.location(Some(at), false).query);
+            }
+        });
+    }
     let Some(handle) = handle else { return no_cards(deck.is_some(), decks.status == StorageStatus::NotLoaded) };
     let interview = texts.filter(|_| *route == Route::InterviewPrep);
     if let Some(texts) = interview.filter(|_| list.page == Some(ANSWERS)) {
@@ -183,9 +196,12 @@ impl List {
         Ending { note, next: Some(next), ..Ending::default() }
     }
 
+    fn masteries(&self, progress: &Progress) -> Vec<Mastery> {
+        progress.masteries(&self.entries.iter().map(|entry| entry.id.as_str()).collect::<Vec<_>>())
+    }
+
     /// Renders a link to every card, with how well it is known.
     fn view(&self, progress: &Progress) -> Html {
-        let ids: Vec<&str> = self.entries.iter().map(|entry| entry.id.as_str()).collect();
         let row = |(at, (entry, mastery)): (usize, (&ListEntry, Mastery))| {
             let to = self.location(Some(at), false);
             html! {
@@ -197,8 +213,8 @@ impl List {
         };
         html! {
             <details class="all-cards">
-                <summary>{ format!("All {} questions", ids.len()) }</summary>
-                <ol>{ for self.entries.iter().zip(progress.masteries(&ids)).enumerate().map(row) }</ol>
+                <summary>{ format!("All {} questions", self.entries.len()) }</summary>
+                <ol>{ for self.entries.iter().zip(self.masteries(progress)).enumerate().map(row) }</ol>
             </details>
         }
     }

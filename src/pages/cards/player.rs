@@ -6,7 +6,7 @@ use super::header::{Mark, round_header};
 use super::state::RoundHandle;
 use super::summary::{Ending, summary};
 use crate::content::{self, TextBundle};
-use crate::pages::card_view::{PracticeCard, use_glossary};
+use crate::pages::card_view::{PracticeCard, key_hint, use_glossary};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::{browser, embed};
 use crate::study::progress::{AnswerMode, ProgressHandle, use_progress};
@@ -105,7 +105,7 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
             { round_header(&props.title, place, &marks, props.tools.clone()) }
             { props.notices.clone() }
             <div>{ body }</div>
-            <p class="study-more" hidden={at.is_none()}>{ "Keys: letters choose, 1 to 4 rate, Enter continues." }</p>
+            <p class="study-more">{ dynamic_text(card.map_or("", key_hint)) }</p>
         </div>
     }
 }

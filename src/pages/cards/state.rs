@@ -5,12 +5,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::pages::card_view::{is_session_kept, kept_draft};
 use crate::platform::browser::{self, storage};
-use crate::platform::embed;
 use crate::platform::navigation::{NavigationKind, use_site};
 use crate::study::round::Round;
 
-const KEY: &str = "faultline.round";
+/// Returns the storage key for a round. Each page has its own, so looking a card up does not end the day's round.
+fn storage_key(round_key: &str) -> String {
+    format!("faultline.round.{}", round_key.split(['?', ' ']).next().unwrap_or_default())
+}
 
 /// Handle for reading and changing the current round.
 #[derive(Clone)]
@@ -33,16 +36,16 @@ impl RoundHandle {
     pub fn update(&self, change: impl FnOnce(&mut Round)) {
         if let Some((round, _)) = &mut *self.latest.borrow_mut() {
             change(round);
-            if is_kept() {
-                storage::write_session(KEY, &round.to_text());
-            }
+            keep(round);
         }
         self.render.force_update();
     }
 }
 
-fn is_kept() -> bool {
-    browser::IS_BROWSER && !embed::is_embedded()
+fn keep(round: &Round) {
+    if is_session_kept() {
+        storage::write_session(&storage_key(&round.key), &round.to_text());
+    }
 }
 
 /// Continues the round with this `key`, or starts one with the cards that `draw` returns once they are known.
@@ -53,14 +56,19 @@ pub fn use_round(key: String, names_position: bool, draw: impl FnOnce() -> Optio
     let is_revisit = use_site().navigation_kind == NavigationKind::History;
     let (latest, render) = (use_mut_ref(|| None::<(Round, usize)>), use_force_update());
     let is_wanted = |round: &Round| round.key == key && (!round.is_finished || names_position || is_revisit);
+    let is_begun = |round: &Round| {
+        let has_draft = |(at, card): (usize, &String)| kept_draft(card, round.seed_at(at)).is_some();
+        round.latest().is_some() || round.cards.iter().enumerate().any(has_draft)
+    };
     let kept = || {
-        let text = is_kept().then(|| storage::read_session(KEY)).flatten()?;
-        Round::parse(&text).filter(|round| is_wanted(round) && round.latest().is_some())
+        let text = is_session_kept().then(|| storage::read_session(&storage_key(&key))).flatten()?;
+        Round::parse(&text).filter(|round| is_wanted(round) && (is_revisit || is_begun(round)))
     };
     // Prerendering must be deterministic.
     let seed = || browser::IS_BROWSER.then(browser::new_seed).flatten().unwrap_or_default();
     let current = latest.take().filter(|(round, _)| is_wanted(round)).or_else(|| {
         let round = kept().or_else(|| Some(Round::new(key.clone(), seed(), draw()?)))?;
+        keep(&round);
         Some((round.clone(), round.first_open()))
     });
     latest.replace(current.clone());

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
 use super::storage::AttemptHandle;
-use crate::pages::card_view::{AnswerControls, CardFrame, Phase, answer_controls};
+use crate::pages::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
 use crate::pages::topic_picker::checkbox;
 use crate::platform::browser;
 use crate::study::exam::{Answer, Attempt, ExamConfig, format_duration};
@@ -68,7 +68,7 @@ pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
                     { controls(question, answer, at, handle) }
                 </CardFrame>
             </div>
-            <p class="study-more">{ "Keys: letters choose, Enter continues." }</p>
+            <p class="study-more">{ dynamic_text(key_hint(question.card)) }</p>
             <>{ for dialog }</>
         </div>
     }

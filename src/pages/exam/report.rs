@@ -26,8 +26,12 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let (n_right, n) = report.score();
     let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
     let timed_out = if report.is_timed_out() { " Time ran out." } else { "" };
-    let has_wrong = report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some());
-    let note = if has_wrong { " The questions you answered wrongly are now in your cards." } else { "" };
+    let n_wrong = report.grades.iter().filter(|grade| !grade.is_right && grade.given.is_some()).count();
+    let note = match (n_wrong, n - n_right - n_wrong) {
+        (0, _) => "",
+        (_, 0) => " The questions you missed are now in your cards.",
+        _ => " Your wrong answers are now in your cards. The questions you left blank are not.",
+    };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
         html! { <button type="button" class="primary" onclick={go_to.reform(move |_: MouseEvent| Some(first))}>{ "Revise my mistakes" }</button> }

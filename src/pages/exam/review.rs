@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
 use crate::pages::card_view::{CardFrame, Phase, marked_answer};
-use crate::platform::navigation::{Location, Site};
-use crate::platform::route::Route;
+use crate::platform::navigation::{Link, Location, Site};
+use crate::platform::query;
+use crate::platform::route::{CHOSEN_KEY, Route};
 use crate::study::exam::Report;
 use crate::study::question::Grade;
 use crate::ui::widgets::dynamic_text;
@@ -36,7 +37,7 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
     };
     let buttons = match (at + 1..n).find(|later| !report.grades[*later].is_right) {
         Some(next) => vec![button("plain", "Back to the result", None), button("primary", "Next mistake", Some(next))],
-        None => vec![button("primary", "Back to the result", None)],
+        None => retry_link(report).into_iter().chain([button("primary", "Back to the result", None)]).collect(),
     };
     let state = |grade: &Grade| {
         let (class, sign, words) =
@@ -47,7 +48,7 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
         <div key="review" class="page card-set exam">
             <div class="set-header">
                 <h1 tabindex="-1">{ "Exam result" }</h1>
-                <p class="card-place">{ dynamic_text(format!("{} of {n}", at + 1)) }</p>
+                <p class="card-place">{ dynamic_text(format!("Question {} of {n}", at + 1)) }</p>
                 { numbers(report.grades.iter().map(state), at, &go_to.reform(Some)) }
             </div>
             <div>
@@ -58,6 +59,16 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
             </div>
         </div>
     }
+}
+
+/// Renders a link that asks the missed questions again as cards. A list of cards cannot name those of an own deck.
+fn retry_link(report: &Report) -> Option<Html> {
+    let missed = report.items().filter(|(_, grade)| !grade.is_right).map(|(question, _)| question.card.id.as_str());
+    let ids =
+        Some(missed.collect::<Vec<_>>().join(",")).filter(|ids| !ids.is_empty() && !report.config.has_own_deck())?;
+    Some(
+        html! { <Link key="retry" to={Route::Cards} query={query::write(&[(CHOSEN_KEY, ids)])}>{ "Try them again" }</Link> },
+    )
 }
 
 #[cfg(test)]

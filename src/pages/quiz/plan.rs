@@ -94,8 +94,8 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
                     <span>{ "Date of the exam" }</span>
                     <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
                 </label>
-                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &card_count, on_change }.view() }
                 <p role="status">{ dynamic_text(workload) }</p>
+                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &card_count, on_change }.view() }
             </form>
             <form method="dialog" class="actions">
                 <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>

@@ -9,11 +9,12 @@ use crate::pages::sketches::{self, Sketch};
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::exam::ExamConfig;
+use crate::study::exam::{AttemptTab, ExamConfig};
+use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{Mastery, Progress, use_progress};
 use crate::study::round::ROUND_LENGTH;
 use crate::study::scheduler::{DailyPlan, LocalTime};
-use crate::ui::format::pluralise;
+use crate::ui::format::{format_interval, pluralise};
 use crate::ui::widgets::{dynamic_text, select};
 
 const DIAGRAM: Sketch = Sketch {
@@ -50,18 +51,18 @@ const ABOUT_CARDS: &str = "Up to ten quick questions, each explained straight aw
 struct Offer {
     name: String,
     about: String,
+    /// The label of the button.
+    verb: &'static str,
     route: Route,
     query: String,
     needs_topics: bool,
+    /// Whether there is anything to start. If not, `about` says why.
+    is_available: bool,
 }
 
 impl Offer {
     fn new(name: String, about: &str, route: Route, query: String) -> Offer {
-        Offer { name, about: about.to_owned(), route, query, needs_topics: true }
-    }
-
-    fn value(&self) -> String {
-        format!("{}?{}", self.route.path(), self.query)
+        Offer { name, about: about.to_owned(), verb: "Start", route, query, needs_topics: true, is_available: true }
     }
 }
 
@@ -76,12 +77,12 @@ pub struct WaysProps {
 #[component]
 pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let progress = use_progress().progress;
-    let (chosen_cards, chosen_exam) = (use_state(String::new), use_state(|| 0_usize));
+    let (chosen_cards, chosen_exam) = (use_state(String::new), use_state(String::new));
+    let unfinished = use_state(unfinished_exam);
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
     let way = |art: Html, title: &'static str, offer: &Offer, menu: Html| {
         let class = if title == "Cards" { "button primary" } else { "button" };
-        let name =
-            html! { <>{ "Start" }<span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span></> };
+        let name = html! { <>{ dynamic_text(offer.verb) }<span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span></> };
         let is_possible = *has_topics || !offer.needs_topics;
         html! {
             <section class="way">
@@ -90,7 +91,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
                 <p>{ dynamic_text(if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() }) }</p>
                 <div>
                     { menu }
-                    if is_possible {
+                    if is_possible && offer.is_available {
                         <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
                     } else {
                         <button type="button" disabled=true>{ name }</button>
@@ -100,31 +101,58 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
         }
     };
     let cards = card_offers(scope, &progress, *now);
-    let card_offer = cards.iter().find(|offer| offer.value() == *chosen_cards).unwrap_or(&cards[0]);
-    let options = cards.iter().map(|offer| (offer.value(), offer.name.clone())).collect();
-    let card_menu =
-        select("Which cards", options, &card_offer.value(), Callback::from(move |value| chosen_cards.set(value)));
+    let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
+    let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
+    let about = match is_available {
+        true => "Ten calculations with the working, and new numbers every time.",
+        false => "The ticked topics have no calculations. Tick another, such as Reliability.",
+    };
+    let problems = Offer { is_available, ..Offer::new(String::new(), about, Route::Practice, String::new()) };
 
-    let about = "Ten calculations with the working, and new numbers every time.";
-    let problems = Offer::new(String::new(), about, Route::Practice, String::new());
-
-    let (n, minutes) = EXAMS[*chosen_exam];
-    let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
-    let config = ExamConfig { seed: seed.unwrap_or_default(), n, minutes, topics, ..ExamConfig::default() };
-    let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
-    let exam = Offer::new(String::new(), "Against the clock, and marked only when you hand in.", Route::Exam, query);
-    let options =
-        EXAMS.iter().enumerate().map(|(at, (n, minutes))| (at.to_string(), format!("{n} questions, {minutes} min")));
-    let exam_menu = select("Length of the exam", options.collect(), &chosen_exam.to_string(), {
-        Callback::from(move |at: String| chosen_exam.set(at.parse().unwrap_or_default()))
-    });
+    let exams = exam_offers(scope, seed, (*unfinished).clone());
+    let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
     html! {
         <div class="ways">
             { way(sketches::flashcards(), "Cards", card_offer, card_menu) }
             { way(DIAGRAM.view(), "Problems", &problems, Html::default()) }
-            { way(PAPER.view(), "Exam", &exam, exam_menu) }
+            { way(PAPER.view(), "Exam", exam_offer, exam_menu) }
         </div>
     }
+}
+
+/// Returns the chosen offer, which is the first by default, and the menu of all of them.
+fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<String>) -> (&'a Offer, Html) {
+    let offer = offers.iter().find(|offer| offer.name == **chosen).unwrap_or(&offers[0]);
+    let (options, chosen) = (offers.iter().map(|offer| (offer.name.clone(), offer.name.clone())), chosen.setter());
+    (offer, select(label, options.collect(), &offer.name, Callback::from(move |name| chosen.set(name))))
+}
+
+/// Returns the query of the exam that has been begun and not handed in, if any.
+fn unfinished_exam() -> Option<String> {
+    let mut tab = browser::IS_BROWSER.then(AttemptTab::default)?;
+    tab.refresh(&LocalStorage);
+    tab.attempt.filter(|attempt| attempt.submitted_at.is_none()).map(|attempt| attempt.query)
+}
+
+/// Lists the unfinished exam, and a new one of each length. Prerendering has no `seed`.
+fn exam_offers(scope: &StudyScope, seed: Option<u64>, unfinished: Option<String>) -> Vec<Offer> {
+    let unfinished = unfinished.map(|query| {
+        let offer = Offer::new(
+            "Unfinished exam".to_owned(),
+            "You have begun an exam and not handed it in.",
+            Route::Exam,
+            query,
+        );
+        Offer { verb: "Continue", needs_topics: false, ..offer }
+    });
+    let new = |(n, minutes): (u8, u8)| {
+        let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
+        let config = ExamConfig { seed: seed.unwrap_or_default(), n, minutes, topics, ..ExamConfig::default() };
+        let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
+        let about = "Against the clock, and marked only when you hand in.";
+        Offer::new(format!("{n} questions, {minutes} min"), about, Route::Exam, query)
+    };
+    unfinished.into_iter().chain(EXAMS.map(new)).collect()
 }
 
 /// Lists the sets of cards, the most urgent first. Until `now` is known, they are those of a first visit.
@@ -133,18 +161,19 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
     let count = |set: DailySet, unknown: usize| now.map_or(unknown, |now| set.cards(scope, progress, now).len());
     let plan = now.map(|now| scope.plan(progress, now)).unwrap_or_default();
     let (n_new, n_missed) = (count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH), count(DailySet::Mistakes, 0));
+    let days_left = progress.settings.exam.zip(now).map(|(exam, now)| exam.since(now.day())).filter(|days| *days > 0);
+    let exam_note = days_left.map(|days| format!("Exam {}. ", format_interval(days))).unwrap_or_default();
     let mut offers = Vec::new();
     if progress.reviews().is_empty() && (now.is_none() || !plan.queue.is_empty()) {
         let n = now.map_or(ROUND_LENGTH, |_| plan.queue.len().min(ROUND_LENGTH));
-        let about = if plan.queue.len() > n { queue_summary(progress, &plan) } else { ABOUT_CARDS.to_owned() };
+        let about =
+            if plan.queue.len() > n { exam_note + &queue_summary(progress, &plan) } else { ABOUT_CARDS.to_owned() };
         offers.push(daily(DailySet::Due, pluralise(n, "new card"), &about));
     } else {
         if !plan.queue.is_empty() {
-            offers.push(daily(
-                DailySet::Due,
-                format!("{} due today", plan.queue.len()),
-                &queue_summary(progress, &plan),
-            ));
+            let about = exam_note + &queue_summary(progress, &plan);
+            let due = daily(DailySet::Due, format!("{} due today", plan.queue.len()), &about);
+            offers.push(Offer { needs_topics: plan.n_due == 0, ..due });
         }
         if n_new > 0 {
             let about =
@@ -157,7 +186,7 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
         let about = "The cards that you last got wrong, from any topic.";
         of_any_topic.push(daily(DailySet::Mistakes, format!("My mistakes ({n_missed})"), about));
     }
-    let about = "The questions that interviewers ask most, with answers to say aloud.";
+    let about = "Predict a run, then answer the interviewer’s question on it aloud.";
     of_any_topic.push(Offer::new(Route::InterviewPrep.title(), about, Route::InterviewPrep, String::new()));
     for deck in scope.all_topics.iter().filter(|topic| content::is_user_topic(topic)) {
         let (route, query) = cards_location(deck);

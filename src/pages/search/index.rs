@@ -57,13 +57,18 @@ impl Stems {
         self.title.iter().chain(&self.keywords).chain(&self.text)
     }
 
-    /// Scores the entry's closest question that has all the typed words: 1,000 less its number of other words.
+    /// Scores the entry's closest question that has all the typed words and few others: 1,000 less their number.
     fn question_score(&self, typed: &[String]) -> Option<usize> {
         let n_others = |question: &Vec<String>| {
             let has_all = typed.iter().all(|word| question.contains(word));
             has_all.then(|| question.iter().filter(|word| !typed.contains(word)).count())
         };
-        self.questions.iter().filter_map(n_others).min().filter(|_| !typed.is_empty()).map(|n_others| 1_000 - n_others)
+        self.questions
+            .iter()
+            .filter_map(n_others)
+            .min()
+            .filter(|n_others| !typed.is_empty() && 2 * n_others <= typed.len())
+            .map(|n_others| 1_000 - n_others)
     }
 
     fn best_match(&self, word: &str) -> Option<Match> {
@@ -95,10 +100,22 @@ impl Index {
         let min_match = |word: &String| if word.len() < 4 && self.is_word(word) { Match::Text } else { Match::Prefix };
         let query_stems: Vec<(String, Match)> =
             query_stems.into_iter().map(|word| (word.clone(), min_match(&word))).collect();
+        // Words that were joined, such as `hot spot`, also match an entry that has both of them.
+        let typed_words = tokenise(typed);
+        let apart = |stems: &Stems, word: &str| {
+            let pair = typed_words.windows(2).find(|pair| stem(&pair.concat()) == word)?;
+            pair.iter()
+                .map(|part| stems.best_match(stem(part)))
+                .min()?
+                .filter(|it| *it > Match::Prefix)
+                .map(|_| Match::Text)
+        };
         let matched = |stems: &Stems| -> Vec<Match> {
             query_stems
                 .iter()
-                .filter_map(|(word, min_match)| stems.best_match(word).filter(|quality| quality >= min_match))
+                .filter_map(|(word, min_match)| {
+                    stems.best_match(word).max(apart(stems, word)).filter(|quality| quality >= min_match)
+                })
                 .collect()
         };
         let matched: Vec<Vec<Match>> = self.entries.iter().map(|(_, stems)| matched(stems)).collect();
@@ -245,6 +262,13 @@ mod tests {
             assert!(results.entries.iter().take(3).any(|entry| entry.query == query), "{}", question.text);
             assert_eq!(results.corrections, [], "{}", question.text);
         }
+    }
+
+    #[test]
+    fn lesson_headings_and_compounds_written_apart_are_found() {
+        let index = Index::new();
+        let finds = |typed, kind| index.find(typed).entries.iter().take(10).any(|entry| entry.kind == kind);
+        assert!(finds("R+W>N", "Lesson") && finds("hot spot", "Card"));
     }
 
     #[test]

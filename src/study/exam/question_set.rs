@@ -121,7 +121,7 @@ mod tests {
         let questions = question_set(&format!("seed=7&n=100&topics={}", all.join(",")));
         let mut hash = Fnv1a::default();
         questions.items.iter().for_each(|item| hash.bytes(item.card.id.as_bytes()));
-        expect_test::expect![""].assert_eq(&prng::base32_id(hash.finalize()));
+        expect_test::expect!["rk06xnz"].assert_eq(&prng::base32_id(hash.finalize()));
     }
 
     #[test]

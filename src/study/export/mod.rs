@@ -173,8 +173,8 @@ mod tests {
             expect![[r#"
                 $CATEGORY: top/Faultline/Reliability and availability
 
-                // question: nines-four-a-week  name: nines-four-a-week
-                ::nines-four-a-week::[html]<p>A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p> {
+                // [id:nines-four-a-week]
+                ::A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, …::[html]<p>A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p> {
                   =The week\: it should say 1 min 0.5 s
                   ~The month\: it should say 5 min 15 s#<p>Common mistake\: “A month is about a tenth of a year” In fact\: A month is a twelfth of a year. For a budget in minutes, the difference matters.</p>
                   ~None of them\: the four figures agree#<p>Common mistake\: “If a figure is in print, somebody has checked it” In fact\: Tables are copied with their mistakes. A quick test helps\: a week must have seven times the downtime of a day.</p>
@@ -213,7 +213,7 @@ mod tests {
                 <question type="category"><category><text>top/Faultline/Reliability and availability</text></category>
                 </question>
                 <question type="multichoice">
-                <name><text>nines-four-a-week</text></name>
+                <name><text>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, …</text></name>
                 <questiontext format="html"><text>&lt;p&gt;A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?&lt;/p&gt;</text></questiontext>
                 <generalfeedback format="html"><text>&lt;p&gt;A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because &lt;a href=&quot;https://example.org/f/doubts/?doubt=four-nines-a-week&quot;&gt;this error was published&lt;/a&gt;.&lt;/p&gt;&lt;p&gt;&lt;a href=&quot;https://example.org/f/labs/availability/?d=service+99.99%25&quot;&gt;See it in the lab&lt;/a&gt;&lt;/p&gt;</text></generalfeedback>
                 <defaultgrade>1</defaultgrade>

@@ -46,7 +46,7 @@ const fn formula(name: &'static str, answer: fn(&Args) -> Option<Value>, working
     Formula { name, answer, working }
 }
 
-/// All formulas, under the names that content files use.
+/// All formulas, under the names that content files use. In a working, `^` may precede only a whole number.
 pub const FORMULAS: &[Formula] = &[
     // U·T: the mean downtime in a period; see `Probability::downtime`.
     formula(
@@ -63,7 +63,7 @@ pub const FORMULAS: &[Formula] = &[
     // A year over MTBF + MTTR, which equals a year's downtime over MTTR; see `mtbf::outages_per_year`.
     formula("outages", outages, "(1 − {availability} %) × 1 year / {mttr}"),
     // e^(−t/MTBF); see `mtbf::reliability`.
-    formula("reliability", reliability, "e^(−{time} / {mtbf})"),
+    formula("reliability", reliability, "exp(−{time} / {mtbf})"),
     // Aⁿ and 1 − Uⁿ; see `maths::probability`.
     formula("series", |args| share(Probability::series(args.members()?)), "({availability} %)^{n}"),
     formula("parallel", |args| share(Probability::parallel(args.members()?)), "1 − (1 − {availability} %)^{n}"),
@@ -71,25 +71,25 @@ pub const FORMULAS: &[Formula] = &[
     formula(
         "k_of_n",
         k_of_n,
-        "the sum over i from {k} to {n} of C({n}, i) × {availability} %^i × (1 − {availability} %)^({n} − i)",
+        "the sum of C(n, i) × pⁱ × (1 − p)ⁿ⁻ⁱ (for n = {n}, p = {availability} % and i from {k} to {n})",
     ),
     formula("failures_allowed", failures_allowed, "(1 − {availability} %) × {requests}"),
     // N − K; see `quorum::n_crashes_survived`.
     formula("crashes_survived", crashes_survived, "{n} − {quorum}"),
     // R + W − N; see `quorum::min_overlap`.
-    formula("overlap", overlap, "{r} + {w} − {n}, but not below 0,"),
+    formula("overlap", overlap, "max(0, R + W − N) = max(0, {r} + {w} − {n})"),
     // The least W with R + W > N (Gifford 1979).
     formula("smallest_quorum", smallest_quorum, "{n} − {other} + 1"),
     // ⌊N/2⌋ + 1 (Thomas 1979).
-    formula("majority", |args| whole(args.n("n")? / 2 + 1), "half of {n}, rounded down, + 1"),
+    formula("majority", |args| whole(args.n("n")? / 2 + 1), "floor({n} / 2) + 1"),
     // 3f + 1 (Lamport, Shostak and Pease 1982).
     formula("byzantine", |args| whole(3 * args.n("faults")? + 1), "3 × {faults} + 1"),
     // C(N − W, R)/C(N, R); see `staleness::is_current`.
-    formula("stale", stale, "C({n} − {w}, {r}) / C({n}, {r})"),
+    formula("stale", stale, "(ways to choose {r} of the {n} − {w} stale replicas) / (ways to choose {r} of all {n})"),
     // See `placement::mod_moved`, exact by the Chinese remainder theorem.
-    formula("mod_moved", mod_moved, "1 − the share of remainders that {before} and {after} agree on"),
+    formula("mod_moved", mod_moved, "1 − (the share of hashes with the same remainder mod {before} and mod {after})"),
     // The nodes that join or leave move their fair share of keys (Karger et al. 1997).
-    formula("ring_moved", ring_moved, "the difference between {before} and {after}, over the larger,"),
+    formula("ring_moved", ring_moved, "|{after} − {before}| / max({before}, {after})"),
     // √((N − 1)/(NV + 1)); see `placement::ring_cv`.
     formula("ring_unevenness", ring_unevenness, "√(({nodes} − 1) / ({nodes} × {tokens} + 1))"),
     // 1/(w + (1 − w)/n); see `throughput::speedup`.

@@ -57,10 +57,10 @@ fn availability_formulas() {
     );
     check("mtbf_needed", Unit::Duration, &[a, ("mttr", "1 h")], "1 h × 99.9 % / (100 % − 99.9 %) = 41 d 15 h");
     check("outages", Unit::Count, &[a, ("mttr", "1 h")], "(1 − 99.9 %) × 1 year / 1 h = 8.766");
-    check("reliability", Unit::Percent, &[("mtbf", "1000 h"), ("time", "1000 h")], "e^(−1000 h / 1000 h) = 36.79 %");
-    check("series", Unit::Percent, &[a, ("n", "3")], "99.9 % to the power of 3 = 99.7003 %");
-    check("parallel", Unit::Percent, &[a, ("n", "2")], "1 − (1 − 99.9 %) to the power of 2 = 99.9999 %");
-    let sum = "the sum over i from 2 to 3 of C(3, i) × 99 %^i × (1 − 99 %)^(3 − i) = 99.9702 %";
+    check("reliability", Unit::Percent, &[("mtbf", "1000 h"), ("time", "1000 h")], "exp(−1000 h / 1000 h) = 36.79 %");
+    check("series", Unit::Percent, &[a, ("n", "3")], "(99.9 %)³ = 99.7003 %");
+    check("parallel", Unit::Percent, &[a, ("n", "2")], "1 − (1 − 99.9 %)² = 99.9999 %");
+    let sum = "the sum of C(n, i) × pⁱ × (1 − p)ⁿ⁻ⁱ (for n = 3, p = 99 % and i from 2 to 3) = 99.9702 %";
     check("k_of_n", Unit::Percent, &[("availability", "99"), ("k", "2"), ("n", "3")], sum);
     check("failures_allowed", Unit::Count, &[a, ("requests", "1,000,000")], "(1 − 99.9 %) × 1,000,000 = 1000");
 }
@@ -69,19 +69,29 @@ fn availability_formulas() {
 fn quorum_formulas() {
     check("crashes_survived", Unit::Count, &[("n", "5"), ("quorum", "3")], "5 − 3 = 2");
     check("crashes_survived", Unit::Count, &[("n", "5"), ("quorum", "6")], "refused");
-    check("overlap", Unit::Count, &[("n", "3"), ("r", "2"), ("w", "2")], "2 + 2 − 3, but not below 0, = 1");
+    check("overlap", Unit::Count, &[("n", "3"), ("r", "2"), ("w", "2")], "max(0, R + W − N) = max(0, 2 + 2 − 3) = 1");
     check("smallest_quorum", Unit::Count, &[("n", "5"), ("other", "2")], "5 − 2 + 1 = 4");
-    check("majority", Unit::Count, &[("n", "6")], "half of 6, rounded down, + 1 = 4");
+    check("majority", Unit::Count, &[("n", "6")], "floor(6 / 2) + 1 = 4");
     check("byzantine", Unit::Count, &[("faults", "2")], "3 × 2 + 1 = 7");
-    check("stale", Unit::Percent, &[("n", "3"), ("r", "1"), ("w", "1")], "C(3 − 1, 1) / C(3, 1) = 66.67 %");
+    check(
+        "stale",
+        Unit::Percent,
+        &[("n", "3"), ("r", "1"), ("w", "1")],
+        "(ways to choose 1 of the 3 − 1 stale replicas) / (ways to choose 1 of all 3) = 66.67 %",
+    );
     check("stale", Unit::Percent, &[("n", "3"), ("r", "2"), ("w", "2")], "refused");
 }
 
 #[test]
 fn placement_formulas() {
     let (before, after) = (("before", "4"), ("after", "5"));
-    check("mod_moved", Unit::Percent, &[before, after], "1 − the share of remainders that 4 and 5 agree on = 80 %");
-    check("ring_moved", Unit::Share, &[before, after], "the difference between 4 and 5, over the larger, = 0.2");
+    check(
+        "mod_moved",
+        Unit::Percent,
+        &[before, after],
+        "1 − (the share of hashes with the same remainder mod 4 and mod 5) = 80 %",
+    );
+    check("ring_moved", Unit::Share, &[before, after], "|5 − 4| / max(4, 5) = 0.2");
     let evenness = [("nodes", "10"), ("tokens", "1")];
     check("ring_unevenness", Unit::Percent, &evenness, "√((10 − 1) / (10 × 1 + 1)) = 90.453 %");
 }
@@ -91,7 +101,7 @@ fn throughput_and_latency_formulas() {
     check("speedup", Unit::Count, &[("n", "5"), ("writes", "10")], "1 / (10 % + (1 − 10 %) / 5) = 3.571");
     check("in_flight", Unit::Count, &[("rate", "200"), ("time", "50 ms")], "200 a second × 50 ms = 10");
     check("response_time", Unit::Ms, &[("service", "10 ms"), ("utilisation", "80")], "10 ms / (1 − 80 %) = 50 ms");
-    check("slowest_of", Unit::Percent, &[("chance", "1"), ("n", "100")], "1 − (1 − 1 %) to the power of 100 = 63.4 %");
+    check("slowest_of", Unit::Percent, &[("chance", "1"), ("n", "100")], "1 − (1 − 1 %)¹⁰⁰ = 63.4 %");
     let cached = [("hits", "90"), ("hit", "1 ms"), ("miss", "21 ms")];
     check("cached_time", Unit::Ms, &cached, "90 % × 1 ms + (1 − 90 %) × 21 ms = 3 ms");
     let drained = [("backlog", "6000"), ("arriving", "90"), ("served", "100")];
@@ -100,8 +110,8 @@ fn throughput_and_latency_formulas() {
 
 #[test]
 fn retry_rate_limit_and_durability_formulas() {
-    check("retries_in_layers", Unit::Count, &[("attempts", "3"), ("layers", "4")], "3 to the power of 4 = 81");
-    check("backoff", Unit::Ms, &[("first", "100 ms"), ("retries", "3")], "100 ms × (2 to the power of 3 − 1) = 700 ms");
+    check("retries_in_layers", Unit::Count, &[("attempts", "3"), ("layers", "4")], "3⁴ = 81");
+    check("backoff", Unit::Ms, &[("first", "100 ms"), ("retries", "3")], "100 ms × (2³ − 1) = 700 ms");
     check("admitted", Unit::Count, &[("rate", "10"), ("burst", "50"), ("time", "3 s")], "50 + 10 a second × 3 s = 80");
     check("storage_overhead", Unit::Count, &[("data", "10"), ("parity", "4")], "(10 + 4) / 10 = 1.4");
     check(
@@ -167,5 +177,12 @@ fn each_answer_has_the_dimension_of_its_unit() {
             Value::Count(_) => Dimension::Count,
         };
         assert_eq!(dimension, question.numeric.unit.dimension(), "{}", card.id);
+    }
+}
+
+#[test]
+fn every_exponent_in_a_working_is_a_number() {
+    for formula in formulas::FORMULAS {
+        assert!(formula.working.split('^').skip(1).all(|rest| rest.starts_with('{')), "{}", formula.working);
     }
 }

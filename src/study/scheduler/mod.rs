@@ -24,6 +24,8 @@ pub mod forecast;
 pub mod fsrs_state;
 mod new_card_order;
 pub mod schedule;
+#[cfg(test)]
+mod simulation;
 mod time_estimate;
 
 pub use crate::platform::local_date::{Day, LocalTime};

@@ -173,3 +173,15 @@ test("an answer on a phone keeps the premise, the picture's size and the button'
   await choices.first().click();
   expect(await next.boundingBox()).toEqual(place);
 });
+
+test("what was typed is still there after a look at the lesson", async ({ page }) => {
+  for (const [path, text] of [[REVEAL, "my own\nnotes"], ["cards/reliability/?card=number-downtime", "43 min"]]) {
+    await open(page, path);
+    const asked = await cardPage(page).question.textContent();
+    await card(page).getByRole("textbox").fill(text);
+    await follow(page, page.getByRole("link", { name: "Stuck? Read the lesson" }), /topics/);
+    await page.goBack();
+    await expect(cardPage(page).question).toHaveText(asked);
+    await expect(card(page).getByRole("textbox")).toHaveValue(text);
+  }
+});

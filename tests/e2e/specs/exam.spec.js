@@ -142,7 +142,9 @@ test("nothing is marked before the end, and neither a reload nor another link lo
 
   await test.step("an exam under way is not lost by opening another link", async () => {
     await open(page, "exam/?seed=8&n=4");
-    await page.getByRole("link", { name: "Continue that exam" }).click();
+    await expect(page.getByRole("link", { name: "Continue that exam" })).toBeVisible();
+    await open(page, "quiz/");
+    await page.getByRole("link", { name: "Continue exam" }).click();
     await expect(examPage(page).answered).toHaveCount(1);
   });
 });

@@ -84,6 +84,16 @@ impl Round {
         (self.retried, self.is_finished) = (positions, false);
     }
 
+    /// Returns the number, from 1, of a card that is being retried, and how many are.
+    pub fn place_in_retry(&self, at: usize) -> Option<(usize, usize)> {
+        self.retried.iter().position(|other| *other == at).map(|nth| (nth + 1, self.retried.len()))
+    }
+
+    /// Returns whether some cards have been asked again.
+    pub fn has_retry(&self) -> bool {
+        !self.retried.is_empty()
+    }
+
     /// Returns the seed of the card at a position.
     pub fn seed_at(&self, at: usize) -> u64 {
         self.seed.wrapping_add((at + if self.retried.contains(&at) { self.cards.len() } else { 0 }) as u64)
@@ -154,6 +164,7 @@ mod tests {
         let (before, mut round) = (answered_round(), answered_round());
         round.retry(vec![0, 2]);
         assert_eq!((round.next(0), round.next(2), round.previous(2)), (Some(2), None, Some(0)));
+        assert_eq!([1, 2].map(|at| round.place_in_retry(at)), [None, Some((2, 2))]);
         assert_eq!((&round.answers[0], &round.answers[1]), (&None, &before.answers[1]));
         assert_eq!([0, 1].map(|at| round.seed_at(at) == before.seed_at(at)), [false, true]);
     }

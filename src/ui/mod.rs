@@ -11,6 +11,7 @@ pub mod lazy;
 pub mod memo;
 pub mod next_link;
 pub mod notice;
+pub mod portal;
 pub mod presenter_link;
 pub mod rich_text;
 pub mod search_box;

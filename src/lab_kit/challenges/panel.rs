@@ -15,6 +15,7 @@ use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::platform::embed;
 use crate::study::progress::activity::use_activity;
+use crate::ui::portal::Portal;
 use crate::ui::widgets::placeholder;
 
 /// Whether the picture has caught up with the settings. The page provides it as a context.
@@ -93,7 +94,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     };
     // A server-side render has no portals.
     let portal = |content: Html, host: &NodeRef| match IS_BROWSER {
-        true => host.cast::<Element>().map(|host| create_portal(content, host)),
+        true => host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> }),
         false => Some(html! { <div class="challenge-host">{ content }</div> }),
     };
     html! {

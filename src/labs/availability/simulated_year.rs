@@ -10,6 +10,7 @@ use super::strings;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{error_message, hint, panel, paragraph, status};
+use crate::viz::chart::heatmap::MONTHS;
 
 const NAME_WIDTH: f64 = 92.0;
 const ROW: i32 = 18;
@@ -32,7 +33,7 @@ pub fn simulated_year(context: &EditorContext, run: &AvailabilityRun) -> Html {
 
 fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
     let agreement = run.exact.as_ref().map_or("", |exact| strings::agreement(exact.system, simulation));
-    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
+    let rows: Vec<&OutageTimeline> = simulation.instances.iter().chain([&simulation.system]).collect();
     let columns = head(&[strings::COMPONENT, strings::OUTAGES, strings::DOWN]);
     let bars = rows
         .iter()
@@ -55,7 +56,7 @@ fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -
     let (name_width, year_width) = (fixed(NAME_WIDTH, 0), fixed(width, 0));
     let row = |(at, bars): (usize, &&OutageTimeline)| {
         let y = ROW * at as i32;
-        let class = if at == 0 { "row system" } else { "row" };
+        let class = if at + 1 == rows.len() { "row system" } else { "row" };
         html! {
             <g key={at} {class}>
                 <text x="0" y={(y + 13).to_string()}>{ strings::bars_name(&bars.id) }</text>
@@ -64,15 +65,15 @@ fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -
             </g>
         }
     };
-    let month = |at: i32| {
+    let month = |(at, name): (i32, &'static str)| {
         let x = fixed(NAME_WIDTH + width * f64::from(at) / 12.0, 1);
-        html! { <text key={at} class="tick" {x} y={(height - 6).to_string()}>{ strings::month(at) }</text> }
+        html! { <text key={at} class="tick" {x} y={(height - 6).to_string()}>{ name }</text> }
     };
     html! {
         <svg class="bars" role="img" aria-label={strings::year_label(simulation)}
             viewBox={format!("0 0 {} {height}", fixed(NAME_WIDTH + width, 0))}>
             <g>{ for rows.iter().enumerate().map(row) }</g>
-            <g>{ for (0..12).step_by(3).map(month) }</g>
+            <g>{ for (0..).zip(MONTHS).step_by(if width < 500.0 { 3 } else { 1 }).map(month) }</g>
         </svg>
     }
 }

@@ -568,7 +568,7 @@ pub const IMPORTANCE: &str = "Birnbaum importance";
 pub const IMPROVE_HINT: &str = "The importance is the chance that the whole system depends on this component at a given moment (Birnbaum 1969). Multiply it by the component’s unavailability to get the downtime saved.";
 pub const YEAR: &str = "A simulated year";
 pub const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration)";
-pub const YEAR_HINT: &str = "The times between failures and the repair times are random, with exponential distributions. The same link always gives the same year. Each year starts in the long-run state.";
+pub const YEAR_HINT: &str = "This is the year under the diagram, with a row for every replica. The times between failures and the repair times are random, with exponential distributions. The same link always gives the same year. Each year starts in the long-run state.";
 pub const YEAR_TABLE: &str = "The first year as a table";
 pub const OUTAGES: &str = "Outages";
 pub const DOWN: &str = "Total downtime";
@@ -669,14 +669,9 @@ pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
 /// Formats a row label of the simulated year.
 pub fn bars_name(name: &str) -> String {
     match name {
-        "" => "system".to_owned(),
-        name => shorten(name, 13),
+        "" => THE_SYSTEM.to_owned(),
+        name => shorten(&instance_label(name), 13),
     }
-}
-
-/// Formats a month, counted from 0.
-pub fn month(at: i32) -> String {
-    format!("month {}", at + 1)
 }
 
 /// Returns the text alternative of the simulated year.
@@ -750,7 +745,7 @@ pub fn goal_availability(percent: &str, shortfall: Option<String>) -> String {
 pub fn goal_needs(stems: &[&str]) -> String {
     match stems {
         [stem] => format!("A component whose name starts with “{stem}” is needed"),
-        _ => format!("Separate stages in series: {}", stems.join(" and ")),
+        _ => format!("Every path needs {}", stems.join(" and ")),
     }
 }
 

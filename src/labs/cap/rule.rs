@@ -37,7 +37,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (None, Some(_), _) => ("A lost", "A running server could not reach enough of the others in time."),
         (None, None, Network::Partitioned) if verdicts.iter().any(|it| it.early_client.is_some()) => (
             "C or A",
-            "Only requests sent during the [partition](term:network-partition) test it. One was sent earlier.",
+            "A request that began before the [partition](term:network-partition) does not count. The next one will.",
         ),
         (None, None, Network::Partitioned) => {
             ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")

@@ -164,7 +164,12 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let owned = |lines: [&str; 2]| lines.map(str::to_owned);
     let (client, reply) = match corner {
         Corner::Untested => {
-            let change = if network == Network::Partitioned { "the partition" } else { "the change" };
+            let change = match network {
+                Network::Partitioned => "the partition",
+                Network::Crashed(_) => "the crash",
+                Network::CutLink => "the link was cut",
+                Network::Connected | Network::Healed => "your last change",
+            };
             let asked_early =
                 |client| [format!("{} asked before", participant_name(Participant::Client(client))), change.to_owned()];
             return ("open", early_client.map_or_else(|| owned(["not tested yet", ""]), asked_early));
@@ -181,6 +186,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
         Reply::TimedOut => (" got", "no answer"),
         Reply::Stale | Reply::Correct => (" got", "a stale value"),
     };
-    let when = if network == Network::Healed { "earlier" } else { "lost" };
+    let is_new = verdict.is_lost_after_healing && corner == verdict.consistency;
+    let when = if network == Network::Healed && !is_new { "earlier" } else { "lost" };
     ("broken", [format!("{when}: {client}{ending}"), second.to_owned()])
 }

@@ -107,6 +107,8 @@ pub struct Verdict {
     pub availability: Corner,
     /// A client whose latest answer does not count, because its request began before the last fault or repair.
     pub early_client: Option<u8>,
+    /// Whether consistency was lost by a request that began after the partition had healed.
+    pub is_lost_after_healing: bool,
 }
 
 impl Verdict {
@@ -145,19 +147,33 @@ impl Verdict {
         };
         let answers_alone = matches!(responses.side, Side::Ap | Side::Weak | Side::Eventual);
         let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
+        // A read after the repair is still stale because of the partition, if the latest write met that partition.
+        let missed_write = |read: &Response| {
+            let is_latest = |it: &&Response| it.client != read.client;
+            let before = &responses.all[..responses.all.partition_point(|it| it.returned <= read.invoked)];
+            let write = before.iter().rfind(is_latest);
+            write.is_some_and(|it| was_split(it) || is_partitioned(actions, it.returned, n_servers))
+        };
         let is_healed = match looks_back {
             true => judged.iter().any(was_split),
-            false => inconsistent.into_iter().chain(unanswered).any(was_split) && !is_split,
+            false => {
+                let met_partition = inconsistent.into_iter().chain(unanswered).any(was_split);
+                (met_partition || inconsistent.is_some_and(missed_write)) && !is_split
+            }
         };
+        // Reads from before a partition say nothing about what the sides of an AP system have stored since.
+        let last_split = judged.iter().find(|it| answers_alone && looks_back && was_split(it)).map(|it| it.invoked);
+        let is_read = answered().any(|it| it.is_read && last_split.is_none_or(|at| it.invoked >= at));
         let is_early =
             |it: &&Response| !looks_back && it.reply == Reply::Correct && instant.has_changed_since(it.invoked);
         Some(Verdict {
+            is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
             early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
             network: match is_healed {
                 true => Network::Healed,
                 false => network(actions, at, n_servers),
             },
-            consistency: corner(inconsistent, answered().any(|it| it.is_read), answers_alone),
+            consistency: corner(inconsistent, is_read, answers_alone),
             availability: corner(unanswered, is_served, !answers_alone),
         })
     }
@@ -254,6 +270,28 @@ mod tests {
             assert_eq!(at(&run, 350).early_client, None, "cut at {cut_ms}");
         }
         assert!(n_early > 0);
+    }
+
+    #[test]
+    fn a_stale_read_after_the_repair_is_blamed_on_the_partition() {
+        let mut n_stale = 0;
+        for heal_ms in (100..200).step_by(3) {
+            let run = live_run("value", &format!("47 partition r0 r1 | r2;{heal_ms} heal"));
+            for (network, consistency, _) in (heal_ms..300).step_by(5).map(|ms| corners(&run, ms)[1]) {
+                if matches!(consistency, Lost(..)) {
+                    n_stale += 1;
+                    assert_eq!(network, Network::Healed, "healed at {heal_ms}");
+                }
+            }
+        }
+        assert!(n_stale > 0);
+    }
+
+    #[test]
+    fn siblings_leave_consistency_untested_until_they_are_read() {
+        let steps = "0 write c0 r0 x=1;20 read c1 r1 x;30 partition r0 c0 | r1 r2 c1;40 write c0 r0 x=2;41 write c1 r1 x=3;90 heal;220 read c0 r0 x";
+        let run = super::super::view::finite_run(&(scene::parse(&format!("merge=siblings&do={steps}")), false)).run;
+        assert_eq!([200, 222].map(|ms| corners(&run, ms)[1].1), [Untested, Lost(0, Reply::Conflicting)]);
     }
 
     #[test]

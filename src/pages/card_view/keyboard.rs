@@ -11,8 +11,16 @@ use yew::prelude::*;
 use crate::content::{Card, CardKind};
 use crate::platform::browser;
 
-/// Listens for the shortcuts until the result is dropped.
-pub fn listen() -> Option<EventListener> {
+/// Listens for the shortcuts. The page does this and not each card, so that no key is lost between two cards.
+#[hook]
+pub fn use_card_keys() {
+    use_effect_with((), |()| {
+        let listener = listen();
+        move || drop(listener)
+    });
+}
+
+fn listen() -> Option<EventListener> {
     let (document, options) = (browser::document()?, EventListenerOptions::enable_prevent_default());
     Some(EventListener::new_with_options(&document, "keydown", options, |event| {
         if let Some(control) = event.dyn_ref().and_then(control_for) {

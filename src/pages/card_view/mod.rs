@@ -1,6 +1,6 @@
 //! The card player: a question, its answer controls and its feedback, beside a picture if it has one.
 //!
-//! [`CardFrame`] lays a card out and has the keys. [`PracticeCard`] marks an answer at once, and the exam fills the
+//! [`CardFrame`] lays a card out. [`PracticeCard`] marks an answer at once, and the exam fills the
 //! same frame with [`answer_controls`] and, once it is handed in, with [`marked_answer`].
 
 mod answer_event;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 pub use self::controls::{AnswerControls, answer_controls};
 pub use self::draft::{is_session_kept, kept_draft};
-pub use self::keyboard::key_hint;
+pub use self::keyboard::{key_hint, use_card_keys};
 pub use self::marked::{answer_rows, marked_answer};
 pub use self::practice::PracticeCard;
 use crate::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};
@@ -57,10 +57,6 @@ pub struct CardFrameProps {
 #[component]
 pub fn CardFrame(props: &CardFrameProps) -> Html {
     let &CardFrameProps { card, phase, .. } = props;
-    use_effect_with((), |()| {
-        let listener = keyboard::listen();
-        move || drop(listener)
-    });
     let numeric = props.numeric.as_ref();
     let evidence = card.evidence.as_ref().map(|run| numeric.map_or_else(|| run.clone(), |it| it.evidence(run)));
     let prompt = displayed(&card.prompt, numeric);

@@ -39,7 +39,7 @@ pub fn ordering_result(steps: &[&[Inline]], order: &[usize]) -> Html {
         let (class, mark) = match order.iter().position(|step| *step == position) {
             None => ("", String::new()),
             Some(given) if given == position => ("", "✓ Correct".to_owned()),
-            Some(given) => ("wrong", format!("✗ You said {}", given + 1)),
+            Some(given) => ("wrong", format!("✗ You put it at {}", given + 1)),
         };
         html! {
             <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>

@@ -7,11 +7,12 @@ use super::draft::use_draft;
 use super::recall::{self, Ratings};
 use super::{AnswerControls, CardFrame, Phase, answer_controls, marked, marked_answer, use_glossary};
 use crate::content::{Card, CardKind, Distractor, plain};
-use crate::platform::browser;
-use crate::study::progress::{AnswerMode, Rating, Review, use_progress};
+use crate::platform::{browser, embed};
+use crate::study::progress::{AnswerMode, Progress, Rating, Review, use_progress};
 use crate::study::question::{AnswerText, Question, QuestionKind, Response};
 use crate::study::round::Answer;
 use crate::study::scheduler::Schedule;
+use crate::ui::format::format_interval;
 use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties, PartialEq)]
@@ -44,6 +45,7 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
         // The pressed control has been removed.
         if was_answered.replace(*is_answered) != *is_answered {
             browser::focus(".prompt");
+            scroll_to_explanation();
         }
     });
     let button = |class: &'static str, name: &'static str, onclick: Callback<MouseEvent>| {
@@ -51,7 +53,9 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     };
     let question = Question::new(card, seed);
     let (body, buttons) = match (&question, answer) {
-        (Some(question), Some(answer)) => (marked_answer(question, answer.response.as_ref()), Vec::new()),
+        (Some(question), Some(answer)) => {
+            (marked_answer(question, answer.response.as_ref()), vec![next_review(&progress, &answer.review)])
+        }
         (Some(question), None) => {
             let draft = Response::parse(&draft).filter(|response| question.accepts(response));
             let submit = marker(question, &props.on_answer);
@@ -101,6 +105,26 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
             <div hidden={!is_answered}>{ props.aside.clone() }</div>
         </CardFrame>
     }
+}
+
+/// Says when a card comes back, if its review has been saved.
+fn next_review(progress: &Progress, review: &Review) -> Html {
+    let plan = Schedule::new([review.card.as_str()].into_iter(), progress, browser::local_time()).plan(|_| true);
+    let days = plan.next.map_or(0, |(days, _)| days);
+    html! {
+        <span key="next" class="rating-when" hidden={progress.latest(&review.card) != Some(review)}>
+            { dynamic_text(format!("Next review: {}", format_interval(days))) }
+        </span>
+    }
+}
+
+/// Scrolls the explanation out from under the buttons, as far as the question stays in view.
+fn scroll_to_explanation() -> Option<()> {
+    let document = browser::document().filter(|_| !embed::is_embedded())?;
+    let area = |selector| Some(document.query_selector(selector).ok()??.get_bounding_client_rect());
+    let hidden = area(".card-answer .feedback")?.bottom() - area(".card-actions")?.top();
+    web_sys::window()?.scroll_by_with_x_and_y(0.0, hidden.min(area(".prompt")?.top()).max(0.0));
+    Some(())
 }
 
 /// Returns the handler of Check. It submits the steps as they stand, or a number if it can be read.

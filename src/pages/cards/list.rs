@@ -92,7 +92,7 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     let title = match own {
         Some(topic) => topic.title.to_owned(),
         None if is_everything && list.is_chosen => "Cards".to_owned(),
-        None => route.title(),
+        None => list.story.map_or_else(|| route.title(), |lab| format!("Cards: {}", lab.title)),
     };
     let aside = interview.map(|texts| interview::spoken_answer(texts, &list.entries[list.at].id)).unwrap_or_default();
     let (ending, notices) = (list.ending(range.end, &site.push_in_page), query_warnings(&warnings));

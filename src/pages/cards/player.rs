@@ -6,7 +6,7 @@ use super::header::{Mark, round_header};
 use super::state::RoundHandle;
 use super::summary::{Ending, summary};
 use crate::content::{self, TextBundle};
-use crate::pages::card_view::{PracticeCard, key_hint, use_glossary};
+use crate::pages::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::{browser, embed};
 use crate::study::progress::{AnswerMode, ProgressHandle, use_progress};
@@ -54,6 +54,7 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
     let mut bundles: Vec<_> = wanted.filter_map(|id| content::topic_of_card(id)).map(TextBundle::Cards).collect();
     bundles.dedup();
     let loading = use_text_bundles(bundles);
+    use_card_keys();
     use_glossary(at.is_none());
     let card = id.and_then(|id| content::card(id));
     use_focus((round.key.clone(), round.seed, at), card.is_some() || at.is_none());
@@ -71,7 +72,11 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
         None => Mark::Open,
     };
     let marks: Vec<Mark> = round.answers.iter().enumerate().map(mark).collect();
-    let position = at.map_or_else(|| "Finished".to_owned(), |at| format!("{} of {}", at + 1, marks.len()));
+    let position = match at.map(|at| (at, round.place_in_retry(at))) {
+        None => "Finished".to_owned(),
+        Some((_, Some((nth, n)))) => format!("Retry {nth} of {n}"),
+        Some((at, None)) => format!("{} of {}", at + 1, marks.len()),
+    };
     let body = match (at, card) {
         (Some(at), Some(card)) => {
             let seed = if let RoundKind::Problems(first) = props.kind {

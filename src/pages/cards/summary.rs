@@ -39,12 +39,13 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
         let onclick = on_retry.reform(move |_: MouseEvent| open.clone());
         html! { <button type="button" class={classes!(ending.next.is_none().then_some("primary"))} {onclick}>{ name }</button> }
     });
+    let retried = if round.has_retry() { "That includes your retry. " } else { "" };
     let skipped = if n_skipped > 0 { format!("You skipped {n_skipped}. ") } else { String::new() };
     html! {
         <div class="set-summary">
             <div>
                 <h2 class="prompt score" tabindex="-1">{ format!("{} of {n} ", n - n_open) }<small>{ "correct" }</small></h2>
-                <p class="lead">{ skipped + &ending.note }</p>
+                <p class="lead">{ format!("{retried}{skipped}{}", ending.note) }</p>
                 <p class="actions">{ for ending.next.clone() }{ for retry }{ ending.others.clone() }</p>
                 <p class="to-quiz"><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
             </div>

@@ -10,7 +10,6 @@ use crate::platform::browser;
 use crate::study::exam::{Answer, Attempt, ExamConfig, format_duration};
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::dialog::Dialog;
-use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{dynamic_text, placeholder};
 
@@ -119,18 +118,19 @@ fn storage_warning(handle: &AttemptHandle) -> Html {
 
 /// Renders the dialog that counts the unanswered and flagged questions before the exam is handed in.
 fn confirmation(attempt: &Attempt, handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
-    let unanswered = match attempt.answers.len() - attempt.n_answered() {
-        0 => "You have answered every question.".to_owned(),
-        n => format!("You have not answered {}.", pluralise(n, "question")),
+    let list = |label: &str, is_listed: fn(&Answer) -> bool| {
+        let listed = (1..).zip(&attempt.answers).filter(|(_, answer)| is_listed(answer));
+        let numbers: Vec<String> = listed.map(|(nth, _): (usize, _)| nth.to_string()).collect();
+        let noun = if numbers.len() == 1 { "question" } else { "questions" };
+        (!numbers.is_empty()).then(|| format!("{label} {noun} {}. ", numbers.join(", ")))
     };
-    let flagged = match attempt.answers.iter().filter(|answer| answer.is_flagged).count() {
-        0 => String::new(),
-        n => format!(" You flagged {n} for later."),
-    };
+    let unanswered = list("You have not answered", |answer| answer.response.is_none());
+    let unanswered = unanswered.unwrap_or_else(|| "You have answered every question. ".to_owned());
+    let flagged = list("You flagged", |answer| answer.is_flagged).unwrap_or_default();
     let handle = handle.clone();
     html! {
         <Dialog title="Hand in now?" {on_close}>
-            <p>{ unanswered + &flagged }{ " You cannot change your answers afterwards." }</p>
+            <p>{ unanswered + &flagged }{ "You cannot change your answers afterwards." }</p>
             <form method="dialog" class="actions">
                 <button>{ "Keep working" }</button>
                 <button type="button" class="primary" onclick={move |_: MouseEvent| handle.submit()}>{ "Hand in" }</button>

@@ -20,7 +20,7 @@ use yew::prelude::*;
 use self::setup::ExamSetup;
 use self::storage::{AttemptHandle, use_attempt};
 use crate::content::TextBundle;
-use crate::pages::card_view::use_glossary;
+use crate::pages::card_view::{use_card_keys, use_glossary};
 use crate::pages::due::use_study_scope;
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
@@ -55,9 +55,10 @@ pub fn ExamPage() -> Html {
         use_memo((config.clone(), has_all_cards, decks.collection.clone()), |(config, has_all_cards, _)| {
             has_all_cards.then(|| QuestionSet::new(config))
         });
-    let attempt = use_attempt(&config, questions.clone());
+    let attempt = use_attempt(&config, &all_topics, questions.clone());
     use_record_reviews(&config, &attempt);
     use_focus(&attempt, reviewed);
+    use_card_keys();
     use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
     match &*attempt.current {
         None => {

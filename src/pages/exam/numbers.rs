@@ -23,11 +23,12 @@ pub fn numbers(states: impl Iterator<Item = NumberState>, current: usize, on_mov
     html! { <nav class="exam-numbers" aria-label="Questions">{ for states.enumerate().map(button) }</nav> }
 }
 
-/// Centres the current number, if the row is too long for the screen.
+/// Centres the current number, if not all of them fit.
 pub fn scroll_to_current() -> Option<()> {
     let current = browser::document()?.query_selector(".exam-numbers [aria-current]").ok()??;
     let row = current.parent_element()?;
     let (inner, outer) = (current.get_bounding_client_rect(), row.get_bounding_client_rect());
-    row.scroll_by_with_x_and_y(inner.left() - outer.left() - (outer.width() - inner.width()) / 2.0, 0.0);
+    let x = inner.left() - outer.left() - (outer.width() - inner.width()) / 2.0;
+    row.scroll_by_with_x_and_y(x, inner.top() - outer.top() - (outer.height() - inner.height()) / 2.0);
     Some(())
 }

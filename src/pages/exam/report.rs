@@ -115,18 +115,9 @@ fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> 
 
 fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let config = report.config;
-    let text = report.text(&browser::absolute_url(&site.href(&Route::Exam, &config.to_query())));
-    let on_copy = Callback::from(move |event: MouseEvent| {
-        let text = text.clone();
-        let button: web_sys::HtmlElement = event.target_unchecked_into();
-        spawn_local(async move {
-            let copy_status = match browser::copy(&(name_line() + &text)).await {
-                Ok(()) => "Copied",
-                Err(()) => "The browser did not allow copying",
-            };
-            button.set_inner_text(copy_status);
-        });
-    });
+    let link = browser::absolute_url(&site.href(&Route::Exam, &config.to_query()));
+    let text = report.text(&link);
+    let (on_copy, on_copy_link) = (copier(move || name_line() + &text), copier(move || link.clone()));
     let on_print = Callback::from(|_: MouseEvent| browser::print());
     let (handle, write_query, query) = (handle.clone(), site.replace_query.clone(), config.to_unseeded_query());
     let on_leave = Callback::from(move |_: MouseEvent| {
@@ -143,8 +134,9 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                 </label>
                 <p class="transfer">
                     <button type="button" onclick={on_copy}>{ "Copy the report" }</button>
+                    <button type="button" onclick={on_copy_link}>{ "Copy the link" }</button>
                     <button type="button" onclick={on_print}>{ "Print" }</button>
-                    <button type="button" onclick={on_leave}>{ "Delete this result" }</button>
+                    <button type="button" class="plain" onclick={on_leave}>{ "Delete this result" }</button>
                 </p>
                 <p class="hint">{ report.conditions() }</p>
                 { exam_link(site, config) }
@@ -152,6 +144,17 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
             <p class="printed">{ report.conditions() }</p>
         </>
     }
+}
+
+/// Returns a click handler that copies a text, and says in its button whether that worked.
+fn copier(text: impl Fn() -> String + 'static) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        let (text, button) = (text(), event.target_unchecked_into::<web_sys::HtmlElement>());
+        spawn_local(async move {
+            let is_copied = browser::copy(&text).await.is_ok();
+            button.set_inner_text(if is_copied { "Copied" } else { "The browser did not allow copying" });
+        });
+    })
 }
 
 /// Returns the report line with the student's name, or an empty string.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
+use crate::content::Topic;
 use crate::platform::browser;
 use crate::study::exam::{Attempt, AttemptTab, ExamConfig, QuestionSet};
 use crate::study::progress::storage::LocalStorage;
@@ -92,13 +93,18 @@ impl PartialEq for AttemptHandle {
 
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
-pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> AttemptHandle {
+pub fn use_attempt(
+    config: &ExamConfig,
+    all_topics: &[&'static Topic],
+    questions: Rc<Option<QuestionSet>>,
+) -> AttemptHandle {
     let state = use_reducer(|| AttemptState(UNSAVED.with_borrow(Clone::clone).unwrap_or_default()));
     let limit_ms = config.limit_ms();
     let dispatcher = state.dispatcher();
     use_storage_refresh(move || dispatcher.dispatch(Box::new(|tab| tab.refresh(&LocalStorage))));
     let query = config.to_query();
-    let is_current = |attempt: &&Attempt| attempt.query == query;
+    let is_current =
+        |attempt: &&Attempt| attempt.query == query || ExamConfig::from_query(&attempt.query, all_topics).0 == *config;
     let saved = state.0.attempt.as_ref().filter(is_current);
     let cards =
         saved.map(|it| (it.fingerprint.clone(), it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>()));

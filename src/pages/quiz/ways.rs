@@ -172,7 +172,7 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
     } else {
         if !plan.queue.is_empty() {
             let about = exam_note + &queue_summary(progress, &plan);
-            let due = daily(DailySet::Due, format!("{} due today", plan.queue.len()), &about);
+            let due = daily(DailySet::Due, format!("{} for today", plan.queue.len()), &about);
             offers.push(Offer { needs_topics: plan.n_due == 0, ..due });
         }
         if n_new > 0 {
@@ -206,7 +206,7 @@ fn queue_summary(progress: &Progress, plan: &DailyPlan) -> String {
     let masteries = progress.masteries(&plan.queue);
     let count = |wanted: Mastery| masteries.iter().filter(|mastery| **mastery == wanted).count();
     let (n_missed, n_new) = (count(Mastery::Missed), count(Mastery::New));
-    let parts = [(plan.queue.len() - n_missed - n_new, "to review"), (n_missed, "you missed"), (n_new, "new")];
+    let parts = [(plan.queue.len() - n_missed - n_new, "to review"), (n_missed, "missed last time"), (n_new, "new")];
     let parts: Vec<String> = parts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| format!("{n} {name}")).collect();
     let rest = match plan.n_postponed {
         0 if plan.queue.len() > ROUND_LENGTH => ", in rounds of ten.".to_owned(),
@@ -228,7 +228,7 @@ mod tests {
         let summary = |queue: &[&'static str], n_postponed| {
             queue_summary(&progress, &DailyPlan { queue: queue.to_vec(), n_postponed, ..DailyPlan::default() })
         };
-        assert_eq!(summary(&[first, second, third], 0), "Today: 1 to review, 1 you missed, 1 new.");
+        assert_eq!(summary(&[first, second, third], 0), "Today: 1 to review, 1 missed last time, 1 new.");
         assert_eq!(summary(&[second], 7), "Today: 1 to review. Another 7 are spread over the next days.");
     }
 }

@@ -39,7 +39,7 @@ for (const [name, block, said] of [
     await follow(page, page.locator("main a[href$='study/']").first(), /study/);
     const answer = page.getByRole("article").getByRole("button").first();
     await answer.click();
-    await expect(page.getByRole("article").getByRole("button", { name: "✓ Correct" })).toBeVisible();
+    await expect(page.getByRole("article").getByRole("button", { name: /✓ (Correct|Answer)/ })).toBeVisible();
     const note = page.getByRole("status").filter({ hasText: said });
     await expect(note).toContainText("Save your answers as a file");
     // The answer lasts from page to page.

@@ -177,3 +177,13 @@ test("an embed that is out of view stops, and goes on when it is back", async ({
   await page.locator("#a").scrollIntoViewIfNeeded();
   await expectMoving(true);
 });
+
+test("a challenge still opens after the window has been widened", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 600 });
+  await open(page, "labs/cap/?mode=play");
+  await expect(page.getByRole("button", { name: /^Challenges \d/ })).toBeVisible();
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.getByRole("button", { name: /^Challenges/ }).click();
+  await page.getByRole("button", { name: /^Refuse a write/ }).click();
+  await expect(page).toHaveURL(/challenge=/);
+});

@@ -64,7 +64,7 @@ test("its cards are studied, and what is known of them survives a new file", asy
   await openDeck(page);
   await page.getByRole("region", { name: "Week 3" }).getByRole("link", { name: "Study" }).click();
   await ready(page);
-  await expect(page.getByRole("combobox", { name: "Topic" })).toHaveValue("own-week-3");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Today’s cards: Week 3");
   await expect(page.getByRole("heading", { name: "Can two generals agree? <img src=x onerror=alert(1)>" })).toBeVisible();
   await expect(page.locator(".prompt em")).toHaveText("two");
   await page.getByRole("button", { name: "Reveal the answer" }).click();

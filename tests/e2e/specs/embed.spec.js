@@ -350,8 +350,8 @@ test("a single card says nothing of others, nor when it comes again where nothin
     await expect(page.getByText(/^\d+ of \d+$/)).toBeHidden();
     await card.getByRole("button", { name: "only useful responses count" }).click();
     await expect(card.getByRole("button", { name: "✓ Correct" })).toBeVisible();
-    const days = card.getByText(/^(in \d+ days|tomorrow|today)$/).filter({ visible: true });
-    await expect(days).toHaveCount(isKept ? 3 : 0);
+    const days = card.getByText(/^Next review: (in \d+ days|tomorrow)$/).filter({ visible: true });
+    await expect(days).toHaveCount(isKept ? 1 : 0);
   }
 });
 

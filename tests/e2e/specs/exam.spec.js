@@ -242,7 +242,7 @@ test("an exam from the Quiz page ends with Hand in, and its mistakes are revised
   await numbers.getByRole("button", { name: /^Question 6/ }).click();
   await question(page).getByRole("button", { name: "Hand in" }).click();
   const dialog = page.getByRole("dialog", { name: "Hand in now?" });
-  await expect(dialog).toContainText("You have not answered 6 questions.");
+  await expect(dialog).toContainText("You have not answered questions 1, 2, 3, 4, 5, 6.");
   await dialog.getByRole("button", { name: "Keep working" }).click();
   await expect(dialog).toBeHidden();
   await handIn(page);

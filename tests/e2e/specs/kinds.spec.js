@@ -89,7 +89,7 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   await page.mouse.up();
   expect(await texts()).toEqual(before);
   await check(page).click();
-  await expect(card(page)).toContainText("You said");
+  await expect(card(page)).toContainText("You put it at");
   const right = await card(page).locator(".marked-answer .step-text").allTextContents();
   expect([...right].sort()).toEqual([...before].sort());
 

@@ -122,7 +122,7 @@ test("the search, places within a page and the theme work as on a host", async (
 test("an answered card is remembered when the file is opened again", async ({ page, file }) => {
   await open(page, `${file}#/study/`);
   await page.getByRole("article").getByRole("button").first().click();
-  await expect(page.getByRole("article").getByRole("button", { name: "✓ Correct" })).toBeVisible();
+  await expect(page.getByRole("article").getByRole("button", { name: /✓ (Correct|Answer)/ })).toBeVisible();
   await page.goto("about:blank");
   await open(page, `${file}#/progress/`);
   await expect.poll(() => answeredOf(page, "Reliability and availability")).toBe(1);

@@ -51,6 +51,7 @@ test("a day's cards are studied by keyboard alone, until it is done", async ({ p
   await page.keyboard.press("Enter");
   await expect(done(page)).toHaveText("1 of 2 correct");
   await page.getByRole("button", { name: "Retry the 1 you missed" }).press("Enter");
+  await expect(page.getByText("Retry 1 of 1")).toBeVisible();
   await expect(question(page)).toBeFocused();
   await page.keyboard.press(await cardPage(page).keyOf(RIGHT));
   await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
@@ -107,8 +108,7 @@ test("the Quiz page starts with the topics whose stories are finished, and keeps
   const ticked = page.getByRole("group", { name: "Topics" }).getByRole("checkbox", { checked: true });
   await open(page, "quiz/");
   await expect(ticked).toHaveCount(3);
-  await open(page, "labs/raft/?step=summary");
-  await expect(page.getByRole("link", { name: "Try five cards" })).toBeVisible();
+  await seedStorage(page, "faultline.activity", "faultline-activity,1\nstory,raft,,1764000300000\n");
   await open(page, "quiz/");
   await expect(ticked).toHaveAccessibleName("Consensus");
   await page.getByRole("button", { name: "None" }).click();
@@ -155,7 +155,7 @@ test("what leads on is in sight after an answer, and covers nothing that has the
   await expect(card(page).getByRole("button", { name: /^Good/ })).toBeInViewport({ ratio: 1 });
   await card(page).getByRole("button", { name: /^Good/ }).click();
   await card(page).getByRole("button", { name: WRONG }).click();
-  const next = page.getByRole("button", { name: "Next card" });
+  const next = page.getByRole("button", { name: "Finish" });
   await expect(next).toBeInViewport({ ratio: 1 });
   for (let at = 0; at < 12; at += 1) {
     await page.keyboard.press("Tab");
@@ -168,7 +168,7 @@ test("what leads on is in sight after an answer, and covers nothing that has the
     if (await next.evaluate((button) => button === document.activeElement)) break;
   }
   await next.click();
-  await expect(question(page)).toBeInViewport();
+  await expect(done(page)).toBeInViewport();
 });
 
 test("a revision plan takes new cards from the topics of the exam", async ({ page }) => {

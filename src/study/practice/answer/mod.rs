@@ -275,10 +275,7 @@ fn count(text: &str) -> Result<u64, AnswerError> {
 }
 
 fn mismatch(text: &str, kind: &str, unit: Unit) -> AnswerError {
-    AnswerError::Message(format!(
-        "“{text}” is {kind}, and the question asks for another thing: write {}",
-        example(unit)
-    ))
+    AnswerError::Message(format!("“{text}” is {kind}, which does not fit this question: write {}", example(unit)))
 }
 
 #[cfg(test)]
@@ -407,17 +404,17 @@ mod tests {
         check(
             "99.9 %",
             Unit::Duration,
-            "“99.9 %” is a share, and the question asks for another thing: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+            "“99.9 %” is a share, which does not fit this question: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
         );
         check(
             "12 ms",
             Unit::Percent,
-            "“12 ms” is a time, and the question asks for another thing: write a percentage, such as 99.9 %, 0.999 or 3 nines",
+            "“12 ms” is a time, which does not fit this question: write a percentage, such as 99.9 %, 0.999 or 3 nines",
         );
         check(
             "5 %",
             Unit::Count,
-            "“5 %” is a share, and the question asks for another thing: write a number, such as 7 or 2.5",
+            "“5 %” is a share, which does not fit this question: write a number, such as 7 or 2.5",
         );
         check("1/0", Unit::Share, "“1/0” cannot be read here: write a share, such as 0.25, 1/4 or 25 %");
         check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number, such as 7 or 2.5");

@@ -4,7 +4,7 @@
 //! cards/cap/?@cap-proof
 //! 481207 finished 0 2
 //! cap-proof
-//! cp-who-is-served	cp-who-is-served,1764000000000,again,choice,,0	choice 2
+//! cp-who-is-served<TAB>cp-who-is-served,1764000000000,again,choice,,0<TAB>choice 2
 //! ```
 //!
 //! The lines are the round's key; its seed, state and retried positions; and each card with its review and response.

@@ -16,7 +16,7 @@ use crate::ui::widgets::dynamic_text;
 const HINT: &str = "Give me a hint";
 const SHOW: &str = "Show me";
 const SHOWN: &str = "One way to do it";
-const RESTART: &str = "Restart";
+const RESTART: &str = "Restart challenge";
 const TRY: &str = "Try it myself";
 
 /// A goal, and how far the student is with it.

@@ -567,7 +567,7 @@ pub const GAIN: &str = "Downtime saved per year if it never failed";
 pub const IMPORTANCE: &str = "Birnbaum importance";
 pub const IMPROVE_HINT: &str = "The importance is the chance that the whole system depends on this component at a given moment (Birnbaum 1969). Multiply it by the component’s unavailability to get the downtime saved.";
 pub const YEAR: &str = "A simulated year";
-pub const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration)";
+pub const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration; dashed days were saved by your last change)";
 pub const YEAR_HINT: &str = "This is the year under the diagram, with a row for every replica. The times between failures and the repair times are random, with exponential distributions. The same link always gives the same year. Each year starts in the long-run state.";
 pub const YEAR_TABLE: &str = "The first year as a table";
 pub const OUTAGES: &str = "Outages";
@@ -690,7 +690,7 @@ pub fn years_sentence(simulation: &Simulation) -> String {
 pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
         Ok(exact) => format!(
-            "The exact availability is {}, computed with a binary decision diagram of {} (Bryant 1986).",
+            "The formula gives {} (rounded), with a binary decision diagram of {} (Bryant 1986).",
             format::probability(exact.system),
             pluralise(exact.n_bdd_nodes, "node")
         ),

@@ -30,7 +30,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system has refused and been wrong too."),
         (Some(_), Some(_), _) => ("C or A", "One system has refused, and the other has been wrong."),
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
-        (None, Some(_), Network::Healed) => ("A lost", "The request began before the partition healed."),
+        (None, Some(_), Network::Healed) => ("A lost", "The refused request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {
             ("A lost", "To the servers that are left, crashes look like a partition.")
         }
@@ -44,6 +44,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         }
         (None, None, Network::Healed) => ("No harm", "No request was harmed by this partition."),
         _ if verdicts.iter().all(keeps_both) => ("C and A", "Without a partition, a system can offer both."),
+        (None, None, Network::Crashed(_)) if verdicts.iter().all(|it| it.availability == Corner::Kept) => {
+            ("A holds", "Only running servers count, and they answer. No read has tested C since the crash.")
+        }
         (None, None, Network::Crashed(_)) => ("Not tested", "A crash is not a partition. Only running servers count."),
         _ => ("Not tested", "Further requests will show what holds."),
     }

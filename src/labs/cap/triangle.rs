@@ -167,12 +167,16 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
             let change = match network {
                 Network::Partitioned => "the partition",
                 Network::Crashed(_) => "the crash",
-                Network::CutLink => "the link was cut",
-                Network::Connected | Network::Healed => "your last change",
+                Network::CutLink => "the cut",
+                Network::Healed => "the repair",
+                Network::Connected => "the last change",
             };
             let asked_early =
                 |client| [format!("{} asked before", participant_name(Participant::Client(client))), change.to_owned()];
-            return ("open", early_client.map_or_else(|| owned(["not tested yet", ""]), asked_early));
+            let untested = || {
+                owned(if network == Network::Connected { ["not tested yet", ""] } else { ["not tested since", change] })
+            };
+            return ("open", early_client.map_or_else(untested, asked_early));
         }
         Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
         Corner::Kept => return ("kept", owned(kept)),

@@ -28,9 +28,11 @@ pub fn sizes(session: &QuorumSession) -> Html {
     let hides_rule = is_early || session.mode().has_view(NO_RULE);
     html! {
         <>
-            <div class={classes!("quorum-sizes", hides_rule.then_some("alone"))}>
+            // A move would let the paused read finish, and so answer the story's question.
+            <fieldset class={classes!("quorum-sizes", hides_rule.then_some("alone"))}
+                disabled={session.mode().is_story() && session.mode().is_asking()}>
                 { basic_fields(session, "sizes", &["n", "w", "r"]) }{ overlap(config) }
-            </div>
+            </fieldset>
             <p class={classes!("working", (r + w > n).then_some("lit"))} hidden={hides_rule}>
                 <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
                 <span>{ with_terms(&config.explain_settings()) }</span>

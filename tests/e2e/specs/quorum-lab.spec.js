@@ -180,3 +180,10 @@ test("on a small screen the picture comes first, is legible, and fits with the f
     expect(y + Math.min(height, 320)).toBeLessThan(PHONE.height);
   });
 });
+
+test("the sliders wait while the story asks what Ben gets", async ({ page }) => {
+  await open(page, "labs/quorum/?step=3");
+  await expect(page.getByRole("slider", { name: /Read quorum/ })).toBeDisabled();
+  await page.getByRole("button", { name: "The old 1" }).click();
+  await expect(page.getByRole("slider", { name: /Read quorum/ })).toBeEnabled();
+});

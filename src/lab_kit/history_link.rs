@@ -8,7 +8,7 @@ use std::fmt::Write;
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::leaderless::{self, Leaderless};
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::RaftWithLogs;
 use faultline_model::protocols::single_leader::{Batched, SingleLeader, WithOptions};
@@ -80,6 +80,7 @@ pub fn operations_of(trace: &dyn Any) -> &[Operation] {
     }
     let protocols = [
         of::<Leaderless>,
+        of::<leaderless::WithOptions>,
         of::<CasPaxos>,
         of::<SingleLeader>,
         of::<WithOptions<Batched>>,

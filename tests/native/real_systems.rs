@@ -1,4 +1,4 @@
-//! Compares the model with the recordings of etcd, PostgreSQL and Valkey in `validation/recordings/`.
+//! Compares the model with the recordings of etcd, PostgreSQL, Valkey and Riak in `validation/recordings/`.
 //!
 //! Each scenario is a lab's run with the same operations in the same order. Their results are compared, but not their
 //! times. `cargo xtask record` makes the recordings.
@@ -7,7 +7,7 @@ use std::fs;
 
 use faultline::lab_kit::real_system::catalogue::{EXHIBITS, Scenario};
 use faultline::lab_kit::real_system::named_configs::{
-    BASIC_RAFT, ETCD, NamedConfig, POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY,
+    BASIC_RAFT, ETCD, NamedConfig, POSTGRES, RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, TEXTBOOK_SINGLE_LEADER, VALKEY,
 };
 use faultline::lab_kit::real_system::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
 use faultline::labs;
@@ -28,7 +28,7 @@ struct KnownDifference {
 const CANCELLED_RESULTS: &[&str] =
     &["c0 write x=2 (asks r0): real done, model timed out", "c1 read x (asks r0): real 2, model 1"];
 const CANCELLED_REASON: &str = "PostgreSQL reports a cancelled commit as successful. The model's clients cannot cancel";
-const KNOWN_DIFFERENCES: [KnownDifference; 3] = [
+const KNOWN_DIFFERENCES: [KnownDifference; 4] = [
     KnownDifference { scenario: "postgres-cancelled-commit", results: CANCELLED_RESULTS, reason: CANCELLED_REASON },
     KnownDifference {
         scenario: "postgres-cancelled-commit-remote-apply",
@@ -41,7 +41,15 @@ const KNOWN_DIFFERENCES: [KnownDifference; 3] = [
         reason: "With min-replicas-to-write, a primary refuses writes once its replicas have been silent for a while. \
                  The model has no such setting",
     },
+    KnownDifference {
+        scenario: "riak-reads-go-back",
+        results: &["c2 read x (asks r2): real 1, model 2"],
+        reason: "Riak's read repair waits for all N replies. The model's starts after R",
+    },
 ];
+
+/// The recordings that the model cannot express, because it has no deletion, no change of N and no disk loss.
+const INEXPRESSIBLE: [&str; 3] = ["riak-deleted-value-returns", "riak-more-replicas", "riak-wiped-replica"];
 
 /// Returns all scenarios: those that the labs show, and the rest.
 fn scenarios() -> Vec<Scenario> {
@@ -126,7 +134,78 @@ fn scenarios() -> Vec<Scenario> {
              260 read c0 r0 x",
         ),
     ];
-    EXHIBITS.iter().map(|exhibit| exhibit.scenario).chain(others).collect()
+    EXHIBITS.iter().map(|exhibit| exhibit.scenario).chain(others).chain(riak_scenarios()).collect()
+}
+
+/// Returns the scenarios on Riak that no lab shows.
+fn riak_scenarios() -> Vec<Scenario> {
+    let sloppy = |name, query| Scenario { name, lab: "quorum", config: Some(RIAK), query };
+    let strict = |name, query| Scenario { name, lab: "quorum", config: Some(RIAK_STRICT), query };
+    vec![
+        strict(
+            "riak-quorum-read",
+            "lat=2ms&do=0 write c0 r0 x=1;20 crash r1;21 write c0 r0 x=2;40 restart r1;41 hold r0 | r1;\
+             42 read c1 r1 x",
+        ),
+        strict(
+            "riak-all-with-replica-down",
+            "lat=2ms&r=1&w=3&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;80 read c1 r1 x",
+        ),
+        strict(
+            "riak-both-sides",
+            "lat=2ms&r=1&w=1&hints=on&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;21 write c1 r1 x=3;\
+             30 write c0 r0 x=2;40 read c1 r1 x;50 read c0 r0 x;60 heal;200 read c1 r1 x",
+        ),
+        strict(
+            "riak-no-repair",
+            "lat=2ms&r=1&do=0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;50 heal;\
+             400 hold r0 r1 | r2;401 read c2 r2 x",
+        ),
+        strict(
+            "riak-read-repair",
+            "lat=2ms&r=1&do=0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;50 heal;51 hold r1 | r2;\
+             52 read c1 r1 x;60 release;400 hold r0 r1 | r2;401 read c2 r2 x",
+        ),
+        strict(
+            "riak-hinted-handoff",
+            "lat=2ms&r=1&hints=on&do=0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;50 heal;\
+             400 hold r0 r1 | r2;401 read c2 r2 x",
+        ),
+        strict(
+            "riak-anti-entropy",
+            "lat=2ms&r=1&sync=50ms&do=0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;50 heal;\
+             400 hold r0 r1 | r2;401 read c2 r2 x",
+        ),
+        sloppy("riak-sloppy-all", "lat=2ms&w=3&do=0 write c0 r0 x=1;30 partition r0 | r1 r2;31 write c0 r0 x=2"),
+        sloppy(
+            "riak-sloppy-spare",
+            "lat=2ms&spares=1&do=0 write c0 r0 x=1;30 partition r0 r3 | r1 r2;31 write c0 r0 x=2;\
+             100 read c1 r1 x;160 heal;300 read c1 r1 x",
+        ),
+        sloppy(
+            "riak-fallback-read",
+            "lat=2ms&spares=1&do=0 write c0 r0 x=1;30 partition r0 r1 r2 | r3;31 read c1 r3 x",
+        ),
+        strict(
+            "riak-last-write-wins",
+            "lat=2ms&do=0 write c0 r0 x=3;20 write c1 r1 x=2;40 read c2 r2 x;60 write c2 r2 x=4;80 read c0 r1 x",
+        ),
+        strict(
+            "riak-siblings-two-servers",
+            "lat=2ms&conflicts=siblings&do=0 write c0 r0 x=3;20 write c1 r1 x=2;40 read c2 r2 x;\
+             60 write c2 r2 x=4;80 read c0 r1 x",
+        ),
+        strict(
+            "riak-siblings-one-server",
+            "lat=2ms&conflicts=siblings&do=0 write c0 r0 x=3;20 write c1 r0 x=2;40 read c2 r2 x;\
+             60 write c2 r2 x=4;80 read c0 r1 x",
+        ),
+        strict(
+            "riak-skew-other-client",
+            "lat=2ms&do=0 skew r0 50;1 write c0 r0 x=1;20 write c1 r1 x=2;40 read c0 r2 x",
+        ),
+        strict("riak-skew-same-client", "lat=2ms&do=0 skew r0 50;1 write c0 r0 x=1;20 write c0 r1 x=2;40 read c0 r2 x"),
+    ]
 }
 
 /// Returns the lines of a run's event log, without their times.
@@ -142,9 +221,20 @@ fn model_results(log: &[String]) -> Vec<(String, String)> {
     let with_result = |(index, line): (usize, &String)| {
         let (request, _) = line.split_once(" (asks ")?;
         let result = log[index..].iter().find_map(|line| line.strip_prefix(request)?.strip_prefix(": "));
-        Some((line.clone(), result.unwrap_or("no response").to_owned()))
+        Some((line.clone(), in_recorded_terms(result.unwrap_or("no response"))))
     };
     log.iter().enumerate().filter_map(with_result).collect()
+}
+
+/// Words a result as a recording does: without the counts of replies, and with siblings in ascending order.
+fn in_recorded_terms(result: &str) -> String {
+    let mut siblings: Vec<&str> = result.split(" and ").collect();
+    siblings.sort_unstable();
+    match result.split_once(": ") {
+        Some(("refused", _)) => "refused".to_owned(),
+        Some(("failed", _)) => "timed out".to_owned(),
+        _ => siblings.join(" and "),
+    }
 }
 
 /// Describes a recorded operation as [`model_results`] would.
@@ -153,7 +243,7 @@ fn real_result(operation: &RealOperation) -> (String, String) {
     let command = if operation.is_write { format!("write x={value}") } else { "read x".to_owned() };
     let result = match operation.outcome {
         RealOutcome::Succeeded if operation.is_write => "done",
-        RealOutcome::Succeeded => &value,
+        RealOutcome::Succeeded => operation.message.and_then(|it| it.strip_prefix("siblings: ")).unwrap_or(&value),
         RealOutcome::Refused => "refused",
         RealOutcome::Unknown => "timed out",
     };
@@ -164,7 +254,10 @@ fn real_result(operation: &RealOperation) -> (String, String) {
 fn holds_in_model(statement: &str, log: &[String]) -> bool {
     let is_deposal = |line: &String| line.starts_with("r0 leads no more");
     let results = model_results(log);
+    let mut reads = results.iter().filter(|(request, _)| request.contains(" read ")).map(|(_, result)| result);
     match statement {
+        "the first read returns both values" => reads.next().is_some_and(|result| result.contains(" and ")),
+        "the last read returns one value" => reads.next_back().is_some_and(|result| result.parse::<i64>().is_ok()),
         "r1 is elected" => log.iter().any(|line| line.starts_with("r1 leads, term")),
         "the last read is stale" => results.last().is_some_and(|(_, result)| result == "1"),
         "every write is acknowledged" => results.iter().all(|(_, result)| result == "done"),
@@ -229,6 +322,13 @@ fn changing_a_rule_of_the_model_contradicts_a_recording() {
         ("etcd-partial-partition-pre-vote", "prevote=off"),
         ("etcd-leader-partitioned", "first=off"),
         ("etcd-majority-down", "majority=off"),
+        ("riak-minority", "detect=off"),
+        ("riak-all-with-replica-down", "detect=off"),
+        ("riak-timed-out-write", "detect=on"),
+        ("riak-sloppy-all", "sloppy=off"),
+        ("riak-fallback-read", "sloppy=off"),
+        ("riak-skew-same-client", "causal=off"),
+        ("riak-read-repair", "repair=off"),
     ];
     for (name, change) in changes {
         let scenario = scenarios().into_iter().find(|scenario| scenario.name == name).expect(name);
@@ -244,7 +344,7 @@ fn every_recording_is_compared() {
         Some(file.path.strip_prefix(RECORDINGS)?.strip_prefix('/')?.strip_suffix(".tsv")?.to_owned())
     });
     let mut files: Vec<String> = files.collect();
-    let mut names: Vec<&str> = scenarios().iter().map(|scenario| scenario.name).collect();
+    let mut names: Vec<&str> = scenarios().iter().map(|scenario| scenario.name).chain(INEXPRESSIBLE).collect();
     files.sort();
     names.sort_unstable();
     assert_eq!(files, names);
@@ -263,11 +363,17 @@ fn the_default_configurations_are_the_labs_defaults() {
     let is_default =
         |lab, named: NamedConfig| (labs::descriptor(lab).expect(lab).canonical)(&named.extend("")).is_empty();
     assert!(is_default("single_leader", TEXTBOOK_SINGLE_LEADER) && is_default("raft", BASIC_RAFT));
+    assert!(is_default("quorum", TEXTBOOK_LEADERLESS));
 }
 
 #[test]
 fn the_documentation_counts_the_agreements() {
-    let n = scenarios().len();
-    let count = format!("{} of {n} scenarios", n - KNOWN_DIFFERENCES.len());
-    assert!(fs::read_to_string(project::root().join("docs/validation.md")).expect("docs").contains(&count), "{count}");
+    let docs = fs::read_to_string(project::root().join("docs/validation.md")).expect("docs");
+    for is_riak in [false, true] {
+        let is_counted = |name: &str| name.starts_with("riak-") == is_riak;
+        let n = scenarios().iter().filter(|scenario| is_counted(scenario.name)).count();
+        let n_different = KNOWN_DIFFERENCES.iter().filter(|known| is_counted(known.scenario)).count();
+        let count = format!("{} of {n} scenarios", n - n_different);
+        assert!(docs.contains(&count), "{count}");
+    }
 }

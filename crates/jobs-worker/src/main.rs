@@ -13,7 +13,7 @@ use faultline_jobs::{Task, TaskKind};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::single_leader::{SingleLeader, WithOptions};
@@ -71,7 +71,7 @@ impl JobSlot {
 fn start(request: &str) -> Option<BoxedJob> {
     match message::decode_kind(request)? {
         TaskKind::ConsensusSearch => start_as::<SearchTask<CasPaxos>>(request),
-        TaskKind::LeaderlessSearch => start_as::<SearchTask<Leaderless>>(request),
+        TaskKind::LeaderlessSearch => start_as::<SearchTask<leaderless::WithOptions>>(request),
         TaskKind::MultiLeaderSearch => start_as::<SearchTask<MultiLeader>>(request),
         TaskKind::RaftSearch => start_as::<SearchTask<Raft>>(request),
         TaskKind::SingleLeaderSearch => start_as::<SearchTask<WithOptions<SingleLeader>>>(request),

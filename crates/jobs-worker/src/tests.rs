@@ -13,6 +13,7 @@ use faultline_model::placement::access::Access;
 use faultline_model::placement::dataset::{DataKind, Dataset};
 use faultline_model::placement::rebalance::{Change, Scheme};
 use faultline_model::placement::salt::{SaltPosition, Salting};
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::raft::trials::Trials;
 use faultline_model::protocols::raft::{SafetyRule, SafetyRules};
 use faultline_model::tick::Tick;
@@ -145,7 +146,7 @@ fn a_search_in_a_worker_matches_the_main_thread() {
         assert_eq!(result, job::run(Search::new(spec.clone())), "{spec:?}");
         result.found.is_some()
     }
-    assert!(is_found(search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
+    assert!(is_found(search_spec(leaderless::WithOptions::from(Leaderless::new(3, 1, 1)), Property::NoStaleRead)));
     assert!(is_found(search_spec(MultiLeader::new(3), Property::NoAckedWriteLost)));
     let single_leader = WithOptions { inner: SingleLeader::new(3), options: Default::default() };
     assert!(is_found(search_spec(single_leader, Property::NoStaleRead)));
@@ -261,7 +262,7 @@ fn a_worker_failure_fails_every_batch_until_the_pool_resets() {
 fn a_worker_refuses_unsupported_or_malformed_requests() {
     let spec = SearchSpec {
         long: Some(DeepSearch::new(Tick(1))),
-        ..search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)
+        ..search_spec(leaderless::WithOptions::from(Leaderless::new(3, 1, 1)), Property::NoStaleRead)
     };
     let unsupported = message::encode_request(&SearchTask::from(spec));
     for request in [unsupported.as_str(), "begin \u{1}", "begin ", "", RESUME] {

@@ -14,7 +14,7 @@ use faultline_model::job::Job;
 use faultline_model::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials};
@@ -45,7 +45,7 @@ impl Searchable for CasPaxos {
     const KIND: TaskKind = TaskKind::ConsensusSearch;
 }
 
-impl Searchable for Leaderless {
+impl Searchable for leaderless::WithOptions {
     const KIND: TaskKind = TaskKind::LeaderlessSearch;
 }
 

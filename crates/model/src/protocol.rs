@@ -168,6 +168,11 @@ pub enum Effect<P: Protocol> {
 /// A sink that executes each effect immediately. Buffering effects would copy each of them twice.
 pub(crate) trait EffectSink<P: Protocol> {
     fn apply_effect(&mut self, replica: u8, effect: Effect<P>);
+
+    /// Returns whether `peer` is up and connected to `replica`. A sink without a network knows of no fault.
+    fn is_reachable(&self, _replica: u8, _peer: u8) -> bool {
+        true
+    }
 }
 
 /// Buffers the effects, for code that inspects them after the handler returns.
@@ -195,6 +200,10 @@ impl<W: Protocol, P: Protocol<Message = W::Message, Note = W::Note, Timer = W::T
         };
         self.0.apply_effect(replica, effect);
     }
+
+    fn is_reachable(&self, replica: u8, peer: u8) -> bool {
+        self.0.is_reachable(replica, peer)
+    }
 }
 
 /// A handler's interface to the simulator: its identity, clock and RNG, and a sink for effects.
@@ -217,6 +226,12 @@ impl<P: Protocol> Outbox<'_, P> {
     {
         let Outbox { me, n_replicas, clock, .. } = *self;
         handler(&mut Outbox { me, n_replicas, clock, rng: &mut *self.rng, effects: &mut Forward(&mut *self.effects) });
+    }
+
+    /// Asks a perfect failure detector whether `peer` is up, with no partition in either direction. Held and lost
+    /// messages go unnoticed.
+    pub(crate) fn can_reach(&self, peer: u8) -> bool {
+        self.effects.is_reachable(self.me, peer)
     }
 
     /// Sends a message to another replica.

@@ -416,6 +416,13 @@ impl<P: Protocol> EffectSink<P> for World<'_, P> {
             Effect::Follow => self.record_event(EventKind::Follows { replica }),
         }
     }
+
+    fn is_reachable(&self, replica: u8, peer: u8) -> bool {
+        let (here, there) = (Endpoint::Replica(replica), Endpoint::Replica(peer));
+        self.nodes.get(usize::from(peer)).is_some_and(|node| node.is_up)
+            && !self.network.is_partitioned(here, there)
+            && !self.network.is_partitioned(there, here)
+    }
 }
 
 // Timers and messages.

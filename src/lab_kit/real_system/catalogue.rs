@@ -1,6 +1,6 @@
 //! The recordings that the labs show, each with its description and the same steps in the simulator.
 
-use super::named_configs::{ETCD, NamedConfig, POSTGRES, VALKEY};
+use super::named_configs::{ETCD, NamedConfig, POSTGRES, RIAK, RIAK_STRICT, VALKEY};
 
 /// A recorded scenario as a run of the model.
 #[derive(Debug, Clone, Copy)]
@@ -44,7 +44,7 @@ macro_rules! recording {
 }
 
 /// A lab opens the first one that it offers.
-pub static EXHIBITS: [Exhibit; 6] = [
+pub static EXHIBITS: [Exhibit; 11] = [
     Exhibit {
         scenario: Scenario {
             name: "postgres-lost-write",
@@ -147,5 +147,87 @@ pub static EXHIBITS: [Exhibit; 6] = [
         opens_at: "x=4 was acknowledged",
         comparison: "The simulation gives the same answers, but its old leader steps down as soon as the partition \
                      heals, whereas the Sentinels took several more seconds.",
+    },
+    Exhibit {
+        scenario: Scenario {
+            name: "riak-minority",
+            lab: "quorum",
+            config: Some(RIAK_STRICT),
+            query: "lat=2ms&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;21 write c1 r1 x=2;40 write c0 r0 x=3;\
+                    100 read c0 r0 x;160 read c2 r2 x;180 heal;181 hold r0 | r2;182 read c0 r0 x",
+        },
+        recording: recording!("riak-minority"),
+        labs: &["quorum"],
+        title: "Riak: the minority refuses a write",
+        summary: "A is partitioned from B and C, and knows it. It cannot reach W = 2 replicas, so Ana’s 3 is \
+                  [refused](term:refused-request) and stored nowhere. After the partition, she reads Ben’s 2.",
+        opens_at: "A refuses",
+        comparison: "The simulation gives the same answers if its coordinator knows who is down.",
+    },
+    Exhibit {
+        scenario: Scenario {
+            name: "riak-timed-out-write",
+            lab: "quorum",
+            config: Some(RIAK_STRICT),
+            query: "detect=off&lat=2ms&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;21 write c0 r0 x=2;80 heal;\
+                    81 hold r0 | r2;82 read c2 r2 x;100 read c1 r0 x",
+        },
+        recording: recording!("riak-timed-out-write"),
+        labs: &["quorum"],
+        title: "Riak: a write times out, and is read later",
+        summary: "A has not noticed the partition yet. It stores Ana’s 2 and waits for a second replica, until \
+                  the write [times out](term:time-out). Later, Cleo reads the old 1, but Ben reads the 2.",
+        opens_at: "from A returned 2",
+        comparison: "The simulation gives the same answers if its coordinator does not know who is down.",
+    },
+    Exhibit {
+        scenario: Scenario {
+            name: "riak-stale-read",
+            lab: "quorum",
+            config: Some(RIAK_STRICT),
+            query: "lat=2ms&r=1&w=1&do=0 write c0 r0 x=1;20 crash r1;21 write c0 r0 x=2;40 restart r1;\
+                    41 hold r0 r2 | r1;42 read c1 r1 x",
+        },
+        recording: recording!("riak-stale-read"),
+        labs: &["quorum"],
+        title: "Riak: a stale read with R = W = 1",
+        summary: "B is down while Ana writes 2. After its restart, B’s own reply is enough for Ben, so he gets a \
+                  [stale read](term:stale-read).",
+        opens_at: "stale read",
+        comparison: "The simulation gives the same answers.",
+    },
+    Exhibit {
+        scenario: Scenario {
+            name: "riak-sloppy-alone",
+            lab: "quorum",
+            config: Some(RIAK),
+            query: "lat=2ms&do=0 write c0 r0 x=1;30 partition r0 | r1 r2;31 write c0 r0 x=2;100 read c1 r1 x;\
+                    160 heal;300 read c1 r1 x",
+        },
+        recording: recording!("riak-sloppy-alone"),
+        labs: &["quorum"],
+        title: "Riak: one server makes a sloppy quorum",
+        summary: "By default, Riak’s quorums are [sloppy](term:sloppy-quorum). A stands in for B and C, and \
+                  acknowledges Ana’s 2 alone. Although R + W > N, Ben reads the old 1 until A has handed the 2 \
+                  off.",
+        opens_at: "stale read",
+        comparison: "The simulation gives the same answers if the coordinator’s own hints count.",
+    },
+    Exhibit {
+        scenario: Scenario {
+            name: "riak-reads-go-back",
+            lab: "quorum",
+            config: Some(RIAK_STRICT),
+            query: "detect=off&lat=2ms&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;21 write c0 r0 x=2;80 heal;\
+                    81 hold r0 | r2;82 read c1 r0 x;100 read c2 r2 x;110 release;140 read c2 r2 x",
+        },
+        recording: recording!("riak-reads-go-back"),
+        labs: &["quorum"],
+        title: "Riak: quorum reads go back in time",
+        summary: "Ana’s 2 times out, and only A has it. Ben’s quorum read returns the 2, but Cleo’s later one \
+                  returns the 1. So quorums alone are not [linearizable](term:linearizable).",
+        opens_at: "from C returned 1",
+        comparison: "The simulation differs: its read repair starts after R replies, so Cleo gets the 2. Riak \
+                     waits for all N replies before it repairs.",
     },
 ];

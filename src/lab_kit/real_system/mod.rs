@@ -1,4 +1,4 @@
-//! Runs that were recorded on PostgreSQL, Valkey and etcd: the tab "On a real system", and named configurations.
+//! Runs that were recorded on PostgreSQL, Valkey, etcd and Riak: the tab "On a real system", and named configurations.
 //!
 //! [`recording`] parses the files in `validation/recordings/`, and [`catalogue`] describes those that the labs show.
 //! `replay` converts one into a trace for the cluster renderer, and `player` draws it. All four are in a chunk of their

@@ -50,6 +50,23 @@ pub const ETCD: NamedConfig = NamedConfig {
     description: "Servers ignore candidates while they hear from a leader. Pre-vote is on, as it is by default since \
                   etcd 3.5. The timers stay as you have set them.",
 };
+pub const TEXTBOOK_LEADERLESS: NamedConfig = NamedConfig {
+    name: "like a textbook",
+    settings: &[("repair", "off"), ("hints", "off"), ("sloppy", "off"), ("detect", "off"), ("causal", "off")],
+    description: "The coordinator asks every replica, and waits for a quorum or its timeout. Nothing repairs a replica.",
+};
+pub const RIAK: NamedConfig = NamedConfig {
+    name: "like Riak",
+    settings: &[("repair", "async"), ("hints", "on"), ("sloppy", "on"), ("detect", "on"), ("causal", "on")],
+    description: "Quorums are sloppy: any server stands in for the replicas that it cannot reach, so even a lone server \
+                  answers.",
+};
+pub const RIAK_STRICT: NamedConfig = NamedConfig {
+    name: "like Riak with strict quorums",
+    settings: &[("repair", "async"), ("sloppy", "off"), ("detect", "on"), ("causal", "on")],
+    description: "With Riak’s PR and PW, only a key’s own replicas count. A coordinator that cannot reach enough of \
+                  them refuses the request.",
+};
 
 impl NamedConfig {
     /// Returns `query` with those of these settings that it does not set itself.

@@ -79,6 +79,11 @@ impl<'a> RealRun<'a> {
         Ok(RealRun { system, version, settings: optional(settings), events: events.collect::<Result<_, _>>()? })
     }
 
+    /// Returns whether the product has a leader, which is `r0` at the start.
+    pub fn has_leader(&self) -> bool {
+        self.system != "Riak KV"
+    }
+
     /// Returns the operations in the order of their invocation.
     pub fn operations(&self) -> impl Iterator<Item = &RealOperation<'a>> {
         self.events.iter().filter_map(|(_, event)| match event {

@@ -72,8 +72,10 @@ struct RealTrace {
 impl Replay {
     pub fn new(real: &RealRun<'static>, is_narrow: bool) -> Replay {
         let (mut trace, mut steps) = (RealTrace::default(), Vec::new());
-        // Not every product has terms, so the picture shows none.
-        trace.add_event(Tick::ZERO, EventKind::Leads { replica: 0, term: 0 });
+        if real.has_leader() {
+            // Not every product has terms, so the picture shows none.
+            trace.add_event(Tick::ZERO, EventKind::Leads { replica: 0, term: 0 });
+        }
         for (real_time, moment) in moments(real) {
             trace.add(&mut steps, real_time, moment);
         }
@@ -434,6 +436,18 @@ mod tests {
         ];
         let [.., healed, demoted, _] = assert_says("valkey-split-brain", claims);
         assert!(demoted - healed > 3_000);
+    }
+
+    #[test]
+    fn the_riak_recordings_show_what_their_summaries_say() {
+        assert_says(
+            "riak-stale-read",
+            ["B crashes", "x=2 was acknowledged", "from B returned 1. That is a stale read"],
+        );
+        assert_says("riak-minority", ["x=2 was acknowledged", "A refuses. PW-value unsatisfied", "from A returned 2"]);
+        assert_says("riak-timed-out-write", ["x=2 timed out", "from C returned 1", "from A returned 2"]);
+        assert_says("riak-sloppy-alone", ["x=2 was acknowledged", "stale read", "Handoff", "from B returned 2"]);
+        assert_says("riak-reads-go-back", ["x=2 timed out", "from A returned 2", "from C returned 1"]);
     }
 
     #[test]

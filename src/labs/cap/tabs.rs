@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::history::Command;
+use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -34,7 +35,7 @@ fn search_view(request: &SearchRequest<CapConfig>) -> Html {
     let config = request.page.config();
     match config.show.sides()[request.system] {
         Side::Cp | Side::Strong => search(request, search_spec(config.consensus(), config, request.property)),
-        side => search(request, search_spec(config.leaderless(side), config, request.property)),
+        side => search(request, search_spec(WithOptions::from(config.leaderless(side)), config, request.property)),
     }
 }
 

@@ -41,7 +41,7 @@ pub fn sizes(session: &QuorumSession) -> Html {
 
 /// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &QuorumSession) -> Html {
-    let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout"];
+    let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect"];
     panel("replication", strings::REPLICATION, vec![fields(session, "", &keys)])
 }
 

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
+use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
 use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
@@ -19,6 +19,7 @@ use faultline_model::world::Setup;
 
 use super::goals::COUNTERS;
 use super::live_layout::cluster_layout;
+use super::refusals;
 use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
     ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop, OpStatus,
@@ -27,6 +28,7 @@ use crate::lab_kit::live::{
 };
 use crate::lab_kit::sim::quorums::{Coordinator, QuorumTrace, marks};
 use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 
 /// The replicas that coordinate for Ana and Ben.
@@ -47,7 +49,7 @@ impl LiveLab for QuorumConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let phases: Vec<Phase<Leaderless>> = phases
+        let phases: Vec<Phase<WithOptions>> = phases
             .iter()
             .map(|(from, config)| Phase { from: *from, protocol: config.live_protocol(), round: workload() })
             .collect();
@@ -60,12 +62,12 @@ impl LiveLab for QuorumConfig {
                 server.push(snapshot.at, server_view(value, snapshot.is_up));
             }
         });
-        let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, phase.protocol.r, phase.protocol.w)).collect();
+        let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         view_model(run.trace, servers, &quorums)
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<Leaderless>(&*traces[0])
+        trace_fingerprint::<WithOptions>(&*traces[0])
     }
 
     fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
@@ -77,6 +79,10 @@ impl LiveLab for QuorumConfig {
             true => "Even in the worst case, writes and reads [overlap](term:quorum-overlap).".to_owned(),
             false => "In the worst case there is no overlap, and a read is [stale](term:stale-read).".to_owned(),
         }
+    }
+
+    fn summariser(&self) -> Summarise {
+        refusals::summarise
     }
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
@@ -121,8 +127,10 @@ fn workload() -> Round {
 
 impl QuorumConfig {
     /// Returns the protocol with enough spare replicas to include the coordinators, for any N.
-    fn live_protocol(&self) -> Leaderless {
-        Leaderless { spares: COORDINATORS[1] + 1 - self.n, ..self.protocol() }
+    fn live_protocol(&self) -> WithOptions {
+        let mut protocol = self.protocol();
+        protocol.inner.spares = COORDINATORS[1] + 1 - self.n;
+        protocol
     }
 
     fn live_setup(&self) -> Setup {
@@ -155,13 +163,13 @@ fn through_coordinators(step: &Step) -> Step {
     Step { deed: action, ..step.clone() }
 }
 
-/// Builds the view model. `sizes` lists R and W with the time from which they apply.
+/// Builds the view model. `phases` lists the settings with the time from which they apply.
 fn view_model(
-    trace: Trace<Leaderless>,
+    trace: Trace<WithOptions>,
     servers: Vec<TimeSeries<ServerView>>,
-    sizes: &[(Tick, u8, u8)],
+    phases: &[(Tick, &WithOptions)],
 ) -> LiveViewModel {
-    let ClientHistory { ops, results, requests, speech, newest } =
+    let ClientHistory { ops, mut results, requests, mut speech, newest } =
         client_history(&trace.operations, 2, |client| client, &|_| None);
     let mut missed = vec![None; trace.operations.len()];
     for read in ops.iter().filter(|op| op.status == OpStatus::Anomaly) {
@@ -169,8 +177,10 @@ fn view_model(
         missed[read.op] =
             trace.operations[..read.op].iter().rfind(|write| write.action == newest).map(|write| write.id);
     }
-    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, sizes, missed: &missed }.rounds();
+    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, missed: &missed }.rounds();
     let (quorums, labels) = marks(&rounds);
+    let refused = ops.iter().zip(&mut results).filter(|(op, _)| rounds[op.op].is_refused());
+    refusals::relabel(refused, &mut speech);
     LiveViewModel {
         panels: vec![Panel {
             hops: hops(&trace),
@@ -190,7 +200,7 @@ fn view_model(
 }
 
 /// Returns the messages between the clients' coordinators and the servers.
-fn hops(trace: &Trace<Leaderless>) -> Vec<MessageHop> {
+fn hops(trace: &Trace<WithOptions>) -> Vec<MessageHop> {
     let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
         let Payload::Peer(message) = payload else { return None };
         let ((from, to), (glyph, is_write, task)) = (participants(record)?, message_glyph(message)?);
@@ -269,6 +279,17 @@ mod tests {
                 assert_eq!((write.len(), answered.len()), (w, r), "{query}");
             }
         }
+    }
+
+    #[test]
+    fn a_coordinator_that_detects_failures_refuses_and_stores_nothing() {
+        let config = QuorumConfig::from_query("live=1s&detect=on&do=0+crash+r0;0+crash+r1").0;
+        let (model, end) = (QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(50_000)), Tick(50_000));
+        assert!(model.explain_at(0, end).contains("Ana’s write was [refused]"));
+        assert_eq!(model.panels[0].speech[0].at(end).map(|speech| speech.text), Some("Refused"));
+        assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards.is_empty()));
+        let counters: String = refusals::summarise(&model.results, end).into_iter().map(|(text, _)| text).collect();
+        assert_eq!(counters, "4 requests · [4 refusals](term:refused-request)");
     }
 
     #[test]

@@ -12,6 +12,7 @@ mod live_layout;
 mod metrics;
 mod numbers;
 mod overlap;
+mod refusals;
 mod run;
 mod sampling;
 mod settings;
@@ -46,6 +47,7 @@ impl LabSpec for QuorumConfig {
         ("staleness", strings::STALENESS),
         ("latencies", strings::LATENCIES),
         ("availability-of", strings::AVAILABILITY),
+        labs::NAMED_CONFIGS,
         ("replication", strings::REPLICATION),
         ("network", strings::NETWORK),
         labs::PREDICTIONS,

@@ -10,7 +10,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::{availability, min_overlap, n_crashes_survived, sampled_availability};
 use faultline_model::maths::staleness::within_k;
 use faultline_model::maths::wars::{Evaluated, Samples};
-use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
+use faultline_model::protocols::leaderless::{Conflicts, WithOptions};
 
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::Experiment;
@@ -38,11 +38,11 @@ pub struct ClosedForm {
 impl ClosedForm {
     pub fn new(config: &QuorumConfig) -> ClosedForm {
         let QuorumConfig { n, r, w, .. } = *config;
-        let node = node_availability(config);
+        let (node, per_read) = (node_availability(config), config.replicas_per_read());
         ClosedForm {
             overlap: min_overlap(n, r, w),
-            crashes: (n_crashes_survived(n, r), n_crashes_survived(n, w)),
-            availability: (availability(n, r, node), availability(n, w, node)),
+            crashes: (n_crashes_survived(n, per_read), n_crashes_survived(n, w)),
+            availability: (availability(n, per_read, node), availability(n, w, node)),
             within: K_VALUES.map(|k| within_k(n, r, w, k)),
         }
     }
@@ -57,7 +57,7 @@ pub fn node_availability(config: &QuorumConfig) -> Probability {
 pub fn availability_samples(config: &QuorumConfig) -> (Share, Share) {
     let sample =
         |k| sampled_availability(config.n, k, node_availability(config), N_AVAILABILITY_SAMPLES, config.scenario.seed);
-    (sample(config.r), sample(config.w))
+    (sample(config.replicas_per_read()), sample(config.w))
 }
 
 /// Simulates the cluster.
@@ -67,7 +67,7 @@ pub fn experiment(config: &QuorumConfig) -> Experiment {
 }
 
 /// Returns the counterexample search for a property under these settings.
-pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<Leaderless> {
+pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<WithOptions> {
     SearchSpec::new(config.protocol(), config.setup(), config.n, property)
 }
 
@@ -116,6 +116,20 @@ fn samples_of<'a>(samples: &'a mut Option<Samples>, config: &QuorumConfig) -> &'
 mod tests {
     use super::*;
     use crate::lab_kit::sim::counterexample::testing::{check_shortest_run_cards, violated_properties};
+
+    #[test]
+    fn reads_survive_exactly_the_stated_crashes_with_and_without_write_back() {
+        for repair in ["off", "write-back"] {
+            for (r, w, n_down) in (0..27).map(|nth| (nth / 9 + 1, nth / 3 % 3 + 1, nth % 3)) {
+                let crashes = ["", "20 crash r2;", "20 crash r2;20 crash r1;"][usize::from(n_down)];
+                let query =
+                    format!("lat=2ms&r={r}&w={w}&repair={repair}&do=0 write c0 r0 x=1;{crashes}21 read c1 r0 x");
+                let config: QuorumConfig = crate::lab_kit::page_state::scene::parse(&query);
+                let is_read = experiment(&config).recording.operations()[1].outcome.is_done();
+                assert_eq!(is_read, n_down <= ClosedForm::new(&config).crashes.0, "{query}");
+            }
+        }
+    }
 
     #[test]
     fn shortest_run_cards_match_the_search() {

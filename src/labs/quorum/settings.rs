@@ -3,7 +3,7 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
+use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -85,6 +85,9 @@ pub struct QuorumConfig {
     pub conflicts: Conflicts,
     pub has_hints: bool,
     pub spares: u8,
+    pub counts_own_hints: bool,
+    pub detects_failures: bool,
+    pub respects_causality: bool,
     /// The anti-entropy interval; `None` disables it.
     pub sync: Option<Tick>,
     /// The coordinator's timeout.
@@ -113,6 +116,9 @@ impl Default for QuorumConfig {
             conflicts: Conflicts::LastWriteWins,
             has_hints: false,
             spares: 0,
+            counts_own_hints: false,
+            detects_failures: false,
+            respects_causality: false,
             sync: None,
             timeout: Tick(50_000),
             loss: Decimal::default(),
@@ -127,8 +133,8 @@ impl Default for QuorumConfig {
 
 impl QuorumConfig {
     /// Returns the protocol with these settings.
-    pub fn protocol(&self) -> Leaderless {
-        Leaderless {
+    pub fn protocol(&self) -> WithOptions {
+        let mut protocol = WithOptions::from(Leaderless {
             spares: self.spares,
             repair: self.repair,
             has_hints: self.has_hints,
@@ -136,7 +142,16 @@ impl QuorumConfig {
             conflicts: self.conflicts,
             timeout: self.timeout,
             ..Leaderless::new(self.n, self.r, self.w)
-        }
+        });
+        protocol.options.counts_own_hints = self.counts_own_hints;
+        protocol.options.detects_failures = self.detects_failures;
+        protocol.options.respects_causality = self.respects_causality;
+        protocol
+    }
+
+    /// Returns how many replicas a read needs. With write-back, it also waits for a write quorum.
+    pub fn replicas_per_read(&self) -> u8 {
+        if self.repair == Repair::WriteBack { self.r.max(self.w) } else { self.r }
     }
 
     /// Returns the simulator setup.
@@ -215,6 +230,9 @@ impl Config for QuorumConfig {
             &ChoiceSetting { lens: lens!(has_hints), choices: OFF_ON, name: strings::switch_name },
         ),
         row("spares", strings::SPARES_LABEL, &SliderSetting { lens: lens!(spares), min: 0, max: |_| SPARES_MAX }),
+        row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false }),
+        row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false }),
+        row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false }),
         row(
             "sync",
             strings::SYNC_LABEL,
@@ -284,7 +302,7 @@ mod tests {
                 t: expected a time such as 10ms or 2s, not `-1`; used 5ms instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                color: this page has no such setting and ignored it; it knows live, n, w, r, lat, repair, conflicts, hints, spares, sync, timeout, loss, dup, fifo, node, t, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, seed, do, at, set, trace"#]],
         );
     }
 

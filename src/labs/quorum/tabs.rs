@@ -16,6 +16,8 @@ use super::settings::QuorumConfig;
 use super::strings;
 use super::theory::theory;
 use crate::lab_kit::challenges::{Condition, RunStatus};
+use crate::lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
+use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
@@ -44,6 +46,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
         section(Tab::Theory, "Why it works, and what it costs", |props| theory(&props.page)),
         section(Tab::Theory, "", |props| folded(strings::DETAILS, metrics_tab(props))),
+        section(Tab::RealSystem, "Riak", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
     condition: quorum_condition,
@@ -54,7 +57,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
 
 /// Renders the tabs.
 pub fn render_tabs(page: &SimPage<QuorumConfig>) -> Html {
-    html! { <Tabs page={page.clone()} /> }
+    html! { <><div>{ for simulated_recording(page) }</div><Tabs page={page.clone()} /></> }
 }
 
 #[derive(Properties)]
@@ -113,7 +116,13 @@ fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> 
 }
 
 fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
-    html! { <div class="panels">{ replication(&page.session) }{ network(&page.session) }</div> }
+    let named = named_configs_panel(&page.session, &[TEXTBOOK_LEADERLESS, RIAK, RIAK_STRICT]);
+    html! {
+        <div class="panels">
+            { replication(&page.session) }
+            <div class="column">{ named }{ network(&page.session) }</div>
+        </div>
+    }
 }
 
 fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {

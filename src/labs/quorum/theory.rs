@@ -275,9 +275,10 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
                 in_ms(reads[usize::from(r - 1)])
             ),
             format!(
-                "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} (N\u{a0}−\u{a0}R).",
+                "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
                 strings::crashes(n - w),
-                strings::crashes(n - r)
+                strings::crashes(n - config.replicas_per_read()),
+                if config.replicas_per_read() > r { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
             ),
         ],
         figure: html! {

@@ -121,6 +121,34 @@ pub fn absorb(
     is_changed
 }
 
+/// Like [`absorb`] under last-write-wins, but timestamps decide only between concurrent versions, as in Riak.
+///
+/// The winner inherits the loser's causal context. Otherwise three versions could beat each other in a cycle, and the
+/// replicas would never converge.
+pub(crate) fn absorb_causally(
+    versions: &mut Versions,
+    new: &[Version],
+    _: Conflicts,
+    on_drop: &mut dyn FnMut(&Version, &Version),
+) -> bool {
+    let before = versions.first().map(|stored| stored.dot);
+    for version in new {
+        let stored = versions.first().unwrap_or(version);
+        let keeps_stored = match (stored.replaces(version), version.replaces(stored)) {
+            (true, false) => true,
+            (false, true) => false,
+            _ => stored.is_later_than(version),
+        };
+        if keeps_stored && !stored.replaces(version) {
+            on_drop(stored, version);
+        }
+        let (mut winner, loser) = if keeps_stored { (stored.clone(), version) } else { (version.clone(), stored) };
+        winner.past.join(&if loser.dot == winner.dot { loser.past } else { loser.vector() });
+        *versions = Rc::from([winner]);
+    }
+    versions.first().map(|stored| stored.dot) != before
+}
+
 /// Returns the causal context of a client that has read these versions.
 pub fn context(versions: &[Version]) -> VersionVector {
     let mut context = VersionVector::default();

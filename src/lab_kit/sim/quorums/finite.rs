@@ -4,7 +4,7 @@ use faultline_model::checks::{Reason, ViolationKind};
 use faultline_model::history::{Operation, Value};
 use faultline_model::ids::OpId;
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Setup, World};
 
@@ -18,13 +18,16 @@ use crate::viz::narrated::Narrated;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
-pub fn finite_run(name: &'static str, protocol: &Leaderless, setup: &Setup, is_narrow: bool) -> FiniteRun {
-    let system = System::simulate(name, protocol.clone(), setup.clone(), protocol.n, LEADERLESS);
+pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_narrow: bool) -> FiniteRun {
+    let system = System::simulate(name, protocol.clone(), setup.clone(), protocol.inner.n, LEADERLESS);
     let recording = &*system.experiment.recording;
     let rounds = QuorumTrace {
         trace: Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run"),
-        coordinator: Coordinator::Server { n: protocol.n, own: &own_values(protocol, setup, recording.operations()) },
-        sizes: &[(Tick::ZERO, protocol.r, protocol.w)],
+        coordinator: Coordinator::Server {
+            n: protocol.inner.n,
+            own: &own_values(protocol, setup, recording.operations()),
+        },
+        phases: &[(Tick::ZERO, protocol)],
         missed: &missed_writes(&system.experiment),
     }
     .rounds();
@@ -46,7 +49,7 @@ fn explanation(round: &Round) -> Option<String> {
 }
 
 /// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
-fn own_values(protocol: &Leaderless, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
+fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
     let reads = operations.iter().filter(|operation| !operation.action.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
     sort_by_time(&mut reads, |(at, _)| *at);
@@ -80,6 +83,7 @@ fn missed_writes(experiment: &Experiment) -> Vec<Option<OpId>> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_model::protocols::leaderless::Leaderless;
     use faultline_model::scenario::parse_steps;
 
     use super::*;
@@ -88,7 +92,7 @@ mod tests {
     /// Runs a read at C, which has missed the second write.
     fn run(r: u8) -> FiniteRun {
         let steps = parse_steps("0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x").0;
-        finite_run("", &Leaderless::new(3, r, 2), &Setup { n_clients: 2, steps, ..Setup::default() }, false)
+        finite_run("", &Leaderless::new(3, r, 2).into(), &Setup { n_clients: 2, steps, ..Setup::default() }, false)
     }
 
     #[test]

@@ -7,7 +7,7 @@ mod sentences;
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Leaderless, Message};
+use faultline_model::protocols::leaderless::{Message, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
@@ -28,10 +28,10 @@ pub enum Coordinator<'a> {
 
 /// A leaderless trace with what it does not record itself.
 pub struct QuorumTrace<'a> {
-    pub trace: &'a Trace<Leaderless>,
+    pub trace: &'a Trace<WithOptions>,
     pub coordinator: Coordinator<'a>,
-    /// R and W, each pair with the time from which it applies.
-    pub sizes: &'a [(Tick, u8, u8)],
+    /// The settings, each with the time from which it applies. Not empty.
+    pub phases: &'a [(Tick, &'a WithOptions)],
     /// The write that each operation should have seen and did not, by operation.
     pub missed: &'a [Option<OpId>],
 }
@@ -44,6 +44,8 @@ pub struct Round {
     /// The quorum size.
     n_needed: usize,
     replies: Vec<Reply>,
+    /// Whether the coordinator refused the request without asking any replica.
+    is_refused: bool,
     /// The value written or read.
     value: String,
     missed: Option<MissedWrite>,
@@ -79,6 +81,7 @@ impl QuorumTrace<'_> {
         let mut replies: Vec<Vec<Reply>> =
             operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
         let mut stores: Vec<Vec<&MessageRecord>> = vec![Vec::new(); operations.len()];
+        let mut has_fetched = vec![false; operations.len()];
         for (record, payload) in self.trace.journeys.iter().zip(&self.trace.parcels) {
             let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
                 (payload, record.from, record.to)
@@ -92,6 +95,10 @@ impl QuorumTrace<'_> {
                     stores[task.0 as usize].push(record);
                     continue;
                 }
+                Message::Fetch { task, .. } => {
+                    has_fetched[task.0 as usize] = true;
+                    continue;
+                }
                 _ => continue,
             };
             let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
@@ -101,12 +108,16 @@ impl QuorumTrace<'_> {
             let counts = is_read != operation.action.is_write() && replies.iter().all(|reply| reply.server != server);
             replies.extend(arrived.filter(|_| counts).map(|arrived| Reply { server, arrived, value }));
         }
-        operations.iter().zip(replies).map(|(operation, replies)| self.round(operation, replies, &stores)).collect()
+        let round = |((operation, replies), has_fetched): ((&Operation, Vec<Reply>), bool)| Round {
+            is_refused: matches!(operation.outcome, Outcome::Refused { .. }) && !has_fetched,
+            ..self.round(operation, replies, &stores)
+        };
+        operations.iter().zip(replies).zip(has_fetched).map(round).collect()
     }
 
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
-        let sizes = self.sizes.iter().rfind(|(from, ..)| *from <= operation.invoked);
-        let n_needed = sizes.map_or(1, |(_, r, w)| usize::from(if operation.action.is_write() { *w } else { *r }));
+        let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from <= operation.invoked).unwrap_or(&self.phases[0]);
+        let n_needed = usize::from(if operation.action.is_write() { protocol.inner.w } else { protocol.inner.r });
         let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
         // More replies may reach a coordinating server while its response is on the way.
         let n_counted = match (&operation.outcome, coordinator) {
@@ -130,17 +141,30 @@ impl QuorumTrace<'_> {
             MissedWrite { value: self.value_of(write), sender, fate, had_arrived }
         });
         let earlier = &self.trace.operations[..operation.id.0 as usize];
-        let write = earlier.iter().rfind(|it| it.action.is_write() && it.key == operation.key);
+        let is_write = |it: &Operation| it.action.is_write() && it.key == operation.key;
+        let was_refused = |it: &Operation| matches!(it.outcome, Outcome::Refused { .. });
+        let write = earlier.iter().rfind(|it| is_write(it) && !was_refused(it));
         let follows_failed_write =
             write.is_some_and(|it| !it.outcome.is_done() && it.returned.is_some_and(|at| at <= operation.invoked));
         let value = self.value_of(operation);
         let overlaps_write =
             self.trace.operations.iter().take_while(|it| Some(it.invoked) <= operation.returned).any(|it| {
                 let is_unfinished = it.returned.is_none_or(|at| at > operation.invoked);
-                is_unfinished && it.action.is_write() && it.key == operation.key && self.value_of(it) != value
+                is_unfinished && is_write(it) && !was_refused(it) && self.value_of(it) != value
             });
         let operation = operation.clone();
-        Round { operation, coordinator, n_needed, replies, value, missed, follows_failed_write, overlaps_write }
+        let is_refused = false;
+        Round {
+            operation,
+            coordinator,
+            n_needed,
+            replies,
+            is_refused,
+            value,
+            missed,
+            follows_failed_write,
+            overlaps_write,
+        }
     }
 
     /// Returns a coordinating replica's reply to itself, for which it sends no message.
@@ -167,6 +191,11 @@ impl QuorumTrace<'_> {
 }
 
 impl Round {
+    /// Returns whether the coordinator refused the request without asking any replica.
+    pub fn is_refused(&self) -> bool {
+        self.is_refused
+    }
+
     fn is_read(&self) -> bool {
         !self.operation.action.is_write()
     }

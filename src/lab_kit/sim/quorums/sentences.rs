@@ -17,6 +17,7 @@ impl Round {
         let is_explained =
             self.coordinator.is_none() || if is_done { self.replies.len() == self.n_needed } else { lacks_quorum };
         match self.operation.action {
+            _ if self.is_refused => Some(self.refusal()),
             Command::Read | Command::Write(_) if is_explained && is_done => Some(self.success()),
             Command::Read | Command::Write(_) if is_explained => Some(self.failure()),
             _ => None,
@@ -25,6 +26,14 @@ impl Round {
 
     fn client(&self) -> String {
         display_name(Endpoint::Client(self.operation.client))
+    }
+
+    fn refusal(&self) -> String {
+        let (client, refused) = (self.client(), "was [refused](term:refused-request)");
+        match self.is_read() {
+            true => format!("No read quorum could be reached, so {client}’s read {refused} at once."),
+            false => format!("No quorum could be reached, so {client}’s write {refused}. Nothing was stored."),
+        }
     }
 
     fn failure(&self) -> String {

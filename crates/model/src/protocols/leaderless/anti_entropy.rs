@@ -4,15 +4,15 @@
 //! versions of the keys that differ, and is sent what it lacks. Dynamo compares Merkle trees, which find a few
 //! differing keys among millions without sending every digest; for a handful of keys a list is enough.
 
-use super::{Hint, Leaderless, Message, Note, Replica, Timer};
+use super::{Handlers, Hint, Leaderless, Message, Note, Replica, Timer};
 use crate::ids::ShortStr;
 use crate::prng::Fnv1a;
 use crate::protocol::Outbox;
 use crate::protocols::versions::Versions;
 use crate::tick::Tick;
 
-impl Leaderless {
-    pub(super) fn start_background(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+impl Handlers<'_> {
+    pub(super) fn start_background(&self, replica: &mut Replica, out: &mut Outbox<Leaderless>) {
         if self.has_hints {
             out.background(self.hint_after, Timer::HandOff);
         }
@@ -24,7 +24,7 @@ impl Leaderless {
     }
 
     /// Sends each hint to its owner.
-    pub(super) fn hand_off(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn hand_off(&self, replica: &mut Replica, out: &mut Outbox<Leaderless>) {
         for hint in &replica.hints {
             let versions = hint.versions.clone();
             out.send(hint.owner, Message::HandOff { hint: hint.number, key: hint.key, versions });
@@ -32,23 +32,26 @@ impl Leaderless {
         out.background(self.hint_after, Timer::HandOff);
     }
 
-    pub(super) fn on_handed_off(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
+    pub(super) fn on_handed_off(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Leaderless>) {
         if let Some(at) = replica.hints.iter().position(|hint| hint.number == number) {
             let hint = replica.hints.remove(at);
             out.note(Note::HandedOver { owner: hint.owner, key: hint.key });
         }
     }
 
-    /// Returns the merged versions in this replica's hints for a key.
-    pub(super) fn hinted(&self, replica: &Replica, key: ShortStr) -> Versions {
+    /// Returns the versions with which a replica answers a read: its own or, on a spare, those in its hints.
+    pub(super) fn served(&self, replica: &Replica, key: ShortStr) -> Versions {
+        if self.is_preferred(replica.id) {
+            return replica.versions(key);
+        }
         let mut all = Versions::from([]);
         for hint in replica.hints.iter().filter(|hint| hint.key == key) {
-            super::absorb(&mut all, &hint.versions, self.conflicts, &mut |_, _| {});
+            self.merge(&mut all, &hint.versions, &mut |_, _| {});
         }
         all
     }
 
-    pub(super) fn start_anti_entropy(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn start_anti_entropy(&self, replica: &mut Replica, out: &mut Outbox<Leaderless>) {
         let choice = out.draw(u64::from(self.n) - 1);
         if let Some(peer) = out.peers().nth(choice as usize) {
             out.send(peer, Message::Digest { keys: digests(replica) });
@@ -63,7 +66,7 @@ impl Leaderless {
         replica: &mut Replica,
         from: u8,
         theirs: &[(ShortStr, u64)],
-        out: &mut Outbox<Self>,
+        out: &mut Outbox<Leaderless>,
     ) {
         for (key, digest) in theirs {
             let versions = replica.versions(*key);
@@ -85,9 +88,9 @@ impl Leaderless {
         from: u8,
         key: ShortStr,
         theirs: &Versions,
-        out: &mut Outbox<Self>,
+        out: &mut Outbox<Leaderless>,
     ) {
-        replica.absorb(key, theirs, self.conflicts, out);
+        replica.absorb(key, theirs, self, out);
         let mine = replica.versions(key);
         if hash(&mine) != hash(theirs) {
             out.send(from, Message::Repair { key, versions: mine });

@@ -6,7 +6,7 @@
 //!
 //! After responding, the coordinator keeps collecting replies for read repair until its timeout.
 
-use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
+use super::{Conflicts, Handlers, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
 use crate::history::{Command, Outcome, ReadValue, Value};
 use crate::ids::OpId;
 use crate::protocol::{Answer, Origin, Outbox, Request};
@@ -40,8 +40,8 @@ enum Phase {
     Done,
 }
 
-impl Leaderless {
-    pub(super) fn coordinate(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
+impl Handlers<'_> {
+    pub(super) fn coordinate(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Leaderless>) {
         let op = request.op;
         let empty = versions::no_versions();
         replica.tasks.push(PendingOp {
@@ -66,7 +66,7 @@ impl Leaderless {
         }
     }
 
-    fn fetch(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn fetch(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let Some(key) = replica.task(op).map(|task| task.request.key) else { return };
         for peer in out.peers().filter(|peer| self.is_preferred(*peer)) {
             out.send(peer, Message::Fetch { task: op, key });
@@ -83,7 +83,7 @@ impl Leaderless {
         op: OpId,
         from: u8,
         versions: &Versions,
-        out: &mut Outbox<Self>,
+        out: &mut Outbox<Leaderless>,
     ) {
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
@@ -91,8 +91,8 @@ impl Leaderless {
             return;
         }
         task.replies.push((from, versions.clone()));
-        versions::absorb(&mut task.fetched, versions, self.conflicts, &mut |_, _| {});
-        if task.phase == Phase::Fetching && task.replies.len() == usize::from(self.r) {
+        self.merge(&mut task.fetched, versions, &mut |_, _| {});
+        if task.phase == Phase::Fetching && self.can_read(task.repliers()) {
             out.note(Note::ReadReached { key, values: task.fetched.clone(), r: self.r });
             self.on_read_quorum(replica, op, out);
         } else if task.phase != Phase::Fetching && task.request.action == Command::Read {
@@ -100,7 +100,7 @@ impl Leaderless {
         }
     }
 
-    fn on_read_quorum(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn on_read_quorum(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let Some(task) = replica.task(op) else { return };
         task.context.join(&versions::context(&task.fetched));
         let seen = read_values(&task.fetched, self.conflicts);
@@ -133,7 +133,7 @@ impl Leaderless {
     }
 
     /// Writes the read's result back to the replicas that lack it.
-    fn write_back(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn write_back(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
         task.phase = Phase::Storing;
@@ -141,7 +141,7 @@ impl Leaderless {
         let holders = task.replies.iter().filter(|(_, versions)| is_same(versions, &task.fetched));
         let acks = holders.fold(0, |acks, (holder, _)| acks | 1 << holder);
         task.acks = acks;
-        if task.stored.is_empty() || acks.count_ones() >= u32::from(self.w) {
+        if task.stored.is_empty() || self.can_write(acks) {
             return self.finish_if_stored(replica, op, out);
         }
         out.note(Note::WritesBack { key, values: task.stored.clone() });
@@ -150,7 +150,7 @@ impl Leaderless {
             out.send(peer, Message::Store { task: op, key, versions: versions.clone() });
         }
         if self.is_preferred(replica.id) && acks >> replica.id & 1 == 0 {
-            replica.absorb(key, &versions, self.conflicts, out);
+            replica.absorb(key, &versions, self, out);
             self.on_ack(replica, op, replica.id, replica.id, out);
         }
     }
@@ -163,7 +163,7 @@ impl Leaderless {
         op: OpId,
         value: Value,
         built_on: Option<Vec<OpId>>,
-        out: &mut Outbox<Self>,
+        out: &mut Outbox<Leaderless>,
     ) {
         replica.n_writes += 1;
         let (me, counter) = (replica.id, replica.n_writes);
@@ -175,7 +175,7 @@ impl Leaderless {
         task.context.insert(dot);
         task.phase = Phase::Storing;
         let previous = replica.versions(key);
-        replica.absorb(key, &[version], self.conflicts, out);
+        replica.absorb(key, &[version], self, out);
         // Replicate the whole set, including siblings.
         let versions = replica.versions(key);
         let replaced = || previous.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
@@ -195,16 +195,16 @@ impl Leaderless {
     }
 
     /// Records an acknowledgement for `owner`, sent by `holder`: the owner itself or its fallback.
-    pub(super) fn on_ack(&self, replica: &mut Replica, op: OpId, owner: u8, holder: u8, out: &mut Outbox<Self>) {
+    pub(super) fn on_ack(&self, replica: &mut Replica, op: OpId, owner: u8, holder: u8, out: &mut Outbox<Leaderless>) {
         let Some(task) = replica.task(op) else { return };
         task.acks |= 1 << owner;
         task.holders |= 1 << holder;
         self.finish_if_stored(replica, op, out);
     }
 
-    fn finish_if_stored(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn finish_if_stored(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let Some(task) = replica.task(op) else { return };
-        let is_enough = task.stored.is_empty() || task.acks.count_ones() >= u32::from(self.w);
+        let is_enough = task.stored.is_empty() || self.can_write(task.acks);
         if task.phase != Phase::Storing || !is_enough {
             return;
         }
@@ -226,7 +226,7 @@ impl Leaderless {
     }
 
     /// Sends the newest versions to the replicas that returned stale ones.
-    fn read_repair(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn read_repair(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         // A write-back has already updated them.
         if self.repair != Repair::Async {
             return;
@@ -243,7 +243,7 @@ impl Leaderless {
         for peer in stale {
             out.note(Note::Repairs { key, replica: peer });
             if peer == replica.id {
-                replica.absorb(key, &newest, self.conflicts, out);
+                replica.absorb(key, &newest, self, out);
             } else {
                 out.send(peer, Message::Repair { key, versions: newest.clone() });
             }
@@ -251,7 +251,7 @@ impl Leaderless {
     }
 
     /// Handles the quorum timeout: fails the operation unless it has already been answered.
-    pub(super) fn give_up(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    pub(super) fn give_up(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let Some(at) = replica.tasks.iter().position(|task| task.request.op == op) else { return };
         let mut task = replica.tasks.remove(at);
         if task.is_answered {
@@ -276,7 +276,7 @@ impl Leaderless {
     }
 
     /// Contacts fallback replicas for those that have not replied in time (sloppy quorum).
-    pub(super) fn use_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    pub(super) fn use_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
         let (key, phase, acks, versions) = (task.request.key, task.phase, task.acks, task.stored.clone());
@@ -284,8 +284,11 @@ impl Leaderless {
             for spare in (self.n..self.n_replicas()).filter(|spare| *spare != me) {
                 out.send(spare, Message::Fetch { task: op, key });
             }
-            if !self.is_preferred(me) {
-                let local = self.hinted(replica, key);
+            // A reply counts once, so the coordinator answers only for the replicas that have been silent.
+            let local = self.served(replica, key);
+            if self.counts_own_hints {
+                (0..self.n).for_each(|owner| self.on_fetched(replica, op, owner, &local, out));
+            } else if !self.is_preferred(me) {
                 self.on_fetched(replica, op, me, &local, out);
             }
             return;
@@ -313,14 +316,22 @@ impl Leaderless {
 
     /// Returns the fallback for the `i`-th missing replica: the spares in turn, starting with the coordinator if it is
     /// one. Without spares, returns `None`; the coordinator then stores the hint, which does not count towards the
-    /// quorum.
-    fn fallback(&self, me: u8, i: u8) -> Option<u8> {
+    /// quorum. If its own hints count, the coordinator is the fallback for all.
+    pub(super) fn fallback(&self, me: u8, i: u8) -> Option<u8> {
+        if self.counts_own_hints {
+            return Some(me);
+        }
         let first = if self.is_preferred(me) { 0 } else { me - self.n };
         (self.spares > 0).then(|| self.n + (first + i) % self.spares)
     }
 }
 
 impl PendingOp {
+    /// Returns a bitmask of the replicas that have replied to the fetch.
+    fn repliers(&self) -> u32 {
+        self.replies.iter().fold(0, |all, (replica, _)| all | 1 << replica)
+    }
+
     /// Returns the value that this operation writes, if it is a write and has reached the store phase.
     fn written(&self) -> Option<Value> {
         let stored = self.stored.iter().find(|version| version.op == self.request.op);

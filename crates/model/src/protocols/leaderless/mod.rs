@@ -12,18 +12,24 @@
 //! Concurrent writes are resolved by last-write-wins, or kept as siblings until a client that has read both writes
 //! again ([`versions`]).
 //!
+//! [`WithOptions`] adds the behaviours of real stores that this textbook protocol lacks.
+//!
 //! Not modelled: the hash ring and membership (all keys share one preference list), Merkle trees (digests are compared
-//! key by key), failure detectors (a replica counts as down when it times out) and deletion.
+//! key by key), the delay of a failure detector, and deletion.
 
 mod anti_entropy;
 mod coordinate;
+mod handlers;
 mod message;
+mod options;
 
 pub use super::versions::{Conflicts, Version};
 use coordinate::PendingOp;
+use handlers::Handlers;
 pub use message::{Message, Note};
+pub use options::{Options, WithOptions};
 
-use super::versions::{self, Versions, absorb};
+use super::versions::{self, Versions};
 use crate::history::ReadValue;
 use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::Leg;
@@ -144,8 +150,8 @@ impl Replica {
     }
 
     /// Merges versions and logs any that last-write-wins drops. Returns whether anything changed.
-    fn absorb(&mut self, key: ShortStr, new: &[Version], conflicts: Conflicts, out: &mut Outbox<Leaderless>) -> bool {
-        self.merge_versions(key, new, conflicts, &mut |kept, dropped| {
+    fn absorb(&mut self, key: ShortStr, new: &[Version], handlers: &Handlers, out: &mut Outbox<Leaderless>) -> bool {
+        self.merge_versions(key, new, handlers, &mut |kept, dropped| {
             out.note(Note::Drops { key, kept: kept.value.clone(), dropped: dropped.value.clone() });
         })
     }
@@ -154,7 +160,7 @@ impl Replica {
         &mut self,
         key: ShortStr,
         new: &[Version],
-        conflicts: Conflicts,
+        handlers: &Handlers,
         on_drop: &mut dyn FnMut(&Version, &Version),
     ) -> bool {
         let at = match self.data.binary_search_by(|(known, _)| known.cmp(&key)) {
@@ -164,7 +170,7 @@ impl Replica {
                 at
             }
         };
-        absorb(&mut self.data[at].1, new, conflicts, on_drop)
+        handlers.merge(&mut self.data[at].1, new, on_drop)
     }
 }
 
@@ -187,51 +193,19 @@ impl Protocol for Leaderless {
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        self.start_background(replica, out);
+        Handlers::new(self).start_background(replica, out);
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        self.coordinate(replica, request, out);
+        Handlers::new(self).coordinate(replica, request, out);
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
-        match message {
-            Message::Store { task, key, versions } => {
-                replica.absorb(*key, versions, self.conflicts, out);
-                out.send(from, Message::Stored { task: *task, key: *key });
-            }
-            Message::Fetch { task, key } => {
-                let versions =
-                    if self.is_preferred(replica.id) { replica.versions(*key) } else { self.hinted(replica, *key) };
-                out.send(from, Message::Fetched { task: *task, key: *key, versions });
-            }
-            Message::Stored { task, .. } => self.on_ack(replica, *task, from, from, out),
-            Message::Kept { task, owner, .. } => self.on_ack(replica, *task, *owner, from, out),
-            Message::Fetched { task, versions, .. } => self.on_fetched(replica, *task, from, versions, out),
-            Message::Repair { key, versions } => {
-                replica.absorb(*key, versions, self.conflicts, out);
-            }
-            Message::Keep { task, owner, key, versions } => {
-                replica.store_hint(*owner, *key, versions.clone());
-                out.send(from, Message::Kept { task: *task, owner: *owner, key: *key });
-            }
-            Message::HandOff { hint, key, versions } => {
-                replica.absorb(*key, versions, self.conflicts, out);
-                out.send(from, Message::HandedOff { hint: *hint, key: *key });
-            }
-            Message::HandedOff { hint, .. } => self.on_handed_off(replica, *hint, out),
-            Message::Digest { keys } => self.on_digest(replica, from, keys, out),
-            Message::Sync { key, versions } => self.on_sync(replica, from, *key, versions, out),
-        }
+        Handlers::new(self).on_message(replica, from, message, out);
     }
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
-        match timer {
-            Timer::GiveUp(op) => self.give_up(replica, op, out),
-            Timer::StandIns(op) => self.use_fallbacks(replica, op, out),
-            Timer::HandOff => self.hand_off(replica, out),
-            Timer::Compare => self.start_anti_entropy(replica, out),
-        }
+        Handlers::new(self).on_timer(replica, timer, out);
     }
 
     fn on_crash(&self, replica: &mut Replica) {
@@ -272,21 +246,8 @@ impl Protocol for Leaderless {
         replica.origins.clone()
     }
 
-    /// With too few live replicas for either quorum, no request succeeds. What returns with the crashed replicas is
-    /// then the result of merging all replicas' data.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
-        let n_up = replicas.iter().take(self.n.into()).filter(|(_, is_up)| *is_up).count();
-        if n_up >= usize::from(self.r.min(self.w)) {
-            return Vec::new();
-        }
-        let mut all = self.replica(0);
-        for (replica, _) in replicas {
-            let hinted = replica.hints.iter().map(|hint| (hint.key, &hint.versions));
-            for (key, versions) in replica.data.iter().map(|(key, versions)| (*key, versions)).chain(hinted) {
-                all.merge_versions(key, versions, self.conflicts, &mut |_, _| {});
-            }
-        }
-        self.holdings(&all)
+        Handlers::new(self).awaited(replicas)
     }
 }
 

@@ -1,0 +1,103 @@
+//! The event handlers that [`Leaderless`] and [`WithOptions`](super::WithOptions) share.
+
+use std::ops::Deref;
+
+use super::{Conflicts, Leaderless, Message, Replica, Timer, Version};
+use crate::protocol::{Outbox, Protocol, StoredValue};
+use crate::protocols::versions::{self, Versions};
+
+/// A function like [`versions::absorb`].
+type Absorb = fn(&mut Versions, &[Version], Conflicts, &mut dyn FnMut(&Version, &Version)) -> bool;
+
+/// A configuration, with the options that change how it handles events.
+pub(super) struct Handlers<'a> {
+    config: &'a Leaderless,
+    pub counts_own_hints: bool,
+    pub absorb: Absorb,
+}
+
+impl Deref for Handlers<'_> {
+    type Target = Leaderless;
+
+    fn deref(&self) -> &Leaderless {
+        self.config
+    }
+}
+
+impl<'a> Handlers<'a> {
+    /// Creates the handlers without any option.
+    pub fn new(config: &'a Leaderless) -> Handlers<'a> {
+        Handlers { config, counts_own_hints: false, absorb: versions::absorb }
+    }
+
+    /// Merges `new` into `versions`, and returns whether they changed.
+    pub fn merge(&self, versions: &mut Versions, new: &[Version], on_drop: &mut dyn FnMut(&Version, &Version)) -> bool {
+        (self.absorb)(versions, new, self.conflicts, on_drop)
+    }
+
+    /// Returns whether the replicas in a bitmask form a read quorum.
+    pub fn can_read(&self, replicas: u32) -> bool {
+        replicas.count_ones() >= self.r.into()
+    }
+
+    /// Returns whether the replicas in a bitmask form a write quorum.
+    pub fn can_write(&self, replicas: u32) -> bool {
+        replicas.count_ones() >= self.w.into()
+    }
+
+    pub fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {
+        match message {
+            Message::Store { task, key, versions } => {
+                replica.absorb(*key, versions, self, out);
+                out.send(from, Message::Stored { task: *task, key: *key });
+            }
+            Message::Fetch { task, key } => {
+                let versions = self.served(replica, *key);
+                out.send(from, Message::Fetched { task: *task, key: *key, versions });
+            }
+            Message::Stored { task, .. } => self.on_ack(replica, *task, from, from, out),
+            Message::Kept { task, owner, .. } => self.on_ack(replica, *task, *owner, from, out),
+            Message::Fetched { task, versions, .. } => self.on_fetched(replica, *task, from, versions, out),
+            Message::Repair { key, versions } => {
+                replica.absorb(*key, versions, self, out);
+            }
+            Message::Keep { task, owner, key, versions } => {
+                replica.store_hint(*owner, *key, versions.clone());
+                out.send(from, Message::Kept { task: *task, owner: *owner, key: *key });
+            }
+            Message::HandOff { hint, key, versions } => {
+                replica.absorb(*key, versions, self, out);
+                out.send(from, Message::HandedOff { hint: *hint, key: *key });
+            }
+            Message::HandedOff { hint, .. } => self.on_handed_off(replica, *hint, out),
+            Message::Digest { keys } => self.on_digest(replica, from, keys, out),
+            Message::Sync { key, versions } => self.on_sync(replica, from, *key, versions, out),
+        }
+    }
+
+    pub fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Leaderless>) {
+        match timer {
+            Timer::GiveUp(op) => self.give_up(replica, op, out),
+            Timer::StandIns(op) => self.use_fallbacks(replica, op, out),
+            Timer::HandOff => self.hand_off(replica, out),
+            Timer::Compare => self.start_anti_entropy(replica, out),
+        }
+    }
+
+    /// With too few live replicas for either quorum, no request succeeds. What returns with the crashed replicas is
+    /// then the result of merging all replicas' data.
+    pub fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
+        let up = (0..self.n).zip(replicas).fold(0, |up, (id, (_, is_up))| up | u32::from(*is_up) << id);
+        if self.can_read(up) || self.can_write(up) {
+            return Vec::new();
+        }
+        let mut all = self.replica(0);
+        for (replica, _) in replicas {
+            let hinted = replica.hints.iter().map(|hint| (hint.key, &hint.versions));
+            for (key, versions) in replica.data.iter().map(|(key, versions)| (*key, versions)).chain(hinted) {
+                all.merge_versions(key, versions, self, &mut |_, _| {});
+            }
+        }
+        self.holdings(&all)
+    }
+}

@@ -1,0 +1,197 @@
+//! Optional behaviours of leaderless replication, which real stores have and the textbook protocol lacks.
+
+use super::{Conflicts, Handlers, Leaderless, Message, Note, Replica, Timer};
+use crate::cluster::Cluster;
+use crate::history::{Command, Outcome};
+use crate::maths::latency::Leg;
+use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::protocols::versions;
+
+/// Optional behaviours of leaderless replication. All are off by default.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[non_exhaustive]
+pub struct Options {
+    /// Whether the coordinator knows at once which replicas are down or partitioned from it. If the rest are no quorum,
+    /// it refuses the request, which then has no effect.
+    pub detects_failures: bool,
+    /// Whether, with hinted handoff, the coordinator itself stands in for every silent replica. One server can then
+    /// make a sloppy quorum, as in Riak.
+    pub counts_own_hints: bool,
+    /// Whether, under last-write-wins, a write replaces the versions that its client had seen whatever their timestamps.
+    pub respects_causality: bool,
+}
+
+/// [`Leaderless`] with [`Options`].
+///
+/// ```
+/// use faultline_model::prelude::*;
+/// use faultline_model::protocols::leaderless::{Leaderless, WithOptions};
+///
+/// let mut cluster = WithOptions::from(Leaderless::new(3, 2, 2));
+/// cluster.options.detects_failures = true;
+/// let setup = Setup::from_steps(&cluster, "0 partition r0 | r1 r2; 1 write c0 r0 x=1")?;
+/// assert!(!run(&cluster, &setup).trace.operations[0].outcome.may_have_effect());
+/// # Ok::<(), SetupError>(())
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[non_exhaustive]
+pub struct WithOptions {
+    pub inner: Leaderless,
+    pub options: Options,
+}
+
+impl From<Leaderless> for WithOptions {
+    fn from(inner: Leaderless) -> WithOptions {
+        WithOptions { inner, options: Options::default() }
+    }
+}
+
+impl WithOptions {
+    fn handlers(&self) -> Handlers<'_> {
+        let mut handlers = Handlers::new(&self.inner);
+        handlers.counts_own_hints = self.options.counts_own_hints;
+        if self.options.respects_causality && self.inner.conflicts == Conflicts::LastWriteWins {
+            handlers.absorb = versions::absorb_causally;
+        }
+        handlers
+    }
+
+    /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
+    fn refusal(&self, action: &Command, out: &Outbox<Self>) -> Option<Outcome> {
+        let (handlers, Leaderless { n, has_hints, .. }) = (self.handlers(), &self.inner);
+        if !self.options.detects_failures || *has_hints && self.options.counts_own_hints {
+            return None;
+        }
+        let reachable = |n: u8| (0..n).fold(0, |all, peer| all | u32::from(out.can_reach(peer)) << peer);
+        let readers = reachable(if *has_hints { self.inner.n_replicas() } else { *n });
+        let mut writers = reachable(*n);
+        for (nth, owner) in (0..).zip((0..*n).filter(|owner| *has_hints && !out.can_reach(*owner))) {
+            writers |= u32::from(handlers.fallback(out.me, nth).is_some_and(|by| out.can_reach(by))) << owner;
+        }
+        let (replicas, n_needed) = match action {
+            Command::Write(_) if handlers.can_write(writers) => return None,
+            Command::Write(_) => (writers, handlers.w),
+            _ if !handlers.can_read(readers) => (readers, handlers.r),
+            _ if action.is_write() && !handlers.can_write(writers) => (writers, handlers.w),
+            _ => return None,
+        };
+        Some(Outcome::Refused { n_answers: replicas.count_ones() as u8, n_needed })
+    }
+}
+
+impl Protocol for WithOptions {
+    type Message = Message;
+    type Note = Note;
+    type Timer = Timer;
+    type Replica = Replica;
+
+    fn replica(&self, id: u8) -> Replica {
+        self.inner.replica(id)
+    }
+
+    fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+        out.delegate(|out| self.inner.on_start(replica, out));
+    }
+
+    fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
+        match self.refusal(&request.action, out) {
+            Some(outcome) => out.answer(request.client, Answer { op: request.op, outcome, context: request.context }),
+            None => out.delegate(|out| self.handlers().coordinate(replica, request, out)),
+        }
+    }
+
+    fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
+        out.delegate(|out| self.handlers().on_message(replica, from, message, out));
+    }
+
+    fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
+        out.delegate(|out| self.handlers().on_timer(replica, timer, out));
+    }
+
+    fn on_crash(&self, replica: &mut Replica) {
+        self.inner.on_crash(replica);
+    }
+
+    fn leg(message: &Message) -> Leg {
+        Leaderless::leg(message)
+    }
+
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        self.inner.holdings(replica)
+    }
+
+    fn origins(&self, replica: &Replica) -> Vec<Origin> {
+        self.inner.origins(replica)
+    }
+
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
+        self.handlers().awaited(replicas)
+    }
+}
+
+impl Cluster for WithOptions {
+    fn n_replicas(&self) -> u8 {
+        self.inner.n_replicas()
+    }
+
+    fn n_homes(&self) -> u8 {
+        self.inner.n
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::Property;
+    use crate::prng;
+    use crate::tick::Tick;
+    use crate::world::{Setup, run};
+
+    fn outcomes(cluster: &WithOptions, steps: &str) -> Vec<String> {
+        let setup = Setup::from_steps(cluster, steps).expect(steps);
+        run(cluster, &setup).trace.operations.iter().map(|operation| operation.outcome.to_string()).collect()
+    }
+
+    fn detecting(inner: Leaderless) -> WithOptions {
+        WithOptions { inner, options: Options { detects_failures: true, ..Options::default() } }
+    }
+
+    #[test]
+    fn a_refused_write_is_never_read_but_one_that_timed_out_can_be() {
+        let steps = |fault| format!("0 {fault} r0 | r1 r2;1 write c0 r0 x=1;90 heal;90 release;99 read c1 r0 x");
+        let cluster = detecting(Leaderless::new(3, 2, 2));
+        assert_eq!(outcomes(&cluster, &steps("partition")), ["refused: 1 of 2 answers", "nothing"]);
+        assert_eq!(outcomes(&cluster, &steps("hold")), ["failed: 1 of 2 answers", "1"]);
+    }
+
+    #[test]
+    fn a_reachable_spare_prevents_a_refusal() {
+        let cluster = detecting(Leaderless { spares: 1, has_hints: true, ..Leaderless::new(3, 2, 2) });
+        let is_refused = |sides| {
+            let results = outcomes(&cluster, &format!("0 partition {sides};1 write c0 r0 x=1;90 read c0 r0 x"));
+            results.iter().map(|result| result.starts_with("refused")).collect::<Vec<_>>()
+        };
+        assert_eq!(is_refused("r0 r3 | r1 r2"), [false, false]);
+        assert_eq!(is_refused("r0 | r1 r2 r3"), [true, true]);
+    }
+
+    #[test]
+    fn replicas_that_respect_causality_converge_whatever_their_clocks() {
+        let mut cluster =
+            WithOptions::from(Leaderless { anti_entropy: Some(Tick(10_000)), ..Leaderless::new(3, 1, 1) });
+        cluster.options.respects_causality = true;
+        for seed in 0..200 {
+            let mut rng = prng::stream(seed, "causal", "steps");
+            let mut steps = String::from("0 skew r0 90;0 skew r1 45;0 partition r0 | r1 | r2;80 heal");
+            for nth in 1..8 {
+                let [client, replica] = [0; 2].map(|_| prng::pick(&mut rng, &[0, 1, 2]));
+                steps += &format!(";{} write c{client} r{replica} x={nth}", 10 * nth);
+            }
+            let setup = Setup { seed, settle: Tick(500_000), ..Setup::from_steps(&cluster, &steps).expect("steps") };
+            let verdicts = run(&cluster, &setup).check(&cluster);
+            assert!(verdicts.iter().any(|it| it.property == Property::Converged && it.holds()), "{steps}");
+        }
+    }
+}

@@ -93,7 +93,7 @@ impl<C: Config> Session<C> {
         let (highlighted, brought) = (self.highlighted.join(" "), self.mode().brought_controls().join(" "));
         let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
         let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
-        let place = (self.can_undo, self.can_redo, self.mode().task().is_some());
+        let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
         format!("{settings} {place:?} {highlighted}, {brought}, {view}")
     }
 

@@ -152,6 +152,16 @@ impl QueryParams {
         found
     }
 
+    /// Returns whether the query has this key.
+    pub fn has(&self, key: &str) -> bool {
+        self.pairs.iter().any(|(known, _)| known == key)
+    }
+
+    /// Adds a parameter that the others imply.
+    pub fn imply(&mut self, key: &str, value: &str) {
+        self.pairs.push((key.to_owned(), value.to_owned()));
+    }
+
     /// Records a warning about a parameter.
     pub fn warn(&mut self, key: &str, message: impl Into<String>) {
         self.warnings.push(QueryWarning { key: key.to_owned(), message: message.into() });

@@ -305,7 +305,7 @@ async function slides() {
     const r = Number(await page.inputValue("#r"));
     for (const [id, values] of [
       ["r", sweep(r, 1, given)],
-      ["n", sweep(given, Math.max(given - 2, 2), Math.min(given + 2, 9))],
+      ["n", sweep(given, Math.max(given - 2, 2), Math.min(given + 2, given > 9 ? 12 : 9))],
     ]) {
       const times = await slide(page, id, values);
       console.log(`${name}-${id}-${slowdown}x ${median(times)}`);

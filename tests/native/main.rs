@@ -21,6 +21,7 @@ mod links;
 mod pages;
 mod parity;
 mod project;
+mod quorum_cases;
 mod real_systems;
 mod report_labels;
 mod reports;

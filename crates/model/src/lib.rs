@@ -37,6 +37,7 @@ pub mod prng;
 pub mod protocol;
 pub mod protocols;
 pub mod queueing;
+pub mod quorum_system;
 pub mod random_faults;
 pub mod replication_log;
 pub mod retry_storm;

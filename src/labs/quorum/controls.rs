@@ -4,45 +4,111 @@ use yew::prelude::*;
 
 use super::overlap::overlap;
 use super::settings::QuorumConfig;
-use super::strings;
+use super::{play, strings};
 use crate::lab_kit::controls::{basic_fields, fields};
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::{Mode, Phase};
 use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{dynamic_text, panel};
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 
 type QuorumSession = Session<QuorumConfig>;
 
 /// The view option of the story steps that come before R + W > N.
 const NO_RULE: &str = "no-rule";
 
-/// Renders the N, W and R sliders, the overlap diagram, and the rule with their values filled in.
+lazy_view! { static PLAY: QuorumSession => [Html; 2] = quorum_tabs::quorum_play(play::around_sizes); }
+
+/// Renders the controls beside the picture.
 pub fn sizes(session: &QuorumSession) -> Html {
-    let config = &session.config;
-    let QuorumConfig { n, w, r, .. } = *config;
-    let sign = if r + w > n { ">" } else { "≤" };
+    html! { <Sizes session={session.clone()} /> }
+}
+
+#[derive(Properties)]
+struct SizesProps {
+    session: QuorumSession,
+}
+
+/// Never equal, because the page memoises its controls.
+impl PartialEq for SizesProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// The N, W and R sliders, the overlap diagram and the rule. Play adds its panels above them, and has its own rules.
+#[component]
+fn Sizes(SizesProps { session }: &SizesProps) -> Html {
+    let (config, is_play) = (&session.config, *session.mode() == Mode::Play);
     // The story lets the student find the rule first, even one who has taken over.
     let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
         if step.has_view(NO_RULE) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(NO_RULE)));
-    let hides_rule = is_early || session.mode().has_view(NO_RULE);
+    let hides_rule = is_early || session.mode().has_view(NO_RULE) || !config.counts_replicas();
+    let [above, below] = match use_lazy_fn(&PLAY, is_play) {
+        Ok(render) if is_play => render(session),
+        _ => [Html::default(), rule(config, hides_rule)],
+    };
+    let sliders = match config.counts_replicas() {
+        true => basic_fields(session, "sizes", &["n", "w", "r"]),
+        false => basic_fields(&rerunning(session), "sizes", &["n", "w", "r"]),
+    };
     html! {
         <>
+            <div class="quorum-extras">{ for [above] }</div>
             <div class={classes!("quorum-sizes", hides_rule.then_some("alone"))}>
-                { basic_fields(session, "sizes", &["n", "w", "r"]) }{ overlap(config) }
+                { sliders }{ if config.counts_replicas() { overlap(config) } else { placeholder() } }
             </div>
-            <p class={classes!("working", (r + w > n).then_some("lit"))} hidden={hides_rule}>
-                <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
-                <span>{ with_terms(&config.explain_settings()) }</span>
-            </p>
+            <div class="quorum-extras">{ for [below] }</div>
         </>
     }
 }
 
+/// Renders R + W > N with the values filled in.
+fn rule(config: &QuorumConfig, hidden: bool) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let sign = if r + w > n { ">" } else { "≤" };
+    html! {
+        <p class={classes!("working", (r + w > n).then_some("lit"))} {hidden}>
+            <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
+            <span>{ with_terms(&config.explain_settings()) }</span>
+        </p>
+    }
+}
+
+/// Changes the quorums for the whole run, instead of from the playhead on. A live run keeps the faults of the replicas
+/// that remain.
+pub fn change_quorums(session: &QuorumSession, is_gesture: bool, change: impl FnOnce(&mut QuorumConfig) + 'static) {
+    let current = session.config.clone();
+    session.change(is_gesture, move |config| {
+        *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
+        change(config);
+        let (n, scenario) = (config.n, &mut config.scenario);
+        if scenario.live.until.is_some() {
+            scenario.live.changes.clear();
+            scenario.steps.retain(|step| step.unknown_replica(n).is_none());
+        }
+    });
+}
+
+/// Returns the session in which the quorums' controls go through [`change_quorums`].
+pub fn rerunning(session: &QuorumSession) -> QuorumSession {
+    let own = session.clone();
+    let on_set = Callback::from(move |(key, input): (&'static str, InputValue)| {
+        let Some(setting) = QuorumConfig::SETTINGS.iter().find(|setting| setting.key == key) else { return };
+        // The control has already validated the text.
+        change_quorums(&own, input.is_gesture, move |config| drop(setting.value.read(config, &input.text)));
+    });
+    session.at_playhead(session.config.clone(), &["votes", "reads", "writes", "w", "r"], on_set)
+}
+
 /// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &QuorumSession) -> Html {
-    let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect"];
-    panel("replication", strings::REPLICATION, vec![fields(session, "", &keys)])
+    let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect", "ben"];
+    let limit = if session.config.exceeds_version_vectors() { hint(strings::VECTOR_LIMIT) } else { placeholder() };
+    panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), limit])
 }
 
 /// Renders the network settings and the seed.

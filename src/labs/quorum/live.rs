@@ -16,23 +16,50 @@ use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::Setup;
+use yew::Html;
 
 use super::goals::COUNTERS;
 use super::live_layout::cluster_layout;
-use super::refusals;
+use super::live_overlay::{self, Votes};
+use super::run::ClosedForm;
 use super::settings::{N_MAX, QuorumConfig};
+use super::{refusals, strings};
 use crate::lab_kit::live::{
-    ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop, OpStatus,
-    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, lost_at,
-    trace_fingerprint, with_clients,
+    ClientHistory, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop,
+    OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history,
+    lost_at, trace_fingerprint, with_clients,
 };
+use crate::lab_kit::sim::live_params::config_at;
 use crate::lab_kit::sim::quorums::{Coordinator, QuorumTrace, marks};
 use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::Summarise;
-use crate::viz::cluster::view_model::AnyTrace;
+use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
-/// The replicas that coordinate for Ana and Ben.
-const COORDINATORS: [u8; 2] = [N_MAX, N_MAX + 1];
+const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
+                               Ben’s write succeeded without any replica that had confirmed Ana’s.";
+
+/// The strings of a run in which Ben writes too.
+const TWO_WRITERS: &LiveStrings = &LiveStrings {
+    rows: &["Ana saved", "Ben saved", "You"],
+    label: "Ana and Ben take turns to write to the replicas",
+    ..*<QuorumConfig as LiveLab>::STRINGS
+};
+
+/// The replica that coordinates for Ana. Ben's is the next, and those before are servers.
+#[derive(Clone, Copy)]
+struct Coordinators(u8);
+
+impl Coordinators {
+    /// Released links have `r9` and `r10`, so the coordinators move only in a run that needs those as servers.
+    fn new(phases: &[(Tick, QuorumConfig)]) -> Coordinators {
+        Coordinators(if phases.iter().all(|(_, config)| config.n <= 9) { 9 } else { N_MAX })
+    }
+
+    fn n_replicas(self) -> u8 {
+        self.0 + 2
+    }
+}
 
 impl LiveLab for QuorumConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
@@ -48,22 +75,41 @@ impl LiveLab for QuorumConfig {
     const COUNTERS: &'static [Counter] = COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let config = &phases[0].1;
-        let phases: Vec<Phase<WithOptions>> = phases
-            .iter()
-            .map(|(from, config)| Phase { from: *from, protocol: config.live_protocol(), round: workload() })
-            .collect();
+        let (config, coordinators) = (&phases[0].1, Coordinators::new(phases));
+        let mut votes = TimeSeries::default();
+        phases.iter().for_each(|(from, config)| votes.push(*from, config.votes().to_vec()));
+        let phase = |(from, config): &(Tick, Self)| Phase {
+            from: *from,
+            protocol: config.live_protocol(coordinators),
+            round: workload(coordinators, config.ben_writes),
+        };
+        let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
         let key = parse_builtin("x");
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); N_MAX.into()];
         servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(0, true)));
-        let run = play(&config.live_setup(), &phases, until, &mut |snapshot| {
-            if let Some(server) = servers.get_mut(usize::from(snapshot.replica)) {
+        let run = play(&config.live_setup(coordinators), &phases, until, &mut |snapshot| {
+            if let Some(server) = servers[..coordinators.0.into()].get_mut(usize::from(snapshot.replica)) {
                 let value = snapshot.state.newest(key).map_or(0, |version| Value::number(Some(&version.value)));
                 server.push(snapshot.at, server_view(value, snapshot.is_up));
             }
         });
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
-        view_model(run.trace, servers, &quorums)
+        let mut model = view_model(run.trace, servers, &quorums, coordinators);
+        model.panels[0].lab_data = LabData::new(Votes(votes));
+        model
+    }
+
+    fn strings(&self) -> &'static LiveStrings {
+        if self.ben_writes { TWO_WRITERS } else { Self::STRINGS }
+    }
+
+    fn overlay(context: &OverlayContext) -> Html {
+        live_overlay::overlay(context)
+    }
+
+    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
+        let last = config_at(self, now);
+        strings::quorum_report(&last, &ClosedForm::new(&last)) + "\n"
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -101,12 +147,12 @@ fn server_view(value: i64, is_up: bool) -> ServerView {
     ServerView { is_down: !is_up, cards: card.into_iter().map(Some).collect(), ..ServerView::default() }
 }
 
-/// Returns the workload: Ana writes, then Ben reads as soon as she has her response.
-fn workload() -> Round {
+/// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
+fn workload(coordinators: Coordinators, ben_writes: bool) -> Round {
     let key = parse_builtin("x");
     let round_request = |client: u8, request, after, pause| RoundRequest {
         client,
-        whom: RequestTarget::Replica(COORDINATORS[usize::from(client)]),
+        whom: RequestTarget::Replica(coordinators.0 + client),
         key,
         request,
         after,
@@ -115,40 +161,38 @@ fn workload() -> Round {
     Round {
         turns: vec![
             round_request(0, Request::Count, None, Tick::ZERO),
-            round_request(1, Request::Read, Some(0), Tick(2_000)),
+            round_request(1, if ben_writes { Request::Count } else { Request::Read }, Some(0), Tick(2_000)),
         ],
         pause: Tick(4_000),
         period: Tick(30_000),
         // A server that missed a write has less to do, so it replies first.
         work: Tick(1_200),
-        n_workers: N_MAX,
+        n_workers: coordinators.0,
     }
 }
 
 impl QuorumConfig {
     /// Returns the protocol with enough spare replicas to include the coordinators, for any N.
-    fn live_protocol(&self) -> WithOptions {
+    fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
         let mut protocol = self.protocol();
-        protocol.inner.spares = COORDINATORS[1] + 1 - self.n;
+        protocol.inner.spares = coordinators.n_replicas() - self.n;
         protocol
     }
 
-    fn live_setup(&self) -> Setup {
+    fn live_setup(&self, coordinators: Coordinators) -> Setup {
         Setup {
-            n_replicas: COORDINATORS[1] + 1,
-            steps: self.scenario.steps.iter().map(through_coordinators).collect(),
+            n_replicas: coordinators.n_replicas(),
+            steps: self.scenario.steps.iter().map(|step| through_coordinators(step, coordinators)).collect(),
             ..with_clients(self.setup(), 2, Tick::ZERO, self.timeout + Tick(2_000))
         }
     }
 }
 
 /// Redirects a partition or heal of a client's link to its coordinator's link.
-fn through_coordinators(step: &Step) -> Step {
-    let end = |end: &Endpoint| match end {
-        Endpoint::Client(client) => {
-            COORDINATORS.get(usize::from(*client)).map_or(*end, |coordinator| Endpoint::Replica(*coordinator))
-        }
-        replica => *replica,
+fn through_coordinators(step: &Step, coordinators: Coordinators) -> Step {
+    let end = |end: &Endpoint| match *end {
+        Endpoint::Client(client @ 0..2) => Endpoint::Replica(coordinators.0 + client),
+        other => other,
     };
     let group = |ends: &Vec<Endpoint>| ends.iter().map(end).collect::<Vec<_>>();
     let links = |links: &Links| match links {
@@ -168,6 +212,7 @@ fn view_model(
     trace: Trace<WithOptions>,
     servers: Vec<TimeSeries<ServerView>>,
     phases: &[(Tick, &WithOptions)],
+    coordinators: Coordinators,
 ) -> LiveViewModel {
     let ClientHistory { ops, mut results, requests, mut speech, newest } =
         client_history(&trace.operations, 2, |client| client, &|_| None);
@@ -183,7 +228,7 @@ fn view_model(
     refusals::relabel(refused, &mut speech);
     LiveViewModel {
         panels: vec![Panel {
-            hops: hops(&trace),
+            hops: hops(&trace, coordinators),
             servers,
             requests,
             speech,
@@ -194,16 +239,22 @@ fn view_model(
         }],
         results,
         bands: Vec::new(),
-        explain: Rc::new(move |index| rounds[ops[index].op].sentence().unwrap_or_default()),
+        explain: Rc::new(move |index| {
+            let CompletedOp { op, client, .. } = ops[index];
+            match client == 1 && rounds[op].is_disjoint_write(&rounds[op - 1]) {
+                true => DISJOINT_WRITES.to_owned(),
+                false => rounds[op].sentence().unwrap_or_default(),
+            }
+        }),
         traces: vec![Rc::new(trace)],
     }
 }
 
 /// Returns the messages between the clients' coordinators and the servers.
-fn hops(trace: &Trace<WithOptions>) -> Vec<MessageHop> {
+fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
     let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
         let Payload::Peer(message) = payload else { return None };
-        let ((from, to), (glyph, is_write, task)) = (participants(record)?, message_glyph(message)?);
+        let ((from, to), (glyph, is_write, task)) = (participants(record, coordinators)?, message_glyph(message)?);
         // A reply that arrives after the read has returned is not used.
         let read = task.filter(|_| !is_write).and_then(|task| trace.operations.get(task.0 as usize));
         let is_used = record.fate == DeliveryStatus::Delivered
@@ -234,10 +285,10 @@ fn number(versions: &[Version]) -> i64 {
 }
 
 /// Returns a message's sender and receiver as drawn, or `None` if it is not between a coordinator and a server.
-fn participants(record: &MessageRecord) -> Option<(Participant, Participant)> {
+fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(Participant, Participant)> {
     let end = |endpoint| match endpoint {
-        Endpoint::Replica(replica) if replica < N_MAX => Some(Participant::Server(replica)),
-        Endpoint::Replica(replica) => Some(Participant::Client(replica - N_MAX)),
+        Endpoint::Replica(replica) if replica < coordinators.0 => Some(Participant::Server(replica)),
+        Endpoint::Replica(replica) => Some(Participant::Client(replica - coordinators.0)),
         Endpoint::Client(_) => None,
     };
     let (from, to) = (end(record.from)?, end(record.to)?);
@@ -290,6 +341,25 @@ mod tests {
         assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards.is_empty()));
         let counters: String = refusals::summarise(&model.results, end).into_iter().map(|(text, _)| text).collect();
         assert_eq!(counters, "4 requests · [4 refusals](term:refused-request)");
+    }
+
+    #[test]
+    fn results_are_explained_by_votes_and_by_sets() {
+        for (query, sentence) in [
+            ("votes=2 1 1&w=3&do=0 crash r1", "A and C (3 votes) confirmed the 1. That meets W = 3, so it is saved."),
+            (
+                "votes=2 1 1&w=3&do=0 crash r0",
+                "Only B and C (2 votes) confirmed the 1, but W = 3, so Ana’s write timed",
+            ),
+            ("w=AB | CL&do=0 crash r0", "confirmed the 1. That is a write quorum, so it is saved."),
+            ("w=AB&do=0 crash r0", "Only B confirmed the 1, which is not a write quorum, so Ana’s write timed out."),
+            ("r=1&w=3&repair=write-back&do=0 crash r0", "Too few replicas confirmed the write-back"),
+        ] {
+            let query = format!("live=100ms&lat=2ms&timeout=24ms&{query}");
+            let report =
+                crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(&query));
+            assert!(report.as_ref().is_some_and(|report| report.contains(sentence)), "{query}: {report:?}");
+        }
     }
 
     #[test]

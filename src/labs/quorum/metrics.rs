@@ -1,29 +1,39 @@
 //! The quorum lab's metrics panels: availability, staleness and latency.
 
+use faultline_model::maths::confidence::Share;
 use faultline_model::maths::wars::{Evaluated, Quantile, published};
 use yew::prelude::*;
 
-use super::run::{ClosedForm, K_VALUES, availability_samples};
+use super::run::{ClosedForm, K_VALUES, availability_samples, within_versions};
 use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
+use crate::lab_kit::theory::folded;
 use crate::ui::format;
 use crate::ui::format::latency;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
+/// Renders the report's lines about the quorums, folded.
+pub fn quorum_figures(config: &QuorumConfig, exact: &ClosedForm) -> Html {
+    let lines = strings::quorum_lines(config, exact).into_iter().map(|(label, value)| row(label, vec![value]));
+    html! { <div class="quorum-figures">{ folded(strings::FIGURES, table(strings::FIGURES, &[], lines.collect())) }</div> }
+}
+
 /// Renders the availability of reads and writes, in closed form and sampled.
 pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html {
     let config = &session.config;
-    let sampled = availability_samples(config);
-    let line = |name, crashes, probability, sampled| {
-        row(name, vec![strings::crashes(crashes), format::probability(probability), strings::sampled_share(sampled)])
+    let sampled = config.counts_replicas().then(|| availability_samples(config));
+    let line = |name, crashes, probability, sampled: Option<Share>| {
+        let cells = [strings::crashes(crashes), format::probability(probability)];
+        row(name, cells.into_iter().chain(sampled.map(strings::sampled_share)).collect())
     };
-    let columns = head(&[strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::SAMPLED_AVAILABILITY]);
+    let names = [strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::SAMPLED_AVAILABILITY];
+    let columns = head(&names[..3 + usize::from(sampled.is_some())]);
     let rows = vec![
-        line(strings::READS, exact.crashes.0, exact.availability.0, sampled.0),
-        line(strings::WRITES, exact.crashes.1, exact.availability.1, sampled.1),
+        line(strings::READS, exact.crashes.0, exact.availability.0, sampled.map(|sampled| sampled.0)),
+        line(strings::WRITES, exact.crashes.1, exact.availability.1, sampled.map(|sampled| sampled.1)),
     ];
     panel(
         "availability-of",
@@ -33,12 +43,7 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html
 }
 
 /// Renders staleness: the t-visibility curve, a field for t, and the closed form for k-staleness.
-pub fn staleness(
-    session: &Session<QuorumConfig>,
-    exact: &ClosedForm,
-    sampled: Option<&Evaluated>,
-    is_narrow: bool,
-) -> Html {
+pub fn staleness(session: &Session<QuorumConfig>, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
     let config = &session.config;
     let curve_view = match sampled {
         Some(sampled) => freshness(config, sampled, is_narrow),
@@ -46,8 +51,8 @@ pub fn staleness(
     };
     let versions = K_VALUES
         .iter()
-        .zip(&exact.within)
-        .map(|(k, probability)| row(k.to_string(), vec![format::probability(*probability)]));
+        .zip(within_versions(config))
+        .map(|(k, probability)| row(k.to_string(), vec![format::probability(probability)]));
     panel(
         "staleness",
         strings::STALENESS,

@@ -1,17 +1,22 @@
 //! The quorum lab: leaderless replication with N, R and W.
 //!
-//! `settings` maps the URL to a configuration. `run` simulates the cluster, computes the closed forms and holds the
+//! `settings` and `counting` map the URL to a configuration, and `analysis` enumerates its quorums. `play` has the
+//! panels about them. `run` simulates the cluster, computes the closed forms and holds the
 //! Monte Carlo samples, which `sampling` generates incrementally. `strings` describes the results and `challenge`
 //! evaluates challenge conditions. The rest is UI.
 
+mod analysis;
 mod challenge;
 mod controls;
+mod counting;
 mod goals;
 mod live;
 mod live_layout;
+mod live_overlay;
 mod metrics;
 mod numbers;
 mod overlap;
+mod play;
 mod refusals;
 mod run;
 mod sampling;
@@ -73,7 +78,9 @@ impl LabSpec for QuorumConfig {
             return summary;
         }
         let experiment = run::experiment(self);
-        run::sample_more(self, u32::MAX);
+        if self.counts_replicas() {
+            run::sample_more(self, u32::MAX);
+        }
         let text = strings::report(self, &run::ClosedForm::new(self), &experiment, run::sampled(self).as_ref());
         RunSummary { text, fingerprint: experiment.recording.fingerprint() }
     }

@@ -1,5 +1,6 @@
 //! The main results as numbers, for `faultline report --json`.
 
+use super::analysis::Analysis;
 use super::run::{ClosedForm, experiment};
 use super::settings::QuorumConfig;
 use crate::lab_kit::descriptor::Numbers;
@@ -14,16 +15,16 @@ pub fn numbers(config: &QuorumConfig) -> Numbers {
         None => (config.clone(), finite_counts(&ClientStats::without_conflicts(experiment(config)))),
     };
     let exact = ClosedForm::new(&last);
+    let analysis = Analysis::of(&last);
+    let sizes = [("n", last.n), ("r", last.r), ("w", last.w)].map(|(key, size)| (key, f64::from(size)));
+    let sizes = sizes.into_iter().take(if last.total().is_some() { 3 } else { 1 });
     let closed_forms = [
-        ("n", last.n.into()),
-        ("r", last.r.into()),
-        ("w", last.w.into()),
-        ("overlap", exact.overlap.into()),
+        ("overlap", analysis.writes.min_overlap(&analysis.reads).into()),
         ("read_crashes_survived", exact.crashes.0.into()),
         ("write_crashes_survived", exact.crashes.1.into()),
         ("read_availability", exact.availability.0.up),
         ("write_availability", exact.availability.1.up),
     ];
     let counts = counts.into_iter().map(|(key, n)| (key, n as f64));
-    counts.chain(closed_forms).map(|(key, value)| (key.to_owned(), value)).collect()
+    counts.chain(sizes).chain(closed_forms).map(|(key, value)| (key.to_owned(), value)).collect()
 }

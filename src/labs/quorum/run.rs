@@ -7,11 +7,13 @@ use faultline_model::checks::Property;
 use faultline_model::counterexample::SearchSpec;
 use faultline_model::maths::confidence::Share;
 use faultline_model::maths::probability::Probability;
-use faultline_model::maths::quorum::{availability, min_overlap, n_crashes_survived, sampled_availability};
+use faultline_model::maths::quorum::{availability, availability_by_size, sampled_availability};
 use faultline_model::maths::staleness::within_k;
 use faultline_model::maths::wars::{Evaluated, Samples};
 use faultline_model::protocols::leaderless::{Conflicts, WithOptions};
+use faultline_model::quorum_system::{Family, first};
 
+use super::analysis::Analysis;
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::Experiment;
 
@@ -22,30 +24,32 @@ pub const N_AVAILABILITY_SAMPLES: u32 = 20_000;
 /// Number of WARS trials.
 pub const N_TRIALS: u32 = 100_000;
 
-/// The closed-form results for N, R and W.
+/// The closed-form results for the quorums.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClosedForm {
-    /// Minimum number of replicas that a read and a write quorum share.
-    pub overlap: u8,
     /// Number of crashes that reads and writes survive.
     pub crashes: (u8, u8),
     /// Availability of reads and of writes.
     pub availability: (Probability, Probability),
-    /// Probability of reading one of the last k versions, for each of [`K_VALUES`].
-    pub within: [Probability; K_VALUES.len()],
 }
 
 impl ClosedForm {
     pub fn new(config: &QuorumConfig) -> ClosedForm {
-        let QuorumConfig { n, r, w, .. } = *config;
-        let (node, per_read) = (node_availability(config), config.replicas_per_read());
+        let Analysis { completed_reads: reads, writes, .. } = &*Analysis::of(config);
+        let available = |family: &Family, size| match config.counts_replicas() {
+            true => availability(config.n, size, node_availability(config)),
+            false => availability_by_size(&family.counts_by_size(), node_availability(config)),
+        };
         ClosedForm {
-            overlap: min_overlap(n, r, w),
-            crashes: (n_crashes_survived(n, per_read), n_crashes_survived(n, w)),
-            availability: (availability(n, per_read, node), availability(n, w, node)),
-            within: K_VALUES.map(|k| within_k(n, r, w, k)),
+            crashes: (reads.n_crashes_survived(), writes.n_crashes_survived()),
+            availability: (available(reads, config.replicas_per_read()), available(writes, config.w)),
         }
     }
+}
+
+/// Returns the probability of reading one of the last k versions, for each of [`K_VALUES`].
+pub fn within_versions(config: &QuorumConfig) -> [Probability; K_VALUES.len()] {
+    K_VALUES.map(|k| within_k(config.n, config.r, config.w, k))
 }
 
 /// Returns the availability of one replica.
@@ -68,7 +72,12 @@ pub fn experiment(config: &QuorumConfig) -> Experiment {
 
 /// Returns the counterexample search for a property under these settings.
 pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<WithOptions> {
-    SearchSpec::new(config.protocol(), config.setup(), config.n, property)
+    let mut spec = SearchSpec::new(config.protocol(), config.setup(), config.n, property);
+    if !config.counts_replicas() {
+        // Votes and sets tell the replicas apart, so one cannot stand for the others.
+        spec.scope.special = first(config.n);
+    }
+    spec
 }
 
 thread_local! {
@@ -82,8 +91,12 @@ pub fn sample_more(config: &QuorumConfig, budget_draws: u32) -> bool {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).grow(config.n, N_TRIALS, budget_draws))
 }
 
-/// Evaluates the trials sampled so far for this N, R and W, or returns `None` if there are none.
+/// Evaluates the trials sampled so far for this N, R and W, or returns `None` if there are none. The trials
+/// say nothing about votes or sets.
 pub fn sampled(config: &QuorumConfig) -> Option<Evaluated> {
+    if !config.counts_replicas() {
+        return None;
+    }
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).evaluate(config.n, config.r, config.w))
 }
 

@@ -46,7 +46,8 @@ pub fn use_samples(config: &QuorumConfig, is_visible: bool) -> Sampled {
             move || *timer.borrow_mut() = None
         });
     }
-    let key = (config.latency, config.scenario.seed, config.n, config.r, config.w, run::is_fully_sampled(config));
+    let sizes = config.counts_replicas().then_some((config.n, config.r, config.w));
+    let key = (config.latency, config.scenario.seed, sizes, run::is_fully_sampled(config));
     let done = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
     {
         let (config, done) = (config.clone(), done.setter());

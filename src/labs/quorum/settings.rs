@@ -5,22 +5,25 @@ use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair, WithOptions};
 use faultline_model::tick::Tick;
+use faultline_model::version::COUNTED_MAX;
 use faultline_model::world::Setup;
 
+use super::counting::{self, Counting, LiveSetting, SetsSetting, SizeSetting, VotesSetting};
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
-    Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
+    Setting, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::number::Quantity;
+use crate::platform::query::QueryParams;
 use crate::platform::query_values::{
     Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
 };
 
 /// Maximum replication factor N.
-pub const N_MAX: u8 = 9;
+pub const N_MAX: u8 = faultline_model::maths::quorum::N_MAX;
 /// Maximum number of spare replicas.
 pub const SPARES_MAX: u8 = 3;
 /// Maximum coordinator timeout.
@@ -33,6 +36,13 @@ pub const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60
 const REPAIRS: Choices<Repair> = &[("off", Repair::Off), ("async", Repair::Async), ("write-back", Repair::WriteBack)];
 const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
+const BEN: Choices<bool> = &[("reads", false), ("writes", true)];
+const PANELS: Choices<OpenPanel> = &[
+    ("off", OpenPanel::None),
+    ("pairs", OpenPanel::Pairs),
+    ("quorums", OpenPanel::MinimalSets),
+    ("working", OpenPanel::Availability),
+];
 
 const LATENCIES: Control = Control::Examples {
     examples: &strings::LATENCY_CHOICES,
@@ -56,6 +66,30 @@ const R: Lens<QuorumConfig, u8> = Lens {
     },
 };
 
+const W_SETTING: SizeSetting = quorum_size(W);
+const R_SETTING: SizeSetting = quorum_size(R);
+
+const fn quorum_size(lens: Lens<QuorumConfig, u8>) -> SizeSetting {
+    SizeSetting {
+        slider: SliderSetting { lens, min: 1, max: |config| config.total().unwrap_or(0) },
+        conflict: |config| {
+            config
+                .total()
+                .is_none()
+                .then_some("a number cannot be combined with sets, so write it like `2 of (A | B | C)`")
+        },
+    }
+}
+
+/// The panel that is open in Play.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OpenPanel {
+    None,
+    Pairs,
+    MinimalSets,
+    Availability,
+}
+
 /// The quorum sizes chosen before N was reduced, or 0 if the current size was chosen since. They are not part of the
 /// URL or the run, so all values compare equal.
 #[derive(Debug, Clone, Copy, Default)]
@@ -75,11 +109,12 @@ impl PartialEq for PreferredQuorums {
 pub struct QuorumConfig {
     /// 1 to [`N_MAX`].
     pub n: u8,
-    /// 1 to `n`.
+    /// 1 to [`Self::total`].
     pub r: u8,
-    /// 1 to `n`.
+    /// 1 to [`Self::total`].
     pub w: u8,
     pub preferred: PreferredQuorums,
+    pub counting: Counting,
     pub latency: Latency,
     pub repair: Repair,
     pub conflicts: Conflicts,
@@ -101,6 +136,9 @@ pub struct QuorumConfig {
     pub node: Decimal,
     /// The time t from a write to the read whose staleness is shown.
     pub after: Tick,
+    /// Whether, in a live run, Ben writes instead of reading.
+    pub ben_writes: bool,
+    pub open_panel: OpenPanel,
     pub scenario: Scenario,
 }
 
@@ -111,6 +149,7 @@ impl Default for QuorumConfig {
             r: 2,
             w: 2,
             preferred: PreferredQuorums::default(),
+            counting: Counting::Replicas,
             latency: Latency::Uniform { min: Tick(2_000), max: Tick(8_000) },
             repair: Repair::Off,
             conflicts: Conflicts::LastWriteWins,
@@ -126,6 +165,8 @@ impl Default for QuorumConfig {
             is_fifo: false,
             node: parse_builtin("99"),
             after: Tick(5_000),
+            ben_writes: false,
+            open_panel: OpenPanel::None,
             scenario: Scenario::from_steps(STEPS),
         }
     }
@@ -146,12 +187,18 @@ impl QuorumConfig {
         protocol.options.counts_own_hints = self.counts_own_hints;
         protocol.options.detects_failures = self.detects_failures;
         protocol.options.respects_causality = self.respects_causality;
+        protocol.options.quorums = (!self.counts_replicas()).then(|| self.quorums());
         protocol
     }
 
     /// Returns how many replicas a read needs. With write-back, it also waits for a write quorum.
     pub fn replicas_per_read(&self) -> u8 {
         if self.repair == Repair::WriteBack { self.r.max(self.w) } else { self.r }
+    }
+
+    /// Returns whether conflicts are resolved by version vectors, which leave out some of these replicas.
+    pub fn exceeds_version_vectors(&self) -> bool {
+        usize::from(self.n) > COUNTED_MAX && (self.conflicts != Conflicts::LastWriteWins || self.respects_causality)
     }
 
     /// Returns the simulator setup.
@@ -204,10 +251,20 @@ impl SimConfig for QuorumConfig {
 impl Config for QuorumConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::live_setting(),
-        row("n", strings::N_LABEL, &SliderSetting { lens: N, min: 1, max: |_| N_MAX }),
-        row("w", strings::W_LABEL, &SliderSetting { lens: W, min: 1, max: |config| config.n }),
-        row("r", strings::R_LABEL, &SliderSetting { lens: R, min: 1, max: |config| config.n }),
+        state_row("live", &LiveSetting),
+        row("votes", strings::VOTES_LABEL, &VotesSetting).hint(strings::VOTES_HINT),
+        row("writes", strings::WRITE_SETS_LABEL, &SetsSetting(1)),
+        row("reads", strings::READ_SETS_LABEL, &SetsSetting(0)).hint(strings::SETS_HINT),
+        row(
+            "n",
+            strings::N_LABEL,
+            &SizeSetting {
+                slider: SliderSetting { lens: N, min: 1, max: |_| N_MAX },
+                conflict: |config| (!config.counts_replicas()).then_some("the votes or sets already decide N"),
+            },
+        ),
+        row("w", strings::W_LABEL, &W_SETTING),
+        row("r", strings::R_LABEL, &R_SETTING),
         row(
             "lat",
             strings::LATENCY_LABEL,
@@ -229,7 +286,16 @@ impl Config for QuorumConfig {
             strings::HINTS_LABEL,
             &ChoiceSetting { lens: lens!(has_hints), choices: OFF_ON, name: strings::switch_name },
         ),
-        row("spares", strings::SPARES_LABEL, &SliderSetting { lens: lens!(spares), min: 0, max: |_| SPARES_MAX }),
+        row(
+            "spares",
+            strings::SPARES_LABEL,
+            &SizeSetting {
+                slider: SliderSetting { lens: lens!(spares), min: 0, max: |_| SPARES_MAX },
+                conflict: |config| {
+                    (!config.counts_replicas()).then_some("spares cannot be combined with votes or sets")
+                },
+            },
+        ),
         row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false }),
         row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false }),
         row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false }),
@@ -258,6 +324,12 @@ impl Config for QuorumConfig {
             },
         ),
         row("t", strings::AFTER_LABEL, &DurationSetting { lens: lens!(after), min: Tick::ZERO, max: AFTER_MAX }),
+        row(
+            "ben",
+            strings::BEN_LABEL,
+            &ChoiceSetting { lens: lens!(ben_writes), choices: BEN, name: strings::ben_name },
+        ),
+        state_row("show", &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: strings::panel_name }),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
@@ -265,6 +337,10 @@ impl Config for QuorumConfig {
     ];
 
     fingerprint_field!(scenario.trace);
+
+    fn apply_aliases(params: &mut QueryParams) {
+        counting::apply_aliases(params);
+    }
 }
 
 #[cfg(test)]
@@ -287,10 +363,10 @@ mod tests {
     #[test]
     fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<QuorumConfig>(
-            "n=12&r=4&w=0&lat=fast&repair=maybe&spares=9&sync=1ms&timeout=0s&loss=101&t=-1&at=x&do=1 explode r2;2 read x&color=red",
+            "n=13&r=4&w=0&lat=fast&repair=maybe&spares=9&sync=1ms&timeout=0s&loss=101&t=-1&at=x&do=1 explode r2;2 read x&color=red",
             expect![[r#"
                 do=2+read+c0+x
-                n: expected a number from 1 to 9, not `12`; used 3 instead
+                n: expected a number from 1 to 12, not `13`; used 3 instead
                 w: expected a number from 1 to 3, not `0`; used 2 instead
                 r: expected a number from 1 to 3, not `4`; used 2 instead
                 lat: expected a latency such as `5ms`, `2ms..8ms` or `exp 5ms`, or one of `lnkd-ssd`, `lnkd-disk`, `ymmr` or `wan`, not `fast`; used 2ms..8ms instead
@@ -302,7 +378,7 @@ mod tests {
                 t: expected a time such as 10ms or 2s, not `-1`; used 5ms instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                color: this page has no such setting and ignored it; it knows live, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, votes, writes, reads, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, ben, show, seed, do, at, set, trace"#]],
         );
     }
 
@@ -318,6 +394,35 @@ mod tests {
                 let is_stale = super::super::run::experiment(&config).violates(Property::NoStaleRead);
                 assert_eq!(is_stale, r + w <= 3, "{query}");
             }
+        }
+    }
+
+    #[test]
+    fn votes_and_sets_decide_n_and_name_what_they_conflict_with() {
+        testing::check::<QuorumConfig>(
+            "votes=2,1,1,1&r=A | B&n=5&w=6&spares=1&do=",
+            expect![[r#"
+                votes=2+1+1+1&do=
+                reads: sets cannot be combined with `votes`; ignored
+                n: the votes or sets already decide N; used 4 instead
+                w: expected a number from 1 to 5, not `6`; used 3 instead
+                spares: spares cannot be combined with votes or sets; used 0 instead"#]],
+        );
+        testing::check::<QuorumConfig>(
+            "votes=2 x&r=AB | CD&w=2&do=",
+            expect![[r#"
+                reads=AB+|+CD&do=
+                votes: for B, expected a number from 0 to 9, not `x`; ignored
+                w: a number cannot be combined with sets, so write it like `2 of (A | B | C)`; ignored"#]],
+        );
+    }
+
+    #[test]
+    fn votes_and_sets_open_a_live_run_unless_the_link_says_otherwise() {
+        for (query, is_live) in [("votes=2+1+1", true), ("w=AB", true), ("votes=2&live=off", false), ("r=A&do=", false)]
+        {
+            assert_eq!(QuorumConfig::from_query(query).0.scenario.live.until.is_some(), is_live, "{query}");
+            testing::assert_query_round_trip::<QuorumConfig>(query).expect(query);
         }
     }
 

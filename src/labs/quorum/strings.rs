@@ -3,11 +3,13 @@
 use faultline_model::maths::confidence::Share;
 use faultline_model::maths::latency::Latency;
 use faultline_model::maths::probability::Probability;
+use faultline_model::maths::quorum::min_overlap;
 use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 use faultline_model::protocols::leaderless::{Conflicts, Repair};
 
-use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
-use super::settings::QuorumConfig;
+use super::analysis;
+use super::run::{ClosedForm, K_VALUES, consistent_anywhere, within_versions};
+use super::settings::{OpenPanel, QuorumConfig};
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::ui::format::{self, format_thousands, latency, rounded};
 
@@ -18,6 +20,15 @@ pub const SIZES: &str = "Quorums";
 pub const N_LABEL: &str = "Replicas (N)";
 pub const R_LABEL: &str = "Read quorum (R)";
 pub const W_LABEL: &str = "Write quorum (W)";
+pub const VOTES_LABEL: &str = "Votes of A, B, C, …";
+pub const VOTES_HINT: &str = "One number for each replica. R and W count votes.";
+pub const WRITE_SETS_LABEL: &str = "Write quorums";
+pub const READ_SETS_LABEL: &str = "Read quorums";
+pub const SETS_HINT: &str =
+    "A > B or AB needs both. A | B needs either. An empty field means every set that overlaps the other field’s.";
+pub const BEN_LABEL: &str = "In a live run, Ben";
+pub const FIGURES: &str = "The quorums in figures: minimal sets, overlap and availability";
+pub const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I coordinate, so they treat a write through J, K or L as concurrent with every later one.";
 pub const REPLICATION: &str = "Replication";
 pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";
@@ -101,21 +112,56 @@ pub fn switch_name(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
 }
 
+/// Returns what Ben does in a live run.
+pub fn ben_name(writes: bool) -> &'static str {
+    if writes { "writes too" } else { "reads" }
+}
+
+/// Returns the name of a panel in Play.
+pub fn panel_name(panel: OpenPanel) -> &'static str {
+    match panel {
+        OpenPanel::None => "None",
+        OpenPanel::Pairs => "Legal pairs",
+        OpenPanel::MinimalSets => "Minimal sets",
+        OpenPanel::Availability => "Availability",
+    }
+}
+
 /// Formats the quorum sizes: `N=3, R=2, W=2`.
-pub fn sizes(config: &QuorumConfig) -> String {
+fn sizes(config: &QuorumConfig) -> String {
     let QuorumConfig { n, r, w, .. } = config;
-    format!("N={n}, R={r}, W={w}")
+    if config.total().is_some() { format!("N={n}, R={r}, W={w}") } else { format!("N={n}") }
 }
 
 /// Describes the overlap that R and W guarantee, for the report.
-pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> String {
-    let QuorumConfig { n, r, w, .. } = config;
-    match exact.overlap {
+fn overlap(config: &QuorumConfig) -> String {
+    let QuorumConfig { n, r, w, .. } = *config;
+    match min_overlap(n, r, w) {
         0 => format!(
             "any {r} of {n} servers for a read and any {w} for a write may share none. So a read can miss the last write. Not every run shows it"
         ),
         overlap => format!("any {r} of {n} servers for a read and any {w} for a write share at least {overlap}"),
     }
+}
+
+/// Returns the report's lines that depend only on the settings, as labels and values.
+pub fn quorum_lines(config: &QuorumConfig, exact: &ClosedForm) -> Vec<(&'static str, String)> {
+    let mut lines = vec![("Replicas", sizes(config))];
+    lines.extend(config.counts_replicas().then(|| ("Overlap", overlap(config))));
+    lines.extend([
+        ("Crashes survived", format!("reads {}, writes {}", exact.crashes.0, exact.crashes.1)),
+        ("Read availability", format::probability(exact.availability.0)),
+        ("Write availability", format::probability(exact.availability.1)),
+    ]);
+    lines.extend(config.counts_replicas().then(|| ("Within the last k versions", within(config))));
+    lines.extend(analysis::lines(config));
+    lines
+}
+
+/// Formats [`quorum_lines`] as plain text, without a final line break.
+pub fn quorum_report(config: &QuorumConfig, exact: &ClosedForm) -> String {
+    let lines = quorum_lines(config, exact).into_iter().map(|(label, value)| format!("{label}: {value}"));
+    lines.collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 
 /// Formats a sampled share with its confidence interval and sample size.
@@ -149,9 +195,9 @@ pub fn crashes(n: u8) -> String {
     }
 }
 
-fn within(exact: &ClosedForm) -> String {
+fn within(config: &QuorumConfig) -> String {
     let format_entry = |(k, probability): (&u8, &Probability)| format!("k={k} {}", format::probability(*probability));
-    K_VALUES.iter().zip(&exact.within).map(format_entry).collect::<Vec<_>>().join(", ")
+    K_VALUES.iter().zip(&within_versions(config)).map(format_entry).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats the time after which 99.9 % of reads are consistent, with its interval.
@@ -231,14 +277,7 @@ pub fn report(
     experiment: &Experiment,
     sampled: Option<&Evaluated>,
 ) -> String {
-    let mut lines = vec![
-        format!("Replicas: {}", sizes(config)),
-        format!("Overlap: {}", overlap(config, exact)),
-        format!("Crashes survived: reads {}, writes {}", exact.crashes.0, exact.crashes.1),
-        format!("Read availability: {}", format::probability(exact.availability.0)),
-        format!("Write availability: {}", format::probability(exact.availability.1)),
-        format!("Within the last k versions: {}", within(exact)),
-    ];
+    let mut lines = vec![quorum_report(config, exact)];
     lines.extend(strings::outcome(experiment));
     lines.extend(sampled.map(|sampled| sampled_lines(config, sampled)).unwrap_or_default());
     lines.extend(strings::log(experiment));

@@ -9,12 +9,12 @@ use yew::prelude::*;
 
 use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
-use super::metrics::{availability, latencies, staleness};
+use super::metrics::{availability, latencies, quorum_figures, staleness};
 use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
-use super::theory::theory;
+use super::theory::{theory, voting_rules};
 use crate::lab_kit::challenges::{Condition, RunStatus};
 use crate::lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
 use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
@@ -43,9 +43,16 @@ fn search_view(request: &SearchRequest<QuorumConfig>) -> Html {
 static TABS: TabSet<QuorumTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
+        section(Tab::Run, "", |props: &QuorumTabProps| quorum_figures(props.page.config(), &props.exact)).also_live(),
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
-        section(Tab::Theory, "Why it works, and what it costs", |props| theory(&props.page)),
-        section(Tab::Theory, "", |props| folded(strings::DETAILS, metrics_tab(props))),
+        section(Tab::Theory, "Why it works, and what it costs", |props| match props.page.config().counts_replicas() {
+            true => theory(&props.page),
+            false => voting_rules(availability(&props.page.session, &props.exact)),
+        }),
+        section(Tab::Theory, "", |props| match props.page.config().counts_replicas() {
+            true => folded(strings::DETAILS, metrics_tab(props)),
+            false => placeholder(),
+        }),
         section(Tab::RealSystem, "Riak", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
@@ -93,8 +100,9 @@ fn Tabs(TabsProps { page }: &TabsProps) -> Html {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
     }
     let memo_key = memo_key.borrow().clone();
-    let exact = Rc::new(ClosedForm::new(page.config()));
-    let status = RunStatus { is_estimating: !sampled.is_current || sampled.evaluated.is_none(), ..outer };
+    let exact = use_memo(page.session.memo_key(), |_| ClosedForm::new(page.config()));
+    let is_estimating = page.config().counts_replicas() && (!sampled.is_current || sampled.evaluated.is_none());
+    let status = RunStatus { is_estimating, ..outer };
     let props =
         QuorumTabProps { page: page.clone(), exact, is_current: sampled.is_current, sampled: sampled.evaluated };
     html! {
@@ -106,7 +114,7 @@ fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> 
     let (session, sampled) = (&page.session, sampled.as_deref());
     html! {
         <div class="panels">
-            <div class="column">{ staleness(session, exact, sampled, page.layout.viewport.is_narrow) }</div>
+            <div class="column">{ staleness(session, sampled, page.layout.viewport.is_narrow) }</div>
             <div class="column">
                 { latencies(sampled) }
                 { availability(session, exact) }

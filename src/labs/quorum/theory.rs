@@ -13,7 +13,7 @@ use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::Tab;
-use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label};
+use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
 use crate::ui::format::{fixed, format_thousands, percent, pluralise};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
@@ -58,6 +58,23 @@ pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
         cost(config, &trials.equal_quorums),
     ];
     chapters(steppers(&page.session), all)
+}
+
+/// Renders the one chapter for votes and sets, to which the estimates of the others do not apply.
+pub fn voting_rules(figure: Html) -> Html {
+    let paragraphs = [
+        "Every read quorum must [overlap](term:quorum-overlap) every write quorum, so that a read finds the latest write. \
+         Any two write quorums must overlap too, so that writes can be ordered.",
+        "With [weighted voting](term:weighted-voting) and V votes in all, *R\u{a0}+\u{a0}W\u{a0}>\u{a0}V* and \
+         *2W\u{a0}>\u{a0}V* guarantee both. Dynamo-style stores drop the second rule, and resolve conflicts afterwards.",
+    ];
+    main_idea(Chapter {
+        part: "",
+        title: "The two rules of quorums",
+        paragraphs: paragraphs.map(str::to_owned).into(),
+        figure,
+        note: dynamic_text("Gifford, 1979. Staleness and latency are estimated only for quorums that count replicas."),
+    })
 }
 
 /// Renders a minus and a plus button for each of N, W and R. Outside Play, they open Play with the new values.

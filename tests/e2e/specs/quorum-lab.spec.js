@@ -95,8 +95,8 @@ test("a crash or a partition is inserted at the playhead, and can be undone", as
 });
 
 test("errors in the link and in the script are reported, and the valid part is used", async ({ page }) => {
-  const lab = await openLabWithAllTabs(page, "quorum", "n=12&lat=fast&do=1 explode r2;2 read c0 x");
-  await expect(lab.linkWarnings).toContainText("expected a number from 1 to 9, not 12; used 3 instead");
+  const lab = await openLabWithAllTabs(page, "quorum", "n=13&lat=fast&do=1 explode r2;2 read c0 x");
+  await expect(lab.linkWarnings).toContainText("expected a number from 1 to 12, not 13; used 3 instead");
   await expect(lab.linkWarnings).toContainText("expected an action such as crash r2");
   await expect(lab.script).toHaveValue("2 read c0 x");
 

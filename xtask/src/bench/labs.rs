@@ -58,6 +58,11 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
         let times = in_chromium(&["slide", "slide", &format!("{lab}?n={replicas}")])?;
         rows.extend(slider_rows(replicas, &times)?);
     }
+    let times = in_chromium(&["slide", "slide", &format!("{lab}?live=on&n=12&w=6&r=7&show=pairs")])?;
+    for slider in ["r", "n"] {
+        let label = format!("quorum lab with 12 replicas and their legal pairs: slider {}", slider.to_uppercase());
+        rows.extend(latency_rows(&label, &format!("slide-{slider}"), &times)?);
+    }
     for (query, label) in [("?seed=1", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
         let times = in_chromium(&["timeout", "timeout", &format!("{site}labs/cap/{query}")])?;
         rows.extend(latency_rows(&format!("CAP lab, {label} replicas: slider"), "timeout", &times)?);

@@ -13,7 +13,7 @@ use super::probability::Probability;
 use crate::prng::{self, SimRng};
 
 /// Maximum number of replicas N.
-pub const N_MAX: u8 = 9;
+pub const N_MAX: u8 = 12;
 
 /// Returns the smallest intersection of a read and a write quorum: R + W − N, or 0.
 pub fn min_overlap(n: u8, r: u8, w: u8) -> u8 {
@@ -35,6 +35,25 @@ pub fn n_crashes_survived(n: u8, k: u8) -> u8 {
 /// Returns the probability that at least `k` of `n` independent replicas are up, each with probability `node`.
 pub fn availability(n: u8, k: u8, node: Probability) -> Probability {
     Probability::at_least(k.into(), &vec![node; n.into()])
+}
+
+/// Returns the probability that, of `n` independent replicas, exactly the members of one of `n_sets` sets of `size` are
+/// up.
+pub fn probability_of_sets(n_sets: u32, size: u8, n: u8, node: Probability) -> f64 {
+    (0..n).fold(f64::from(n_sets), |product, replica| product * if replica < size { node.up } else { node.down })
+}
+
+/// Returns the probability that a quorum is up, given the number of quorums of each size from 0 to N, as
+/// [`Family::counts_by_size`](crate::quorum_system::Family::counts_by_size) returns them.
+pub fn availability_by_size(counts: &[u32], node: Probability) -> Probability {
+    let n = counts.len().saturating_sub(1) as u8;
+    let (mut up, mut down, mut n_sets) = (0.0, 0.0, 1_u64);
+    for (size, n_quorums) in (0..).zip(counts) {
+        up += probability_of_sets(*n_quorums, size, n, node);
+        down += probability_of_sets((n_sets as u32).saturating_sub(*n_quorums), size, n, node);
+        n_sets = n_sets * u64::from(n - size) / (u64::from(size) + 1);
+    }
+    Probability { up: f64::min(up, 1.0), down: f64::min(down, 1.0) }
 }
 
 /// Estimates [`availability`] from `n_trials` random trials.
@@ -109,8 +128,8 @@ mod tests {
                 assert!(deviation <= 4.5 * error + 1e-3, "{k} of {n}: off by {deviation}");
             }
         }
-        // Two of the 45 intervals are expected to miss, but misses are correlated because the cases share nodes.
-        assert!(n_missed <= 8, "{n_missed} of 45 intervals miss");
+        // Four of the 78 intervals are expected to miss, but misses are correlated because the cases share nodes.
+        assert!(n_missed <= 8, "{n_missed} of 78 intervals miss");
     }
 
     #[test]

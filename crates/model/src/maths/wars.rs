@@ -591,7 +591,7 @@ mod tests {
     fn out_of_range_parameters_are_clamped() {
         let all = samples(UNIFORM, 10, N_MAX, 500);
         assert_eq!(all.evaluate(0, 0, 0), all.evaluate(1, 1, 1));
-        assert_eq!(all.evaluate(200, 200, 0), all.evaluate(9, 9, 1));
+        assert_eq!(all.evaluate(200, 200, 0), all.evaluate(N_MAX, N_MAX, 1));
         assert_eq!(all.evaluate(3, 1, 1).map(|result| result.curve(5.0, 0).len()), Some(2));
         assert_eq!(all.evaluate(3, 1, 1).map(|result| result.n_trials()), Some(500));
     }

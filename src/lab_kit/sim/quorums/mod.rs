@@ -15,6 +15,7 @@ pub use self::finite::finite_run;
 pub use self::marks::marks;
 use super::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
+use crate::viz::time_order::sort_by_time;
 
 /// Who collects the replies to a request, as the picture shows it.
 #[derive(Clone, Copy)]
@@ -41,8 +42,12 @@ pub struct Round {
     operation: Operation,
     /// The coordinating server, unless the client coordinates.
     coordinator: Option<u8>,
-    /// The quorum size.
+    /// The number of replies that make the quorum. With votes or sets, that depends on who replies.
     n_needed: usize,
+    /// R or W, unless the quorums are sets.
+    size: Option<u8>,
+    /// The votes of the replies, if the quorums count votes.
+    votes: Option<u32>,
     replies: Vec<Reply>,
     /// Whether the coordinator refused the request without asking any replica.
     is_refused: bool,
@@ -117,7 +122,14 @@ impl QuorumTrace<'_> {
 
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from <= operation.invoked).unwrap_or(&self.phases[0]);
-        let n_needed = usize::from(if operation.action.is_write() { protocol.inner.w } else { protocol.inner.r });
+        let (size, quorum) = match (operation.action.is_write(), protocol.options.quorums.as_ref()) {
+            (true, quorums) => (protocol.inner.w, quorums.map(|quorums| &quorums.write)),
+            (false, quorums) => (protocol.inner.r, quorums.map(|quorums| &quorums.read)),
+        };
+        let n_needed = quorum.map_or(size.into(), |quorum| {
+            sort_by_time(&mut replies, |reply| reply.arrived);
+            (1..=replies.len()).find(|n| quorum.is_met(repliers(&replies[..*n]))).unwrap_or(replies.len() + 1)
+        });
         let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
         // More replies may reach a coordinating server while its response is on the way.
         let n_counted = match (&operation.outcome, coordinator) {
@@ -130,6 +142,8 @@ impl QuorumTrace<'_> {
             let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
             replies.remove(latest.unwrap_or_default());
         }
+        let votes = quorum.and_then(|quorum| quorum.votes_of(repliers(&replies)));
+        let size = (quorum.is_none() || votes.is_some()).then_some(size);
         let missed = self.missed[operation.id.0 as usize].map(|write| {
             let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
             let to_first =
@@ -158,6 +172,8 @@ impl QuorumTrace<'_> {
             operation,
             coordinator,
             n_needed,
+            size,
+            votes,
             replies,
             is_refused,
             value,
@@ -190,7 +206,18 @@ impl QuorumTrace<'_> {
     }
 }
 
+/// Returns the set of the servers that sent these replies.
+fn repliers(replies: &[Reply]) -> u32 {
+    replies.iter().fold(0, |set, reply| set | 1 << reply.server)
+}
+
 impl Round {
+    /// Returns whether both requests are writes that succeeded on quorums without a common server.
+    pub fn is_disjoint_write(&self, other: &Round) -> bool {
+        [self, other].iter().all(|round| !round.is_read() && round.operation.outcome.is_done())
+            && repliers(&self.replies) & repliers(&other.replies) == 0
+    }
+
     /// Returns whether the coordinator refused the request without asking any replica.
     pub fn is_refused(&self) -> bool {
         self.is_refused

@@ -5,6 +5,7 @@ use faultline_model::ids::Endpoint;
 use faultline_model::trace::DeliveryStatus;
 
 use super::{MissedWrite, Round};
+use crate::ui::format::pluralise;
 use crate::viz::cluster::actions::server_list;
 use crate::viz::strings::display_name;
 
@@ -36,26 +37,35 @@ impl Round {
         }
     }
 
+    /// Names the servers that replied, with their votes if those count.
+    fn voters(&self) -> String {
+        let votes = self.votes.map(|votes| format!(" ({})", pluralise(votes as usize, "vote")));
+        server_list(&self.servers()) + &votes.unwrap_or_default()
+    }
+
     fn failure(&self) -> String {
-        let Round { value, n_needed, .. } = self;
-        let few = match self.replies.is_empty() {
-            true => "No replica".to_owned(),
-            false => format!("Only {}", server_list(&self.servers())),
-        };
         let (client, failed) = (self.client(), if self.coordinator.is_some() { "failed" } else { "timed out" });
-        match self.is_read() {
-            true => format!("{few} replied, but R\u{a0}=\u{a0}{n_needed}, so {client}’s read {failed}."),
-            false => {
-                format!("{few} confirmed the {value}, but W\u{a0}=\u{a0}{n_needed}, so {client}’s write {failed}.")
-            }
+        if self.is_read() && self.replies.len() >= self.n_needed {
+            return format!("Too few replicas confirmed the write-back, so {client}’s read {failed}.");
         }
+        let few = if self.replies.is_empty() { "No replica".to_owned() } else { format!("Only {}", self.voters()) };
+        let (answered, letter, request) = match self.is_read() {
+            true => ("replied".to_owned(), "R", "read"),
+            false => (format!("confirmed the {}", self.value), "W", "write"),
+        };
+        let rule = match self.size {
+            Some(size) => format!("but {letter}\u{a0}=\u{a0}{size}"),
+            None => format!("which is not a {request} quorum"),
+        };
+        format!("{few} {answered}, {rule}, so {client}’s {request} {failed}.")
     }
 
     fn success(&self) -> String {
-        let (Round { value, n_needed, .. }, servers) = (self, server_list(&self.servers()));
+        let (Round { value, n_needed, .. }, servers) = (self, self.voters());
         let replied = if *n_needed > 1 { "replied" } else { "replied first" };
         if !self.is_read() {
-            return format!("{servers} confirmed the {value}. That meets W\u{a0}=\u{a0}{n_needed}, so it is saved.");
+            let rule = self.size.map_or("is a write quorum".to_owned(), |w| format!("meets W\u{a0}=\u{a0}{w}"));
+            return format!("{servers} confirmed the {value}. That {rule}, so it is saved.");
         }
         if let Some(missed) = &self.missed {
             let newer = &missed.value;

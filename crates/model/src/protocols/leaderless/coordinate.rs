@@ -93,7 +93,7 @@ impl Handlers<'_> {
         task.replies.push((from, versions.clone()));
         self.merge(&mut task.fetched, versions, &mut |_, _| {});
         if task.phase == Phase::Fetching && self.can_read(task.repliers()) {
-            out.note(Note::ReadReached { key, values: task.fetched.clone(), r: self.r });
+            self.note_size(out, Note::ReadReached { key, values: task.fetched.clone(), r: self.r });
             self.on_read_quorum(replica, op, out);
         } else if task.phase != Phase::Fetching && task.request.action == Command::Read {
             self.read_repair(replica, op, out);
@@ -215,9 +215,9 @@ impl Handlers<'_> {
                 Outcome::Pending => Outcome::Done(Vec::new()),
                 outcome => outcome,
             };
-            out.note(Note::WriteReached { key: task.request.key, value, w: self.w });
+            self.note_size(out, Note::WriteReached { key: task.request.key, value, w: self.w });
         } else if !task.stored.is_empty() {
-            out.note(Note::IsHeld { key: task.request.key, values: task.stored.clone(), w: self.w });
+            self.note_size(out, Note::IsHeld { key: task.request.key, values: task.stored.clone(), w: self.w });
         }
         respond(task, out);
         if let Some(origin) = replica.origins.iter_mut().find(|origin| origin.write == op) {
@@ -257,18 +257,19 @@ impl Handlers<'_> {
         if task.is_answered {
             return;
         }
-        let (key, n_stored) = (task.request.key, task.acks.count_ones() as u8);
+        let key = task.request.key;
         task.outcome = match task.written() {
             Some(value) => {
-                out.note(Note::WriteFails { key, value, n_answers: n_stored, w: self.w });
-                Outcome::Failed { n_answers: n_stored, n_needed: self.w }
+                let (n_answers, n_needed) = self.shortfall(task.acks, true);
+                self.note_size(out, Note::WriteFails { key, value, n_answers, w: n_needed });
+                Outcome::Failed { n_answers, n_needed }
             }
             None => {
                 let (n_answers, n_needed) = match task.phase {
-                    Phase::Storing => (n_stored, self.w),
-                    _ => (task.replies.len() as u8, self.r),
+                    Phase::Storing => self.shortfall(task.acks, true),
+                    _ => self.shortfall(task.repliers(), false),
                 };
-                out.note(Note::ReadFails { key, n_answers, r: n_needed });
+                self.note_size(out, Note::ReadFails { key, n_answers, r: n_needed });
                 Outcome::Refused { n_answers, n_needed }
             }
         };
@@ -281,14 +282,14 @@ impl Handlers<'_> {
         let Some(task) = replica.task(op) else { return };
         let (key, phase, acks, versions) = (task.request.key, task.phase, task.acks, task.stored.clone());
         if phase == Phase::Fetching {
-            for spare in (self.n..self.n_replicas()).filter(|spare| *spare != me) {
+            for spare in (self.n..self.n + self.n_fallbacks()).filter(|spare| *spare != me) {
                 out.send(spare, Message::Fetch { task: op, key });
             }
             // A reply counts once, so the coordinator answers only for the replicas that have been silent.
             let local = self.served(replica, key);
             if self.counts_own_hints {
                 (0..self.n).for_each(|owner| self.on_fetched(replica, op, owner, &local, out));
-            } else if !self.is_preferred(me) {
+            } else if !self.is_preferred(me) && self.n_fallbacks() > 0 {
                 self.on_fetched(replica, op, me, &local, out);
             }
             return;
@@ -322,7 +323,7 @@ impl Handlers<'_> {
             return Some(me);
         }
         let first = if self.is_preferred(me) { 0 } else { me - self.n };
-        (self.spares > 0).then(|| self.n + (first + i) % self.spares)
+        (self.n_fallbacks() > 0).then(|| self.n + (first + i) % self.spares)
     }
 }
 

@@ -2,9 +2,10 @@
 
 use std::ops::Deref;
 
-use super::{Conflicts, Leaderless, Message, Replica, Timer, Version};
+use super::{Conflicts, Leaderless, Message, Note, Replica, Timer, Version};
 use crate::protocol::{Outbox, Protocol, StoredValue};
 use crate::protocols::versions::{self, Versions};
+use crate::quorum_system::QuorumSystem;
 
 /// A function like [`versions::absorb`].
 type Absorb = fn(&mut Versions, &[Version], Conflicts, &mut dyn FnMut(&Version, &Version)) -> bool;
@@ -14,6 +15,8 @@ pub(super) struct Handlers<'a> {
     config: &'a Leaderless,
     pub counts_own_hints: bool,
     pub absorb: Absorb,
+    /// Replaces R and W.
+    pub quorums: Option<&'a QuorumSystem>,
 }
 
 impl Deref for Handlers<'_> {
@@ -27,7 +30,7 @@ impl Deref for Handlers<'_> {
 impl<'a> Handlers<'a> {
     /// Creates the handlers without any option.
     pub fn new(config: &'a Leaderless) -> Handlers<'a> {
-        Handlers { config, counts_own_hints: false, absorb: versions::absorb }
+        Handlers { config, counts_own_hints: false, absorb: versions::absorb, quorums: None }
     }
 
     /// Merges `new` into `versions`, and returns whether they changed.
@@ -37,12 +40,32 @@ impl<'a> Handlers<'a> {
 
     /// Returns whether the replicas in a bitmask form a read quorum.
     pub fn can_read(&self, replicas: u32) -> bool {
-        replicas.count_ones() >= self.r.into()
+        self.quorums.map_or(replicas.count_ones() >= self.r.into(), |quorums| quorums.read.is_met(replicas))
     }
 
     /// Returns whether the replicas in a bitmask form a write quorum.
     pub fn can_write(&self, replicas: u32) -> bool {
-        replicas.count_ones() >= self.w.into()
+        self.quorums.map_or(replicas.count_ones() >= self.w.into(), |quorums| quorums.write.is_met(replicas))
+    }
+
+    /// Returns the number of replicas in a bitmask, and the size of the smallest quorum that includes them.
+    pub fn shortfall(&self, replicas: u32, is_write: bool) -> (u8, u8) {
+        let n_answers = replicas.count_ones() as u8;
+        let Some(quorums) = self.quorums else { return (n_answers, if is_write { self.w } else { self.r }) };
+        let quorum = if is_write { &quorums.write } else { &quorums.read };
+        (n_answers, n_answers + quorum.n_missing(replicas).unwrap_or(1))
+    }
+
+    /// Logs a note that states R or W, unless other quorums replace them.
+    pub fn note_size(&self, out: &mut Outbox<Leaderless>, note: Note) {
+        if self.quorums.is_none() {
+            out.note(note);
+        }
+    }
+
+    /// Returns the number of spares that may stand in. They have no votes and are in no set.
+    pub fn n_fallbacks(&self) -> u8 {
+        if self.quorums.is_none() { self.spares } else { 0 }
     }
 
     pub fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {

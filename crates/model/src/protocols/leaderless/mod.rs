@@ -40,7 +40,8 @@ use crate::tick::Tick;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Leaderless {
-    /// Replication factor N, 1 to 9. The preference list is `r0` to `r(N−1)`.
+    /// Replication factor N, 1 to 12. Version vectors count the writes that the first 9 coordinate.
+    /// The preference list is `r0` to `r(N−1)`.
     pub n: u8,
     /// Extra replicas that store only hints, for a sloppy quorum.
     pub spares: u8,

@@ -6,6 +6,7 @@ use crate::history::{Command, Outcome};
 use crate::maths::latency::Leg;
 use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::protocols::versions;
+use crate::quorum_system::QuorumSystem;
 
 /// Optional behaviours of leaderless replication. All are off by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,6 +21,8 @@ pub struct Options {
     pub counts_own_hints: bool,
     /// Whether, under last-write-wins, a write replaces the versions that its client had seen whatever their timestamps.
     pub respects_causality: bool,
+    /// The quorums, in place of any R and any W replicas. Spares then stand in for nobody.
+    pub quorums: Option<QuorumSystem>,
 }
 
 /// [`Leaderless`] with [`Options`].
@@ -52,6 +55,7 @@ impl WithOptions {
     fn handlers(&self) -> Handlers<'_> {
         let mut handlers = Handlers::new(&self.inner);
         handlers.counts_own_hints = self.options.counts_own_hints;
+        handlers.quorums = self.options.quorums.as_ref();
         if self.options.respects_causality && self.inner.conflicts == Conflicts::LastWriteWins {
             handlers.absorb = versions::absorb_causally;
         }
@@ -65,19 +69,19 @@ impl WithOptions {
             return None;
         }
         let reachable = |n: u8| (0..n).fold(0, |all, peer| all | u32::from(out.can_reach(peer)) << peer);
-        let readers = reachable(if *has_hints { self.inner.n_replicas() } else { *n });
+        let readers = reachable(if *has_hints { n + handlers.n_fallbacks() } else { *n });
         let mut writers = reachable(*n);
         for (nth, owner) in (0..).zip((0..*n).filter(|owner| *has_hints && !out.can_reach(*owner))) {
             writers |= u32::from(handlers.fallback(out.me, nth).is_some_and(|by| out.can_reach(by))) << owner;
         }
-        let (replicas, n_needed) = match action {
+        let (n_answers, n_needed) = match action {
             Command::Write(_) if handlers.can_write(writers) => return None,
-            Command::Write(_) => (writers, handlers.w),
-            _ if !handlers.can_read(readers) => (readers, handlers.r),
-            _ if action.is_write() && !handlers.can_write(writers) => (writers, handlers.w),
+            Command::Write(_) => handlers.shortfall(writers, true),
+            _ if !handlers.can_read(readers) => handlers.shortfall(readers, false),
+            _ if action.is_write() && !handlers.can_write(writers) => handlers.shortfall(writers, true),
             _ => return None,
         };
-        Some(Outcome::Refused { n_answers: replicas.count_ones() as u8, n_needed })
+        Some(Outcome::Refused { n_answers, n_needed })
     }
 }
 

@@ -1,0 +1,148 @@
+//! The notation for quorums as sets, which has the operators of a block diagram.
+//!
+//! ```text
+//! A > B    AB          both
+//! A | B    A, B        either; binds less tightly
+//! 2 of (A | B | CD)    at least two of the three
+//! ```
+
+use std::fmt;
+use std::str::FromStr;
+
+use super::{Quorum, members};
+
+/// Maximum length of the notation, which also bounds its depth and the time to evaluate it.
+pub const NOTATION_CHARS_MAX: usize = 400;
+
+/// Error returned when the notation of a quorum is invalid.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NotationError {
+    /// The index of the character.
+    at: usize,
+    expected: String,
+    found: Option<char>,
+}
+
+impl fmt::Display for NotationError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.found {
+            Some(found) => write!(f, "at character {}, expected {}, not `{found}`", self.at + 1, self.expected),
+            None => write!(f, "at the end, expected {}", self.expected),
+        }
+    }
+}
+
+impl std::error::Error for NotationError {}
+
+/// Formats a set by the letters of its replicas: `ABD`.
+pub fn letters(set: u32) -> String {
+    members(set).map(|replica| char::from(b'A' + replica)).collect()
+}
+
+/// Parses sets of the replicas A to L, in either case: `A | B > C`, `AB, AC` or `2 of (A | B | C)`.
+impl FromStr for Quorum {
+    type Err = NotationError;
+
+    fn from_str(text: &str) -> Result<Quorum, NotationError> {
+        let mut parser = Parser { chars: text.chars().collect(), at: 0 };
+        if parser.chars.len() > NOTATION_CHARS_MAX {
+            parser.at = NOTATION_CHARS_MAX;
+            return Err(parser.error(format!("the end: the limit is {NOTATION_CHARS_MAX} characters")));
+        }
+        let alternatives = parser.alternatives()?;
+        match parser.peek() {
+            Some(_) => Err(parser.error("`>` (and) or `|` (or)")),
+            None => Ok(Quorum::from_parts(1, alternatives)),
+        }
+    }
+}
+
+struct Parser {
+    chars: Vec<char>,
+    at: usize,
+}
+
+impl Parser {
+    fn current(&self) -> Option<char> {
+        self.chars.get(self.at).copied()
+    }
+
+    /// Skips spaces, and returns the next character.
+    fn peek(&mut self) -> Option<char> {
+        while self.current().is_some_and(char::is_whitespace) {
+            self.at += 1;
+        }
+        self.current()
+    }
+
+    /// Consumes the next character if it is one of these.
+    fn eat(&mut self, options: &str) -> bool {
+        let is_next = self.peek().is_some_and(|next| options.contains(next));
+        self.at += usize::from(is_next);
+        is_next
+    }
+
+    fn error(&self, expected: impl Into<String>) -> NotationError {
+        NotationError { at: self.at, expected: expected.into(), found: self.current() }
+    }
+
+    fn alternatives(&mut self) -> Result<Vec<Quorum>, NotationError> {
+        let mut all = Vec::new();
+        while all.is_empty() || self.eat("|,") {
+            let mut parts = vec![self.part()?];
+            while self.eat(">") {
+                parts.push(self.part()?);
+            }
+            all.push(Quorum::from_parts(parts.len() as u32, parts));
+        }
+        Ok(all)
+    }
+
+    fn part(&mut self) -> Result<Quorum, NotationError> {
+        match self.peek() {
+            Some('(') => Ok(Quorum::from_parts(1, self.bracket()?)),
+            Some('0'..='9') => self.threshold(),
+            _ => self.word(),
+        }
+    }
+
+    fn bracket(&mut self) -> Result<Vec<Quorum>, NotationError> {
+        if !self.eat("(") {
+            return Err(self.error("`(`, as in `2 of (A | B | C)`"));
+        }
+        let alternatives = self.alternatives()?;
+        if self.eat(")") { Ok(alternatives) } else { Err(self.error("`>` (and), `|` (or) or `)`")) }
+    }
+
+    fn threshold(&mut self) -> Result<Quorum, NotationError> {
+        let (start, mut needed) = (self.at, 0_u32);
+        while let Some(digit) = self.current().and_then(|next| next.to_digit(10)) {
+            (needed, self.at) = (needed.saturating_mul(10).saturating_add(digit), self.at + 1);
+        }
+        if !(self.eat("oO") && self.eat("fF")) {
+            return Err(self.error("`of`, as in `2 of (A | B | C)`"));
+        }
+        let parts = self.bracket()?;
+        if needed == 0 || needed as usize > parts.len() {
+            self.at = start;
+            return Err(self.error(format!("a number from 1 to {}", parts.len())));
+        }
+        Ok(Quorum::from_parts(needed, parts))
+    }
+
+    /// Parses adjacent letters, all of which are needed.
+    fn word(&mut self) -> Result<Quorum, NotationError> {
+        let mut set = 0_u32;
+        while set == 0 || self.current().is_some_and(char::is_alphabetic) {
+            let replica = match self.current().map(|letter| letter.to_ascii_uppercase()) {
+                Some(letter @ 'A'..='L') => 1 << (letter as u8 - b'A'),
+                _ => return Err(self.error("a replica from A to L")),
+            };
+            if set & replica != 0 {
+                return Err(self.error("a replica that is not yet in this set"));
+            }
+            (set, self.at) = (set | replica, self.at + 1);
+        }
+        Ok(Quorum::from_count(set.count_ones(), set))
+    }
+}

@@ -1,0 +1,207 @@
+//! How the lab counts a quorum: by replicas, by votes or as sets, and the settings that depend on that.
+
+use faultline_model::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
+
+use super::settings::{N_MAX, PreferredQuorums, QuorumConfig, STEPS};
+use crate::lab_kit::setting::{Control, SettingValue, SliderSetting};
+use crate::lab_kit::sim::live_params::live_setting;
+use crate::platform::query::QueryParams;
+use crate::platform::query_values::{parse_count, steps_param};
+
+/// Maximum number of votes of one replica.
+const VOTES_MAX: u8 = 9;
+
+/// What makes a set of replicas a quorum.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Counting {
+    /// R or W replicas.
+    Replicas,
+    /// R or W of these votes. There is an entry for each replica, and at least one vote.
+    Votes(Vec<u8>),
+    /// The sets of reads and of writes. One may be missing, and is then every set that overlaps the other's.
+    Sets([Option<Sets>; 2]),
+}
+
+/// Quorums with the notation in which they were entered.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Sets {
+    text: String,
+    quorum: Quorum,
+}
+
+impl Sets {
+    /// Parses the notation of [`Quorum`].
+    pub fn parse(text: &str) -> Result<Sets, String> {
+        let quorum = text.parse::<Quorum>().map_err(|error| error.to_string())?;
+        Ok(Sets { text: text.split_whitespace().collect::<Vec<_>>().join(" "), quorum })
+    }
+}
+
+impl QuorumConfig {
+    /// Returns whether any R or W replicas are a quorum, which the estimates of staleness and latency assume.
+    pub fn counts_replicas(&self) -> bool {
+        self.counting == Counting::Replicas
+    }
+
+    /// Returns the votes of each replica, or none unless votes are counted.
+    pub fn votes(&self) -> &[u8] {
+        if let Counting::Votes(votes) = &self.counting { votes } else { &[] }
+    }
+
+    /// Returns the total from which R and W are chosen, or `None` for sets.
+    pub fn total(&self) -> Option<u8> {
+        match &self.counting {
+            Counting::Replicas => Some(self.n),
+            Counting::Votes(votes) => Some(votes.iter().sum()),
+            Counting::Sets(_) => None,
+        }
+    }
+
+    /// Returns the read and write quorums.
+    pub fn quorums(&self) -> QuorumSystem {
+        let sizes = [self.r, self.w].map(u32::from);
+        let [read, write] = match &self.counting {
+            Counting::Votes(votes) => sizes.map(|size| Quorum::from_votes(size, votes)),
+            Counting::Sets([Some(read), Some(write)]) => [read.quorum.clone(), write.quorum.clone()],
+            Counting::Sets([Some(read), None]) => [read.quorum.clone(), read.quorum.dual()],
+            Counting::Sets([None, Some(write)]) => [write.quorum.dual(), write.quorum.clone()],
+            Counting::Replicas | Counting::Sets([None, None]) => {
+                sizes.map(|size| Quorum::from_count(size, first(self.n)))
+            }
+        };
+        QuorumSystem::new(read, write)
+    }
+
+    /// Changes what is counted. Votes and sets decide N and allow no spares. R and W become a majority.
+    pub fn set_counting(&mut self, counting: Counting) {
+        if counting == self.counting {
+            return;
+        }
+        (self.n, self.spares) = match &counting {
+            Counting::Replicas => (self.n, self.spares),
+            Counting::Votes(votes) => (votes.len() as u8, 0),
+            Counting::Sets(sides) => (sides.iter().flatten().map(|sets| sets.quorum.n_replicas()).fold(1, u8::max), 0),
+        };
+        self.counting = counting;
+        let majority = self.total().map_or(1, |total| total / 2 + 1);
+        (self.r, self.w, self.preferred) = (majority, majority, PreferredQuorums::default());
+    }
+}
+
+/// Reads sets in `r` and `w` as `reads` and `writes`. Without steps, votes and sets open a live run.
+pub fn apply_aliases(params: &mut QueryParams) {
+    let is_sets = |text: &str| text.contains(|c: char| matches!(c, 'A'..='L' | '|' | '>'));
+    params.rename("r", "reads", is_sets);
+    params.rename("w", "writes", is_sets);
+    if ["votes", "reads", "writes"].iter().any(|key| params.has(key)) && !params.has("do") && !params.has("live") {
+        params.imply("live", "on");
+    }
+}
+
+/// The setting `live`. A link omits the default steps and `live=off`, so with votes or sets they need `live=no`.
+pub struct LiveSetting;
+
+impl SettingValue<QuorumConfig> for LiveSetting {
+    fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
+        live_setting::<QuorumConfig>().value.read(config, if text == "no" { "off" } else { text })
+    }
+
+    fn write(&self, config: &QuorumConfig) -> String {
+        let scenario = &config.scenario;
+        match !config.counts_replicas()
+            && scenario.live.until.is_none()
+            && steps_param(&scenario.steps, STEPS).is_none()
+        {
+            true => "no".to_owned(),
+            false => live_setting::<QuorumConfig>().value.write(config),
+        }
+    }
+
+    fn control(&self, _: &QuorumConfig) -> Control {
+        Control::Hidden
+    }
+}
+
+/// The setting `votes`.
+pub struct VotesSetting;
+
+impl SettingValue<QuorumConfig> for VotesSetting {
+    fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
+        let words: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
+        if words.len() > N_MAX.into() {
+            return Err(format!("expected the votes of at most {N_MAX} replicas, not {}", words.len()));
+        }
+        let parse = |(replica, word): (usize, &&str)| {
+            parse_count(word, 0, VOTES_MAX).map_err(|error| format!("for {}, {error}", letters(1 << replica)))
+        };
+        let votes = words.iter().enumerate().map(parse).collect::<Result<Vec<u8>, String>>()?;
+        if votes.iter().all(|votes| *votes == 0) {
+            return Err("expected at least one vote, as in `2 1 1`".to_owned());
+        }
+        config.set_counting(Counting::Votes(votes));
+        Ok(())
+    }
+
+    fn write(&self, config: &QuorumConfig) -> String {
+        config.votes().iter().map(u8::to_string).collect::<Vec<_>>().join(" ")
+    }
+
+    fn control(&self, _: &QuorumConfig) -> Control {
+        Control::Text { chars_max: 60 }
+    }
+}
+
+/// The setting `reads` (0) or `writes` (1).
+pub struct SetsSetting(pub usize);
+
+impl SettingValue<QuorumConfig> for SetsSetting {
+    fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
+        let mut sides = match &config.counting {
+            Counting::Replicas => [None, None],
+            Counting::Votes(_) => return Err("sets cannot be combined with `votes`".to_owned()),
+            Counting::Sets(sides) => sides.clone(),
+        };
+        sides[self.0] = if text.trim().is_empty() { None } else { Some(Sets::parse(text)?) };
+        if sides == [None, None] {
+            return Err("expected sets for reads or for writes, such as `A > B | C`".to_owned());
+        }
+        config.set_counting(Counting::Sets(sides));
+        Ok(())
+    }
+
+    fn write(&self, config: &QuorumConfig) -> String {
+        let Counting::Sets(sides) = &config.counting else { return String::new() };
+        sides[self.0].as_ref().map(|sets| sets.text.clone()).unwrap_or_default()
+    }
+
+    fn control(&self, _: &QuorumConfig) -> Control {
+        // Longer than the limit, so that pasted text is rejected rather than cut short.
+        Control::Text { chars_max: 2 * NOTATION_CHARS_MAX as u32 }
+    }
+}
+
+/// A slider whose value votes or sets may fix.
+pub struct SizeSetting {
+    pub slider: SliderSetting<QuorumConfig>,
+    /// Returns why the value cannot be chosen, if so.
+    pub conflict: fn(&QuorumConfig) -> Option<&'static str>,
+}
+
+impl SettingValue<QuorumConfig> for SizeSetting {
+    fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
+        match (self.conflict)(config) {
+            Some(_) if text == self.write(config) => Ok(()),
+            Some(conflict) => Err(conflict.to_owned()),
+            None => self.slider.read(config, text),
+        }
+    }
+
+    fn write(&self, config: &QuorumConfig) -> String {
+        // R and W have no value with sets.
+        if (self.slider.max)(config) == 0 { String::new() } else { self.slider.write(config) }
+    }
+
+    fn control(&self, config: &QuorumConfig) -> Control {
+        if (self.conflict)(config).is_some() { Control::Hidden } else { self.slider.control(config) }
+    }
+}

@@ -1,0 +1,46 @@
+//! The two rules of overlap, each with a way to play two quorums that break it.
+
+use faultline_model::quorum_system::{VotingRules, letters};
+use yew::prelude::*;
+
+use super::super::analysis::Analysis;
+use super::super::settings::QuorumConfig;
+use super::{QuorumSession, scenes};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, placeholder};
+
+/// Renders the rule for reads and writes and, if `has_second`, the one for two writes.
+pub fn rules(session: &QuorumSession, has_second: bool) -> Html {
+    html! { <>{ rule(session, false) }{ if has_second { rule(session, true) } else { placeholder() } }</> }
+}
+
+fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
+    let (config, analysis) = (&session.config, Analysis::of(&session.config));
+    let QuorumConfig { r, w, .. } = *config;
+    let disjoint = analysis.writes.first_disjoint(if is_for_writes { &analysis.writes } else { &analysis.reads });
+    let holds = config.total().map(|total| VotingRules::new(total).must_overlap(if is_for_writes { w } else { r }, w));
+    let formula = config.total().map(|total| {
+        let (sign, name) = (if holds == Some(true) { ">" } else { "≤" }, if config.counts_replicas() { "N" } else { "V" });
+        let (left, values) = if is_for_writes { ("2W", format!("2 × {w}")) } else { ("R + W", format!("{r} + {w}")) };
+        html! { <b>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}")) }</b> }
+    });
+    let sentence = match (disjoint.map(|(one, other)| (letters(one), letters(other))), is_for_writes) {
+        (Some((write, read)), false) => {
+            format!("A read from {read} is [stale](term:stale-read) after a write to {write}.")
+        }
+        (Some((one, other)), true) => format!("Writes to {one} and {other} do not overlap."),
+        (None, _) if holds == Some(false) => "They still overlap: a replica’s votes cannot be split.".to_owned(),
+        (None, false) => "Every read [overlaps](term:quorum-overlap) every write.".to_owned(),
+        (None, true) => "Any two writes overlap.".to_owned(),
+    };
+    let play = disjoint.map(|quorums| {
+        let scene = move |config: &QuorumConfig| scenes::with_disjoint(config, quorums, is_for_writes);
+        scenes::play_button(session, "Play it".to_owned(), 0, None, scene)
+    });
+    let name = if is_for_writes { "Write-write overlap" } else { "Read-write overlap" };
+    html! {
+        <div class={classes!("working", "quorum-rule", disjoint.is_none().then_some("lit"))} role="group" aria-label={name}>
+            { for formula }<span>{ with_terms(&sentence) }</span>{ for play }
+        </div>
+    }
+}

@@ -1,0 +1,68 @@
+// The quorum lab's Play: votes, sets, the three panels, and its recordings of Riak.
+import { enter, openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
+import { expectNoViolations } from "../support/look.js";
+
+test.use(STILL);
+
+test("a weighted voting exercise is entered through the controls", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "mode=play");
+  await lab.button("Count votes").click();
+  const votes = page.getByRole("textbox", { name: /^Votes/ });
+  await enter(votes, "2 x 1");
+  await expect(lab.controls).toContainText("for B, expected a number from 0 to 9");
+  await expect(votes).toHaveValue("2 x 1");
+  await enter(votes, "2 1 1");
+  await lab.sliderOf("r").fill("2");
+  await lab.expectParameter("votes", "2 1 1");
+  await expect(lab.stage).toContainText("2 votes");
+
+  await lab.button("Availability", { exact: true }).click();
+  await expect(lab.controls).toContainText("Probability of blocking: 0.0101");
+  await lab.button("Minimal sets").click();
+  const reads = page.getByRole("group", { name: "Minimal read quorums" });
+  const quorum = reads.getByRole("button", { name: "BC", exact: true });
+  await quorum.hover();
+  await expect(lab.stage.locator(".server > .fill").nth(1)).toHaveCSS("stroke-width", "12px");
+  await quorum.click();
+  await lab.expectParameter("do", "0 crash r0");
+  await expect(quorum).toHaveAttribute("aria-pressed", "true");
+  await expectNoViolations(page);
+});
+
+test("the table of pairs is used by keyboard, and disjoint quorums can be played", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "mode=play");
+  await page.getByRole("combobox", { name: "Examples" }).selectOption("Twelve replicas");
+  await lab.button("Legal pairs").click();
+  await expect(lab.controls).toContainText("57 legal");
+  await lab.button(/^R = 7, W = 6:/).press("ArrowLeft");
+  await expect(lab.button(/^R = 6, W = 6:/)).toBeFocused();
+  await expect(lab.sliderOf("r")).toHaveValue("6");
+  await expectNoViolations(page);
+  const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play it" }).click();
+  await play("Read-write overlap");
+  await expect(lab.stage).toContainText(/\d stale reads/);
+  await play("Write-write overlap");
+  await expect(lab.stage).toContainText("Ben saved");
+});
+
+test("sets are typed, and an error gives its place", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "mode=play");
+  await lab.button("List the sets").click();
+  const reads = page.getByRole("textbox", { name: "Read quorums" });
+  await enter(reads, "A | B > X");
+  await expect(lab.controls).toContainText("at character 9, expected a replica from A to L");
+  await enter(reads, "A | B > C");
+  await expect(lab.controls).toContainText("A read from A is stale after a write to BC");
+  await enter(page.getByRole("textbox", { name: "Write quorums" }), "");
+  await expect(lab.controls).toContainText("Every read overlaps every write");
+});
+
+test("a refusal on Riak leads to the same steps in the simulator", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "mode=play");
+  await lab.tabs.open("On a real system");
+  const section = page.getByRole("region", { name: "On a real system" });
+  await expect(section.locator("[aria-current=step]")).toContainText("PW-value unsatisfied");
+  await section.getByRole("link", { name: "Simulate the same steps" }).click();
+  await lab.expectParameter("detect", "on");
+});

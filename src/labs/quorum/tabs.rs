@@ -9,13 +9,15 @@ use yew::prelude::*;
 
 use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
-use super::metrics::{availability, latencies, staleness};
+use super::metrics::{availability, latencies, quorum_figures, staleness};
 use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
-use super::theory::theory;
+use super::theory::{theory, voting_rules};
 use crate::lab_kit::challenges::{Condition, RunStatus};
+use crate::lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
+use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
@@ -41,9 +43,17 @@ fn search_view(request: &SearchRequest<QuorumConfig>) -> Html {
 static TABS: TabSet<QuorumTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
+        section(Tab::Run, "", |props: &QuorumTabProps| quorum_figures(props.page.config(), &props.exact)).also_live(),
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
-        section(Tab::Theory, "Why it works, and what it costs", |props| theory(&props.page)),
-        section(Tab::Theory, "", |props| folded(strings::DETAILS, metrics_tab(props))),
+        section(Tab::Theory, "Why it works, and what it costs", |props| match props.page.config().counts_replicas() {
+            true => theory(&props.page),
+            false => voting_rules(availability(&props.page.session, &props.exact)),
+        }),
+        section(Tab::Theory, "", |props| match props.page.config().counts_replicas() {
+            true => folded(strings::DETAILS, metrics_tab(props)),
+            false => placeholder(),
+        }),
+        section(Tab::RealSystem, "Riak", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
     condition: quorum_condition,
@@ -54,7 +64,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
 
 /// Renders the tabs.
 pub fn render_tabs(page: &SimPage<QuorumConfig>) -> Html {
-    html! { <Tabs page={page.clone()} /> }
+    html! { <><div>{ for simulated_recording(page) }</div><Tabs page={page.clone()} /></> }
 }
 
 #[derive(Properties)]
@@ -90,8 +100,9 @@ fn Tabs(TabsProps { page }: &TabsProps) -> Html {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
     }
     let memo_key = memo_key.borrow().clone();
-    let exact = Rc::new(ClosedForm::new(page.config()));
-    let status = RunStatus { is_estimating: !sampled.is_current || sampled.evaluated.is_none(), ..outer };
+    let exact = use_memo(page.session.memo_key(), |_| ClosedForm::new(page.config()));
+    let is_estimating = page.config().counts_replicas() && (!sampled.is_current || sampled.evaluated.is_none());
+    let status = RunStatus { is_estimating, ..outer };
     let props =
         QuorumTabProps { page: page.clone(), exact, is_current: sampled.is_current, sampled: sampled.evaluated };
     html! {
@@ -103,7 +114,7 @@ fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> 
     let (session, sampled) = (&page.session, sampled.as_deref());
     html! {
         <div class="panels">
-            <div class="column">{ staleness(session, exact, sampled, page.layout.viewport.is_narrow) }</div>
+            <div class="column">{ staleness(session, sampled, page.layout.viewport.is_narrow) }</div>
             <div class="column">
                 { latencies(sampled) }
                 { availability(session, exact) }
@@ -113,7 +124,13 @@ fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> 
 }
 
 fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
-    html! { <div class="panels">{ replication(&page.session) }{ network(&page.session) }</div> }
+    let named = named_configs_panel(&page.session, &[TEXTBOOK_LEADERLESS, RIAK, RIAK_STRICT]);
+    html! {
+        <div class="panels">
+            { replication(&page.session) }
+            <div class="column">{ named }{ network(&page.session) }</div>
+        </div>
+    }
 }
 
 fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {

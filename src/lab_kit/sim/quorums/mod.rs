@@ -7,7 +7,7 @@ mod sentences;
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Leaderless, Message};
+use faultline_model::protocols::leaderless::{Message, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
@@ -15,6 +15,7 @@ pub use self::finite::finite_run;
 pub use self::marks::marks;
 use super::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
+use crate::viz::time_order::sort_by_time;
 
 /// Who collects the replies to a request, as the picture shows it.
 #[derive(Clone, Copy)]
@@ -28,10 +29,10 @@ pub enum Coordinator<'a> {
 
 /// A leaderless trace with what it does not record itself.
 pub struct QuorumTrace<'a> {
-    pub trace: &'a Trace<Leaderless>,
+    pub trace: &'a Trace<WithOptions>,
     pub coordinator: Coordinator<'a>,
-    /// R and W, each pair with the time from which it applies.
-    pub sizes: &'a [(Tick, u8, u8)],
+    /// The settings, each with the time from which it applies. Not empty.
+    pub phases: &'a [(Tick, &'a WithOptions)],
     /// The write that each operation should have seen and did not, by operation.
     pub missed: &'a [Option<OpId>],
 }
@@ -41,9 +42,15 @@ pub struct Round {
     operation: Operation,
     /// The coordinating server, unless the client coordinates.
     coordinator: Option<u8>,
-    /// The quorum size.
+    /// The number of replies that make the quorum. With votes or sets, that depends on who replies.
     n_needed: usize,
+    /// R or W, unless the quorums are sets.
+    size: Option<u8>,
+    /// The votes of the replies, if the quorums count votes.
+    votes: Option<u32>,
     replies: Vec<Reply>,
+    /// Whether the coordinator refused the request without asking any replica.
+    is_refused: bool,
     /// The value written or read.
     value: String,
     missed: Option<MissedWrite>,
@@ -79,6 +86,7 @@ impl QuorumTrace<'_> {
         let mut replies: Vec<Vec<Reply>> =
             operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
         let mut stores: Vec<Vec<&MessageRecord>> = vec![Vec::new(); operations.len()];
+        let mut has_fetched = vec![false; operations.len()];
         for (record, payload) in self.trace.journeys.iter().zip(&self.trace.parcels) {
             let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
                 (payload, record.from, record.to)
@@ -92,6 +100,10 @@ impl QuorumTrace<'_> {
                     stores[task.0 as usize].push(record);
                     continue;
                 }
+                Message::Fetch { task, .. } => {
+                    has_fetched[task.0 as usize] = true;
+                    continue;
+                }
                 _ => continue,
             };
             let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
@@ -101,12 +113,23 @@ impl QuorumTrace<'_> {
             let counts = is_read != operation.action.is_write() && replies.iter().all(|reply| reply.server != server);
             replies.extend(arrived.filter(|_| counts).map(|arrived| Reply { server, arrived, value }));
         }
-        operations.iter().zip(replies).map(|(operation, replies)| self.round(operation, replies, &stores)).collect()
+        let round = |((operation, replies), has_fetched): ((&Operation, Vec<Reply>), bool)| Round {
+            is_refused: matches!(operation.outcome, Outcome::Refused { .. }) && !has_fetched,
+            ..self.round(operation, replies, &stores)
+        };
+        operations.iter().zip(replies).zip(has_fetched).map(round).collect()
     }
 
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
-        let sizes = self.sizes.iter().rfind(|(from, ..)| *from <= operation.invoked);
-        let n_needed = sizes.map_or(1, |(_, r, w)| usize::from(if operation.action.is_write() { *w } else { *r }));
+        let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from <= operation.invoked).unwrap_or(&self.phases[0]);
+        let (size, quorum) = match (operation.action.is_write(), protocol.options.quorums.as_ref()) {
+            (true, quorums) => (protocol.inner.w, quorums.map(|quorums| &quorums.write)),
+            (false, quorums) => (protocol.inner.r, quorums.map(|quorums| &quorums.read)),
+        };
+        let n_needed = quorum.map_or(size.into(), |quorum| {
+            sort_by_time(&mut replies, |reply| reply.arrived);
+            (1..=replies.len()).find(|n| quorum.is_met(repliers(&replies[..*n]))).unwrap_or(replies.len() + 1)
+        });
         let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
         // More replies may reach a coordinating server while its response is on the way.
         let n_counted = match (&operation.outcome, coordinator) {
@@ -119,6 +142,8 @@ impl QuorumTrace<'_> {
             let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
             replies.remove(latest.unwrap_or_default());
         }
+        let votes = quorum.and_then(|quorum| quorum.votes_of(repliers(&replies)));
+        let size = (quorum.is_none() || votes.is_some()).then_some(size);
         let missed = self.missed[operation.id.0 as usize].map(|write| {
             let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
             let to_first =
@@ -130,17 +155,32 @@ impl QuorumTrace<'_> {
             MissedWrite { value: self.value_of(write), sender, fate, had_arrived }
         });
         let earlier = &self.trace.operations[..operation.id.0 as usize];
-        let write = earlier.iter().rfind(|it| it.action.is_write() && it.key == operation.key);
+        let is_write = |it: &Operation| it.action.is_write() && it.key == operation.key;
+        let was_refused = |it: &Operation| matches!(it.outcome, Outcome::Refused { .. });
+        let write = earlier.iter().rfind(|it| is_write(it) && !was_refused(it));
         let follows_failed_write =
             write.is_some_and(|it| !it.outcome.is_done() && it.returned.is_some_and(|at| at <= operation.invoked));
         let value = self.value_of(operation);
         let overlaps_write =
             self.trace.operations.iter().take_while(|it| Some(it.invoked) <= operation.returned).any(|it| {
                 let is_unfinished = it.returned.is_none_or(|at| at > operation.invoked);
-                is_unfinished && it.action.is_write() && it.key == operation.key && self.value_of(it) != value
+                is_unfinished && is_write(it) && !was_refused(it) && self.value_of(it) != value
             });
         let operation = operation.clone();
-        Round { operation, coordinator, n_needed, replies, value, missed, follows_failed_write, overlaps_write }
+        let is_refused = false;
+        Round {
+            operation,
+            coordinator,
+            n_needed,
+            size,
+            votes,
+            replies,
+            is_refused,
+            value,
+            missed,
+            follows_failed_write,
+            overlaps_write,
+        }
     }
 
     /// Returns a coordinating replica's reply to itself, for which it sends no message.
@@ -166,7 +206,23 @@ impl QuorumTrace<'_> {
     }
 }
 
+/// Returns the set of the servers that sent these replies.
+fn repliers(replies: &[Reply]) -> u32 {
+    replies.iter().fold(0, |set, reply| set | 1 << reply.server)
+}
+
 impl Round {
+    /// Returns whether both requests are writes that succeeded on quorums without a common server.
+    pub fn is_disjoint_write(&self, other: &Round) -> bool {
+        [self, other].iter().all(|round| !round.is_read() && round.operation.outcome.is_done())
+            && repliers(&self.replies) & repliers(&other.replies) == 0
+    }
+
+    /// Returns whether the coordinator refused the request without asking any replica.
+    pub fn is_refused(&self) -> bool {
+        self.is_refused
+    }
+
     fn is_read(&self) -> bool {
         !self.operation.action.is_write()
     }

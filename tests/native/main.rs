@@ -5,6 +5,7 @@
 //! automatically. Update golden files with `UPDATE_EXPECT=1 cargo test --test native`.
 
 mod architecture;
+mod availability_cases;
 mod card_pictures;
 mod checkers;
 mod content_errors;

@@ -9,6 +9,7 @@ pub mod alerting;
 pub mod bench_workload;
 pub mod block_diagram;
 pub mod caching;
+pub mod calendar;
 pub mod checks;
 pub mod closed_loop;
 pub mod cluster;

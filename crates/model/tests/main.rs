@@ -17,6 +17,7 @@ mod properties;
 mod raft;
 mod rebalance;
 mod released_paths;
+mod reliability;
 mod simulation;
 mod single_leader;
 mod small_scope;

@@ -113,11 +113,11 @@ fn incomplete_input_is_reported_at_its_end() {
         expected what is replicated: a component such as `app 99.9%`, or a group in parentheses, but the text ends here"#]],
     );
     check(
-        "a mtbf 1000h",
+        "a mtbf 1000h mttr",
         expect![[r#"
-        a mtbf 1000h
-                    ^
-        expected `mttr` with the time to repair, such as `mttr 4h`, but the text ends here"#]],
+        a mtbf 1000h mttr
+                         ^
+        expected a duration such as `8h45m` or `1.5h`, but the text ends here"#]],
     );
     check(
         "a down 5m",

@@ -35,6 +35,21 @@ mod block_diagram {
     };
 }
 
+mod block_diagram_reliability {
+    use faultline_model::block_diagram::bridge::{MEMBER_STEPS, PATH_SETS};
+    use faultline_model::block_diagram::minimal_sets::{ENUMERATED_MAX, MinimalSets};
+    use faultline_model::block_diagram::rating::{Rating, compact_hours};
+    use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
+    use faultline_model::calendar::Calendar;
+    use faultline_model::maths::availability::requirement;
+    use faultline_model::maths::derivation::{
+        Formula, Rule, SPLITS_MAX, Step, component, derive, derive_ignoring_shared,
+    };
+    use faultline_model::maths::mission::{Life, Mission, hours};
+    use faultline_model::maths::requirement::Requirement;
+    use faultline_model::maths::standby::{availability, reliability};
+}
+
 mod block_diagram_edit {
     use faultline_model::block_diagram::edit::{ComponentRef, Edit, EditError, Edited, Part, Toward};
 }

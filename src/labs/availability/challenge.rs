@@ -18,7 +18,7 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         "availability_min" => {
             let goal = probability()?;
             let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
-            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)), strings::reaches(system, goal))
+            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)), system.reaches(goal))
         }
         "components_max" => {
             let max: usize = value.parse().ok()?;

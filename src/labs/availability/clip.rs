@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use faultline_model::tick::Tick;
 
+use super::result_label::result_lines;
 use super::settings::AvailabilityConfig;
-use super::static_view::{diagram_with_result, result_lines};
+use super::static_view::diagram_with_result;
 use super::view_model::Direction;
 use super::{strings, working};
 use crate::content::strip_terms;
@@ -19,10 +20,10 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::
 /// Returns a clip in which each second adds a line of the working.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = AvailabilityConfig::from_query(&props.query).0;
-    let line = |step: &working::Step| format!("{} = {}", step.formula, working::decimal(step.value));
+    let line = |step: &working::Step| format!("{} = {}", step.formula, working::digits(&config)(step.value));
     let lines: Vec<String> = match working::dependence(&config) {
         Some(dependence) => vec![strip_terms(&strings::dependence(&dependence, &config, None))],
-        None => working::steps(&config.diagram).iter().map(line).collect(),
+        None => working::steps(&config).iter().map(line).collect(),
     };
     let end = lines.len().max(1) as u64;
     let second = |at: Tick| at.0 / Tick::SECOND.0;

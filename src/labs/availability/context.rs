@@ -1,9 +1,15 @@
 //! State shared by the availability lab's views: the session, the selected block and the edit callbacks.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use faultline_model::block_diagram::{Block, BlockPath, Edit};
 use yew::prelude::*;
 
-use super::settings::AvailabilityConfig;
+use super::highlight::Highlights;
+use super::run::AvailabilityRun;
+use super::settings::{AvailabilityConfig, Panel};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 
 /// State shared by the editor's views.
@@ -17,6 +23,17 @@ pub struct EditorContext {
     pub on_select: Callback<Option<BlockPath>>,
     /// Applies an edit and updates the selection, or shows why the edit is invalid.
     pub on_edit: Callback<Edit>,
+    /// Replaces the scene and the selection, or shows why that is not possible.
+    pub on_scene: Callback<Result<(AvailabilityConfig, Option<BlockPath>), String>>,
+    pub highlights: Highlights,
+}
+
+/// Inputs of the lazy-loaded views that show results.
+pub struct PlayProps {
+    pub context: EditorContext,
+    pub run: Rc<AvailabilityRun>,
+    /// The end of the time axis, in hours.
+    pub axis: Rc<Cell<f64>>,
 }
 
 impl EditorContext {
@@ -25,13 +42,22 @@ impl EditorContext {
         let context = self.clone();
         Callback::from(move |()| {
             let diagram = context.session.config.diagram.clone();
-            context.change(true, move |config| config.diagram = diagram);
+            context.change(true, move |config| config.set_diagram(diagram));
         })
     }
 
     /// Changes the configuration.
     pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut AvailabilityConfig) + 'static) {
         self.session.change(is_gesture, change);
+    }
+
+    pub fn is_play(&self) -> bool {
+        *self.session.mode() == Mode::Play
+    }
+
+    /// Returns the panel that is open beside the picture.
+    pub fn panel(&self) -> Option<Panel> {
+        self.session.config.panel.filter(|_| self.is_play())
     }
 
     /// Returns the selected block with its path.

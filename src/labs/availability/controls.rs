@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_model::block_diagram::{Block, Diagram, Name, Spec};
+use faultline_model::block_diagram::{Block, Name, Rating, Spec};
+use faultline_model::calendar::Calendar;
 use faultline_model::maths::probability::Probability;
 use yew::prelude::*;
 
 use super::context::EditorContext;
+use super::settings::AvailabilityConfig;
 use super::strings;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_percent};
@@ -22,40 +24,45 @@ const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "9
 /// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
 pub fn controls(context: &EditorContext, system: Option<Probability>) -> Html {
     let config = &context.session.config;
-    let figure = |format: fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
-    let verdict = system.filter(|_| config.target.is_some()).map(|system| {
-        let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
-        html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> }
-    });
+    let figure = |format: &dyn Fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
+    let downtime = figure(&|system| strings::headline_downtime(system, config.calendar));
+    let period = if config.calendar == Calendar::Average { strings::PER_YEAR } else { strings::PER_MONTH };
     html! {
         <>
             { availability_fields(context) }
             <section class="results" aria-label={strings::RESULT}>
-                <p class="headline"><b>{ figure(format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
-                <p class="working"><b>{ figure(strings::yearly_downtime) }</b>{ " " }<span>{ strings::PER_YEAR }</span></p>
-                { for verdict }
+                <p class="headline"><b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
+                <p class="working"><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
+                { for target_verdict(config, system) }
             </section>
         </>
     }
 }
 
-/// Returns the names of the components in a block.
-pub fn names_in(block: &Block) -> Vec<Name> {
-    match block {
-        Block::Component(name) => vec![name.clone()],
-        _ => block.children().iter().flat_map(names_in).collect(),
-    }
+/// Renders whether the system meets the target, if there is one.
+pub fn target_verdict(config: &AvailabilityConfig, system: Option<Probability>) -> Option<Html> {
+    system.filter(|_| config.target.is_some()).map(|system| {
+        let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
+        html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> }
+    })
+}
+
+/// Returns the components in the selected block, or in the whole diagram.
+pub fn selected_names(context: &EditorContext) -> Vec<Name> {
+    context.selected().map_or(context.session.config.diagram.root(), |(_, block)| block).drawn_components()
 }
 
 /// Renders the slider and the number field. They set all components in the selected block, or in the whole diagram.
-fn availability_fields(context: &EditorContext) -> Html {
+pub fn availability_fields(context: &EditorContext) -> Html {
     let diagram = &context.session.config.diagram;
-    let (label, block) = match context.selected() {
-        Some((_, block @ Block::Component(_))) => (strings::OF_COMPONENT, block),
-        Some((_, block)) => (strings::OF_GROUP, block),
-        None => (strings::OF_ALL, diagram.root()),
+    let [of_one, of_group, of_all, in_percent] =
+        strings::PERCENT_LABELS[usize::from(context.session.config.mission.is_some())];
+    let label = match context.selected() {
+        Some((_, Block::Component(_))) => of_one,
+        Some(_) => of_group,
+        None => of_all,
     };
-    let names = names_in(block);
+    let names = selected_names(context);
     let specs: Vec<&Spec> = names.iter().filter_map(|name| diagram.spec(name)).collect();
     let first = Probability::from_spec(specs[0]);
     let value = match specs[0] {
@@ -71,11 +78,7 @@ fn availability_fields(context: &EditorContext) -> Html {
         let context = context.clone();
         Callback::from(move |input: InputValue| {
             let names = names.clone();
-            context.change(input.is_gesture, move |config| {
-                if let Some(diagram) = with_percent(&config.diagram, &names, &input.text) {
-                    config.diagram = diagram;
-                }
-            });
+            context.change(input.is_gesture, move |config| config.rate(&names, |old| with_percent(old, &input.text)));
         })
     };
     let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
@@ -99,20 +102,16 @@ fn availability_fields(context: &EditorContext) -> Html {
     html! {
         <div class="amount block-editor" data-key="d">
             { slider(stops, &context.session.drag, on_slide) }
-            <TextField id="percent" label={strings::IN_PERCENT} {value} {validate} {on_input} is_live=true
+            <TextField id="percent" label={in_percent} {value} {validate} {on_input} is_live=true
                 quantity={Quantity::Availability} restore={context.restore_diagram()} />
             <span aria-hidden="true">{ "%" }</span>
         </div>
     }
 }
 
-/// Sets the availability of the named components, keeping their repair times. Returns `None` for an invalid percentage.
-fn with_percent(diagram: &Diagram, names: &[Name], percent: &str) -> Option<Diagram> {
-    let up = parse_percent(percent).ok()?;
-    let specs = diagram.specs().iter().map(|(name, spec)| {
-        (name.clone(), if names.contains(name) { Spec::Percent { up, mttr: spec.mttr() } } else { spec.clone() })
-    });
-    Diagram::new(diagram.root().clone(), specs).ok()
+/// Returns a percentage with the old rating's repair time, or `None` if it is invalid.
+fn with_percent(old: &Rating, percent: &str) -> Option<Rating> {
+    Some(Rating::Spec(Spec::Percent { up: parse_percent(percent).ok()?, mttr: old.mttr() }))
 }
 
 #[cfg(test)]
@@ -121,10 +120,9 @@ mod tests {
 
     #[test]
     fn a_percentage_may_have_a_point_a_comma_or_a_percent_sign() {
-        let diagram: Diagram = parse_builtin("a mtbf 100h mttr 2h > b 99%");
-        let set = |text| with_percent(&diagram, &[parse_builtin("a")], text).map(|diagram| diagram.to_string());
+        let set = |text| with_percent(&parse_builtin("mtbf 100h mttr 2h"), text).map(|rating| rating.to_string());
         for text in ["99.9", "99,9", " 99,9 %"] {
-            assert_eq!(set(text).as_deref(), Some("a 99.9% mttr 2h > b 99%"), "{text}");
+            assert_eq!(set(text).as_deref(), Some("99.9% mttr 2h"), "{text}");
         }
         assert_eq!(["", "101", "-1", "many"].map(set), [const { None }; 4]);
     }

@@ -1,5 +1,6 @@
 //! The components that the user has crashed, and what still works without them. Pure.
 
+use faultline_model::block_diagram::bridge::{MEMBER_STEPS, PATH_SETS};
 use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram, Name};
 
 use super::settings::AvailabilityConfig;
@@ -15,6 +16,10 @@ pub fn carries_requests(config: &AvailabilityConfig, path: &BlockPath) -> bool {
     let mut block = config.diagram.root();
     let mut steps = path.0.iter();
     while is_up(block, "", &config.crashed) {
+        if let Some((members, nth)) = block.as_bridge().zip(MEMBER_STEPS.iter().position(|it| it == steps.as_slice())) {
+            let works = |i: &usize| config.crashed.iter().all(|id| id != members[*i].as_str());
+            return PATH_SETS.iter().any(|set| set.contains(&nth) && set.iter().all(works));
+        }
         // One drawing stands for all replicas.
         match steps.next().filter(|_| block.kind() != BlockKind::Replicas) {
             Some(step) => block = &block.children()[usize::from(*step)],
@@ -40,6 +45,15 @@ fn is_up(block: &Block, suffix: &str, crashed: &[String]) -> bool {
 /// Returns the ids of a component's instances.
 pub fn instance_ids(diagram: &Diagram, name: &Name) -> Vec<String> {
     diagram.instances().into_iter().filter(|instance| instance.name == *name).map(|instance| instance.id).collect()
+}
+
+/// Crashes a component's first running instance, or restarts them all if none is running.
+pub fn crash_or_restart(config: &mut AvailabilityConfig, name: &Name) {
+    let ids = instance_ids(&config.diagram, name);
+    match ids.iter().find(|id| !config.crashed.contains(id)) {
+        Some(id) => config.crashed.push(id.clone()),
+        None => config.crashed.retain(|id| !ids.contains(id)),
+    }
 }
 
 /// Returns how many of a component's instances are down, and how many it has.

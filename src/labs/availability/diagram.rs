@@ -8,9 +8,9 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::crashes::n_crashed;
+use super::crashes::{crash_or_restart, n_crashed};
 use super::draw::{block_shape, key};
-use super::settings::AvailabilityConfig;
+use super::settings::{AvailabilityConfig, Panel};
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
 use crate::platform::browser;
@@ -47,18 +47,46 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
     let item = |block: &BlockBox| {
         let is_selected = context.selection.as_ref() == Some(&block.path);
         let next_selection = (!is_selected).then(|| block.path.clone());
-        let onclick = context.on_select.reform(move |_: MouseEvent| next_selection.clone());
+        let select = || context.on_select.reform(move |_: MouseEvent| next_selection.clone());
+        let onclick = panel_press(context, &block.path).unwrap_or_else(select);
+        let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
         let name = config.diagram.block(&block.path).map(|it| block_name(config, it, block.path.depth() == 0));
         html! {
-            <g key={key(&block.path)} role="treeitem" class={classes!("block", is_selected.then_some("selected"))}
+            <g key={key(&block.path)} role="treeitem" class={classes!("block", is_selected.then_some("selected"), is_lit(context, &block.path).then_some("lit"))}
                 tabindex={if block.path == tab_stop { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
-                aria-level={(block.path.depth() + 1).to_string()} aria-posinset={block.position.to_string()}
+                aria-level={level.to_string()} aria-posinset={block.position.to_string()}
                 aria-setsize={block.n_siblings.to_string()} aria-label={name} {onclick}>
                 { block_shape(block, vm, config) }
             </g>
         }
     };
     html! { <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for vm.blocks.iter().map(item) }</g> }
+}
+
+/// Returns what a press on a component does in place of selecting it, while the cut sets or Solve are open.
+fn panel_press(context: &EditorContext, path: &BlockPath) -> Option<Callback<MouseEvent>> {
+    let panel = context.panel().filter(|panel| *panel != Panel::Working)?;
+    let Block::Component(name) = context.session.config.diagram.block(path)?.clone() else { return None };
+    let context = context.clone();
+    Some(Callback::from(move |_| {
+        let name = name.clone();
+        context.change(false, move |config| match panel {
+            Panel::Solve => config.solve = Some(name),
+            _ => crash_or_restart(config, &name),
+        });
+    }))
+}
+
+/// Returns whether a block is highlighted, or is being solved for.
+fn is_lit(context: &EditorContext, path: &BlockPath) -> bool {
+    let (config, highlight) = (&context.session.config, context.highlights.current());
+    match config.diagram.block(path) {
+        Some(Block::Component(name)) if context.panel() == Some(Panel::Solve) => *name == config.solved_component(),
+        Some(Block::Component(name)) => highlight.is_some_and(|it| {
+            it.components.contains(name) || it.group.as_ref().is_some_and(|group| path.0.starts_with(&group.0))
+        }),
+        _ => false,
+    }
 }
 
 /// Returns a block's accessible name, which begins with its visible text.
@@ -68,7 +96,7 @@ fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> Stri
     {
         return format!("{}, {}", strings::component_label(name), strings::n_down(n_down, n));
     }
-    strings::block_name(&config.diagram, block, is_root)
+    strings::block_name(config, block, is_root)
 }
 
 /// Renders the components as buttons, each of which is an attempt at a story's task: to crash that one.
@@ -147,7 +175,9 @@ fn key_command(blocks: &[BlockBox], selection: &BlockPath, key: &str, is_alt: bo
             select(if here.is_component() { next(blocks, here, key).or(Some(here)) } else { inside() })
         }
         ("Enter" | " ", false) => Some(KeyCommand::Press),
-        ("PageUp", false) => selection.parent().map(|(parent, _)| KeyCommand::Select(parent)),
+        ("PageUp", false) => {
+            select(blocks.iter().rfind(|outer| outer.path != *selection && selection.0.starts_with(&outer.path.0)))
+        }
         ("Home", false) => select(blocks.first()),
         ("End", false) => select(blocks.iter().rfind(|block| block.is_component())),
         ("Delete" | "Backspace", false) => Some(KeyCommand::Edit(Edit::Remove { path: selection.clone() })),

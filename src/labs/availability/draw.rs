@@ -44,7 +44,7 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
             let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
             let (n_down, n) = n_crashed(config, name);
             let value = match n_down {
-                0 => config.diagram.spec(name).map(strings::spec_short).unwrap_or_default(),
+                0 => strings::box_value(config, name),
                 _ => strings::n_down(n_down, n),
             };
             let label = strings::shorten(&strings::component_label(name), 16);

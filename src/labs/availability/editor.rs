@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
-use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Name, Spec, Toward};
+use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
+use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name, Rating, Toward};
 use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::input_mode::InputMode;
-use super::notation::normalise;
+use super::notation::{missing_unit, normalise};
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
-use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, new_component};
+use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, apply, new_component};
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_count};
 use crate::ui::icon::{self, icon};
@@ -23,6 +24,13 @@ pub fn block_editor(context: &EditorContext) -> Html {
         return placeholder();
     };
     let fields = match block {
+        _ if block.as_bridge().is_some() => html! { <p key="bridge">{ strings::BRIDGE_HINT }</p> },
+        Block::Replicas { n, .. } if context.session.config.diagram.as_standby(block).is_some() => {
+            let path = path.clone();
+            let edit = move |n| Edit::Replicate { path: path.clone(), k: 1, n };
+            let field = number_field(context, "block-n", strings::N_UNITS, *n, [2, STANDBY_UNITS_MAX], edit);
+            html! { <div key="units" class="fields">{ field }</div> }
+        }
         Block::Component(name) => component_fields(context, path, name),
         Block::Series(_) => html! { <p key="series">{ strings::SERIES_HINT }</p> },
         Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), false),
@@ -47,9 +55,30 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
         (strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
     ];
     let edit_tool = |(name, edit): (&'static str, Edit)| {
-        tool_button(name, diagram.apply(&edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
+        tool_button(
+            name,
+            apply(&(diagram.clone(), edit.clone())).is_ok(),
+            context.on_edit.reform(move |_| edit.clone()),
+        )
     };
-    let parent = path.parent().map_or_else(|| path.clone(), |(parent, _)| parent);
+    let structure_tool = |name, edited: Option<Edited>| {
+        let (context, is_possible) = (context.clone(), edited.is_some());
+        let onclick = Callback::from(move |_| {
+            if let Some(Edited { diagram, selection }) = edited.clone() {
+                let mut next = context.session.config.clone();
+                next.set_diagram(diagram);
+                context.on_scene.emit(Ok((next, Some(selection))));
+            }
+        });
+        tool_button(name, is_possible, onclick)
+    };
+    let play_tools = context.is_play().then(|| {
+        [
+            structure_tool(strings::ADD_COLD_SPARE, diagram.with_cold_spare(path)),
+            structure_tool(strings::MAKE_BRIDGE, diagram.with_bridge(path)),
+        ]
+    });
+    let parent = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
     let select_group =
         tool_button(strings::SELECT_GROUP, parent != *path, context.on_select.reform(move |_| Some(parent.clone())));
     let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
@@ -65,7 +94,7 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
     };
     html! {
         <div key="tools" class="toolbar rarer" data-key="d">
-            <span class="tools">{ for edits.into_iter().map(edit_tool).chain([select_group]) }</span>
+            <span class="tools">{ for edits.into_iter().map(edit_tool).chain([select_group]).chain(play_tools.into_iter().flatten()) }</span>
             // Keyed, so that the drop-down is reset after each insertion.
             <div><div key={diagram.names().len()}>{ select(strings::ADD_BEFORE, options, "", on_insert) }</div></div>
         </div>
@@ -73,7 +102,7 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
 }
 
 /// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
-pub fn play_panel(context: &EditorContext) -> Html {
+pub fn play_text(context: &EditorContext) -> Html {
     let prompts = redundancy_prompts(&context.session.config.diagram);
     if !prompts.is_empty() {
         return prompts_panel(context, prompts);
@@ -148,17 +177,17 @@ fn number_field(
 /// Renders a component's name, its availability in one of four input modes, and the choice to alias another component.
 fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> Html {
     let diagram = &context.session.config.diagram;
-    let Some(spec) = diagram.spec(name) else {
+    let Some((spec, rating)) = diagram.spec(name).zip(diagram.rating(name)) else {
         return html! { <p></p> };
     };
-    let mttr = context.session.config.mttr;
-    let mode = InputMode::from_spec(spec);
+    let (mttr, calendar) = (context.session.config.mttr, context.session.config.calendar);
+    let mode = InputMode::from_rating(rating);
     let on_mode = {
         let (context, name, spec) = (context.clone(), name.clone(), spec.clone());
         Callback::from(move |id: String| {
             let mode = InputMode::ALL.into_iter().find(|mode| mode.id() == id);
-            if let Some(Ok(spec)) = mode.map(|mode| mode.format(&spec, mttr).parse::<Spec>()) {
-                context.on_edit.emit(Edit::SetSpec { name: name.clone(), spec });
+            if let Some(mode) = mode {
+                set_rating(&context, &name, InputValue { text: mode.format(&spec, mttr, calendar), is_gesture: false });
             }
         })
     };
@@ -167,9 +196,9 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
         <div key={format!("component {name}")} class="fields">
             { name_field(context, name) }
             { select(strings::INPUT_MODE, modes, mode.id(), on_mode) }
-            { value_field(context, name, spec) }
+            { value_field(context, name, rating) }
             { same_component(context, diagram, path, name) }
-            { hint(strings::same_as(spec, mttr)) }
+            { hint(strings::same_as(&context.session.config, name, spec)) }
         </div>
     }
 }
@@ -200,26 +229,24 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
     }
 }
 
-/// Renders the availability field.
-fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
+fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {
+    let name = name.clone();
+    context.change(input.is_gesture, move |config| config.rate(&[name], |_| input.text.parse().ok()));
+}
+
+/// Renders the field for the availability or the lifetime.
+fn value_field(context: &EditorContext, name: &Name, rating: &Rating) -> Html {
     let validate: Validator = Rc::new(|text| {
-        let plain = normalise(text).map_err(error_sentence)?;
-        plain.parse::<Spec>().map(|spec| spec.to_string()).map_err(error_sentence)
+        let plain = missing_unit(text).map_or_else(|| normalise(text), Err).map_err(error_sentence)?;
+        plain.parse::<Rating>().map(|rating| rating.to_string()).map_err(error_sentence)
     });
     let on_input = {
         let (context, name) = (context.clone(), name.clone());
-        Callback::from(move |input: InputValue| {
-            let spec = input.text.parse().ok();
-            let edit = spec.map(|spec| Edit::SetSpec { name: name.clone(), spec });
-            let edited = edit.and_then(|edit| context.session.config.diagram.apply(&edit).ok());
-            if let Some(edited) = edited {
-                context.change(input.is_gesture, move |config| config.diagram = edited.diagram);
-            }
-        })
+        Callback::from(move |input| set_rating(&context, &name, input))
     };
-    let hint = strings::input_mode_hint(InputMode::from_spec(spec));
+    let hint = strings::input_mode_hint(InputMode::from_rating(rating));
     html! {
-        <TextField id="block-value" label={strings::VALUE} {hint} value={spec.to_string()} {validate} {on_input} is_live=true
+        <TextField id="block-value" label={strings::VALUE} {hint} value={rating.to_string()} {validate} {on_input} is_live=true
             quantity={Quantity::Custom} />
     }
 }
@@ -227,7 +254,7 @@ fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
 /// Renders the drop-down that replaces this block with an existing component, so that one component appears twice.
 fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, name: &Name) -> Html {
     let others: Vec<Name> = diagram.names().into_iter().filter(|other| other != name).collect();
-    if others.is_empty() {
+    if others.is_empty() || diagram.enclosing_bridge(path).is_some() {
         return placeholder();
     }
     let names = others.iter().map(|other| (other.to_string(), other.to_string()));

@@ -1,10 +1,13 @@
-//! The four ways to enter a component's availability, and conversion between them.
+//! The ways to enter a component's availability, and conversion between them.
 
-use faultline_model::block_diagram::Spec;
+use faultline_model::block_diagram::{Rating, Spec};
+use faultline_model::calendar::Calendar;
+use faultline_model::maths::mission::hours;
 use faultline_model::maths::mtbf;
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
+use super::digits::six_digits;
 use crate::ui::format::fixed;
 
 /// The form in which a component's availability is entered.
@@ -14,18 +17,23 @@ pub enum InputMode {
     Nines,
     Downtime,
     Mtbf,
+    Mttf,
+    Rate,
 }
 
 impl InputMode {
-    pub const ALL: [InputMode; 4] = [InputMode::Percent, InputMode::Nines, InputMode::Downtime, InputMode::Mtbf];
+    pub const ALL: [InputMode; 6] =
+        [InputMode::Percent, InputMode::Nines, InputMode::Downtime, InputMode::Mtbf, InputMode::Mttf, InputMode::Rate];
 
-    /// Returns the mode in which `spec` is written.
-    pub fn from_spec(spec: &Spec) -> InputMode {
-        match spec {
-            Spec::Percent { .. } => InputMode::Percent,
-            Spec::Nines { .. } => InputMode::Nines,
-            Spec::Down { .. } => InputMode::Downtime,
-            Spec::Mtbf { .. } => InputMode::Mtbf,
+    /// Returns the mode in which `rating` is written.
+    pub fn from_rating(rating: &Rating) -> InputMode {
+        match rating {
+            Rating::Spec(Spec::Percent { .. }) => InputMode::Percent,
+            Rating::Spec(Spec::Nines { .. }) => InputMode::Nines,
+            Rating::Spec(Spec::Down { .. }) => InputMode::Downtime,
+            Rating::Spec(Spec::Mtbf { .. }) => InputMode::Mtbf,
+            Rating::Rate { .. } => InputMode::Rate,
+            _ => InputMode::Mttf,
         }
     }
 
@@ -36,24 +44,29 @@ impl InputMode {
             InputMode::Nines => "nines",
             InputMode::Downtime => "down",
             InputMode::Mtbf => "mtbf",
+            InputMode::Mttf => "mttf",
+            InputMode::Rate => "rate",
         }
     }
 
     /// Formats `spec` in this mode, rounded to a precision that a user would type.
-    pub fn format(self, spec: &Spec, default_mttr: Tick) -> String {
+    pub fn format(self, spec: &Spec, default_mttr: Tick, calendar: Calendar) -> String {
         let availability = Probability::from_spec(spec);
         let mttr = spec.mttr().unwrap_or(default_mttr);
         let mttr_suffix = spec.mttr().map(|mttr| format!(" mttr {}", mttr.compact())).unwrap_or_default();
+        let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rates| rates.mtbf);
         match self {
             InputMode::Percent => format!("{}%{mttr_suffix}", availability.percent()),
             InputMode::Nines => format!("{} nines{mttr_suffix}", fixed(availability.nines().min(18.0), 2)),
             InputMode::Downtime => {
-                format!("down {}/year{mttr_suffix}", rounded(availability.downtime(Period::Year)).compact())
+                format!(
+                    "down {}/year{mttr_suffix}",
+                    rounded(availability.downtime_in(Period::Year, calendar)).compact()
+                )
             }
-            InputMode::Mtbf => {
-                let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rates| rates.mtbf);
-                format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact())
-            }
+            InputMode::Mtbf => format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact()),
+            InputMode::Mttf => format!("mttf {}{mttr_suffix}", rounded(mtbf).compact()),
+            InputMode::Rate => format!("rate {}/h{mttr_suffix}", six_digits(1.0 / hours(rounded(mtbf)))),
         }
     }
 }

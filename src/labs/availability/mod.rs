@@ -1,11 +1,12 @@
 //! The availability lab: an editor for a reliability block diagram, which computes the system's availability.
 //!
 //! `settings` maps the URL to a configuration, and `run` evaluates it exactly and by simulation. `view_model` lays out
-//! the blocks, `working` writes the formulas, `crashes` traces the user's crashes and `strings` describes the result;
-//! all four are pure.
+//! the blocks, `working` and `full_working` write the formulas, `crashes` traces the user's crashes, `solution` solves
+//! for a component, and `strings` and `report` describe the result; all of these are pure.
 //!
 //! The views share a `context`. The first chunk has the `controls` and the `sheet`: the `scene` with its `diagram`, and
-//! the `year_strip`, which `year_playback` plays. The `toolbar`, the block `editor` and the `tabs` are lazy-loaded.
+//! the `year_strip`, which `year_playback` plays. The `toolbar`, the block `editor` and the `tabs` are lazy-loaded, and
+//! so are the `play_bar`, the `play_panels`, and the `curve` and `mission_controls` of a mission without repair.
 //! Lessons use `static_view`.
 
 mod challenge;
@@ -13,16 +14,26 @@ mod clip;
 mod context;
 mod controls;
 mod crashes;
+mod curve;
 mod diagram;
+mod digits;
 mod downtime_days;
 mod draw;
 mod editor;
+mod examples;
+mod full_working;
+mod highlight;
 mod input_mode;
+mod mission_controls;
+mod mission_theory;
 mod nines_scale;
 mod notation;
 mod numbers;
 mod panels;
+mod play_bar;
+mod play_panels;
 mod redundancy_prompts;
+mod report;
 mod result_label;
 mod results;
 mod run;
@@ -30,6 +41,8 @@ mod scene;
 mod settings;
 mod sheet;
 mod simulated_year;
+mod solution;
+mod solve_panel;
 mod static_view;
 mod strings;
 mod tabs;
@@ -57,6 +70,8 @@ impl LabSpec for AvailabilityConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         ("toolbar", strings::TOOLBAR_LABEL),
         ("block-editor", strings::SELECTED),
+        ("play-bar", strings::PLAY_BAR),
+        ("play-panels", strings::PLAY_PANELS),
         ("results", strings::RESULT),
         ("improve", strings::IMPROVE),
         ("year", strings::YEAR),
@@ -84,6 +99,6 @@ impl LabSpec for AvailabilityConfig {
 
     fn summary(&self) -> RunSummary {
         let run = AvailabilityRun::new(self);
-        RunSummary { text: strings::report(self, &run), fingerprint: run.fingerprint() }
+        RunSummary { text: report::report(self, &run), fingerprint: run.fingerprint() }
     }
 }

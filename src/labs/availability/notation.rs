@@ -6,6 +6,7 @@ use faultline_model::block_diagram::{Diagram, NotationError};
 use yew::prelude::*;
 
 use super::context::EditorContext;
+use super::settings::AvailabilityConfig;
 use super::strings;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::platform::browser;
@@ -15,12 +16,15 @@ use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, panel};
 
 /// Examples of the notation, with what each shows.
-const EXAMPLES: [(&str, &str); 5] = [
+const EXAMPLES: [(&str, &str); 8] = [
     ("web 99% > db 99%", "in series"),
     ("web1 99% | web2 99%", "in parallel"),
     ("web 99% > (db1 99% | db2 99%)", "both, with brackets"),
     ("2 of 3 server 99%", "three replicas, of which two are needed"),
     ("2 of (a 90% | b 95% | c 99%)", "three different parts, of which two are needed"),
+    ("pump rate 0.0002/h > valve mttf 2000h", "a failure rate and a mean time to failure"),
+    ("standby 3 unit mttf 1000h", "one active unit and two cold spares"),
+    ("bridge (a 90% | b 90% | c 90% | d 90% | e 90%)", "lines a–c and b–d, joined by e"),
 ];
 
 /// Rewrites the numbers in typed notation as the parser expects them: `web 99,9` becomes `web 99.9%`, and `mtbf 1,000,000
@@ -30,6 +34,18 @@ const EXAMPLES: [(&str, &str); 5] = [
 /// Returns the question to ask about an ambiguous number.
 pub fn normalise(text: &str) -> Result<String, String> {
     Ok(rewrite(text)?.into_iter().map(|(_, plain)| plain).collect())
+}
+
+/// Asks for the unit if a value ends with the number after `mttf` or `rate`. Otherwise `a mttf 50` would be read as a
+/// component "a mttf" of 50 %.
+pub fn missing_unit(text: &str) -> Option<String> {
+    text.split(['>', '|', ')']).find_map(|part| {
+        let mut words = part.split("mttr").next()?.split_whitespace().rev();
+        let number = words.next().filter(|word| word.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | ',')))?;
+        let (keyword, unit) =
+            [("mttf", "h"), ("rate", "/h")].into_iter().find(|it| words.clone().next() == Some(it.0))?;
+        Some(format!("`{keyword} {number}` needs a unit, such as `{keyword} {number}{unit}`"))
+    })
 }
 
 /// Splits the text into words and single delimiters, and returns each as typed and as rewritten.
@@ -42,7 +58,7 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
         let word_end = |from: usize| rest[from..].find(is_delimiter).map_or(rest.len(), |at| from + at);
         let mut end = word_end(0).max(1);
         // Only a duration can have spaces between its thousands. Elsewhere, `web 1 100` is a name and a value.
-        while matches!(previous, "mtbf" | "mttr" | "down") && continues_number(rest, end) {
+        while matches!(previous, "mtbf" | "mttf" | "mttr" | "down") && continues_number(rest, end) {
             end = word_end(end + 1);
         }
         let (word, after) = rest.split_at(end);
@@ -76,7 +92,7 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
         pieces.push((word.to_owned(), plain));
         if word != " " {
             // In `2 of 3 days`, the last word is a name.
-            (previous, follows_amount) = (word, is_bare && previous != "of");
+            (previous, follows_amount) = (word, is_bare && !matches!(previous, "of" | "standby"));
         }
         rest = after;
     }
@@ -92,9 +108,12 @@ fn continues_number(text: &str, at: usize) -> bool {
 
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
 pub fn notation_panel(context: &EditorContext) -> Html {
-    let validate: Validator = Rc::new(|text| match normalise(text).map_err(error_sentence)?.parse::<Diagram>() {
-        Ok(diagram) => Ok(diagram.to_string()),
-        Err(error) => Err(error_excerpt(text, &error)),
+    let config = context.session.config.clone();
+    let validate: Validator = Rc::new(move |text| {
+        let plain = missing_unit(text).map_or_else(|| normalise(text), Err).map_err(error_sentence)?;
+        let diagram: Diagram = plain.parse().map_err(|error| error_excerpt(text, &error))?;
+        let next = AvailabilityConfig { diagram, ..config.clone() };
+        next.check().map(|()| next.diagram.to_string()).map_err(error_sentence)
     });
     let on_input = {
         let context = context.clone();
@@ -107,8 +126,9 @@ pub fn notation_panel(context: &EditorContext) -> Html {
     let example = |(text, meaning): (&'static str, &'static str)| {
         let context = context.clone();
         let onclick = Callback::from(move |_| {
-            context.change(false, |config| config.set_diagram(parse_builtin(text)));
-            context.on_select.emit(None);
+            let mut next = context.session.config.clone();
+            next.set_diagram(parse_builtin(text));
+            context.on_scene.emit(Ok((next, None)));
             browser::scroll_to(STAGE_ID);
         });
         html! { <li><button type="button" {onclick}><code>{ text }</code></button>{ " " }{ meaning }</li> }
@@ -179,6 +199,13 @@ mod tests {
         ] {
             assert_eq!(normalise(typed).as_deref(), Ok(expected));
         }
+    }
+
+    #[test]
+    fn a_lifetime_without_a_unit_is_asked_about() {
+        assert!(missing_unit("a mttf 50 mttr 1h > b 9%").is_some_and(|fix| fix.contains("`mttf 50h`")));
+        assert!(missing_unit("(b 9% | a rate 0.002)").is_some_and(|fix| fix.contains("`rate 0.002/h`")));
+        assert_eq!(missing_unit("error rate 99% > a mttf 50 h > b rate 2/h"), None);
     }
 
     #[test]

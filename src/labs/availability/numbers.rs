@@ -8,8 +8,16 @@ use crate::lab_kit::descriptor::Numbers;
 
 /// Returns the exact results, or none if the diagram cannot be evaluated.
 pub fn numbers(config: &AvailabilityConfig) -> Numbers {
-    let Ok(system) = AvailabilityRun::new(config).exact.map(|exact| exact.system) else { return Numbers::new() };
-    let seconds = |period| system.downtime(period).0 as f64 / Tick::SECOND.0 as f64;
+    let run = AvailabilityRun::new(config);
+    let Some(system) = run.system() else { return Numbers::new() };
+    if let Some(mission) = &run.mission {
+        let numbers = [("reliability", system.up), ("unreliability", system.down)].into_iter();
+        return numbers
+            .chain(mission.mttf.map(|mttf| ("mttf_hours", mttf)))
+            .map(|(key, value)| (key.to_owned(), value))
+            .collect();
+    }
+    let seconds = |period| system.downtime_in(period, config.calendar).0 as f64 / Tick::SECOND.0 as f64;
     let numbers = [
         ("availability", system.up),
         ("unavailability", system.down),

@@ -2,10 +2,11 @@
 //! the settings.
 
 use faultline_model::block_diagram::Name;
+use faultline_model::calendar::Calendar;
 use faultline_model::maths::availability::{ComponentResult, replicas_for_target};
 use faultline_model::maths::mtbf::{reliability, same_availability};
 use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::tick::Period;
 use yew::prelude::*;
 
 use super::context::EditorContext;
@@ -19,14 +20,17 @@ use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
 
 /// Renders the components ranked by potential gain.
-pub fn improve(run: &AvailabilityRun) -> Html {
+pub fn improve(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let Ok(exact) = &run.exact else {
         return placeholder();
     };
     let ranks = 1..=exact.components.len();
     let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
     let component = |component: &ComponentResult| {
-        row(strings::component_name(component), vec![strings::gain(component), significant(component.importance)])
+        row(
+            strings::component_name(component),
+            vec![strings::gain(component, calendar), significant(component.importance)],
+        )
     };
     let columns = head(&[strings::COMPONENT, strings::GAIN, strings::IMPORTANCE]);
     panel(
@@ -36,9 +40,9 @@ pub fn improve(run: &AvailabilityRun) -> Html {
     )
 }
 
-/// Renders the field for the availability target.
+/// Renders the fields for the target and the length of a month.
 pub fn target_panel(context: &EditorContext) -> Html {
-    panel("replicas", strings::TARGET, vec![fields(&context.session, "inline", &["target"])])
+    panel("replicas", strings::TARGET, vec![fields(&context.session, "inline", &["target", "month"])])
 }
 
 /// Renders the repair time, the seed and β. Each has the class of the section with which an embed's `hide=` removes it.
@@ -51,6 +55,9 @@ pub fn failure_settings(context: &EditorContext, run: &AvailabilityRun) -> Html 
 
 /// Renders the β slider and the number of groups that it applies to.
 fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
+    if let Some(other) = context.session.config.excludes_beta() {
+        return hint(format!("A common cause β cannot be combined with {other}."));
+    }
     let beta = context.session.config.beta;
     let on_slide = {
         let context = context.clone();
@@ -115,14 +122,14 @@ fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Ht
 }
 
 /// Renders reliability versus availability: the same downtime as many short outages or a few long ones.
-pub fn reliability_panel(run: &AvailabilityRun) -> Html {
+pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let Ok(exact) = &run.exact else {
         return placeholder();
     };
     let system = exact.system;
     let rate = |(name, per_year): (&'static str, f64)| match same_availability(system, per_year) {
         Some(rates) => {
-            let month = reliability(rates.mtbf, Tick::MONTH);
+            let month = reliability(rates.mtbf, calendar.length(Period::Month));
             let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
             row(name, times.into_iter().chain([format::percent(month.up, 2)]).collect())
         }
@@ -133,7 +140,7 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
         "rhythms",
         strings::RELIABILITY,
         vec![
-            paragraph(strings::reliability_intro(system)),
+            paragraph(strings::reliability_intro(system, calendar)),
             table(strings::RELIABILITY, &columns, strings::RATES.into_iter().map(rate).collect()),
             hint(strings::RELIABILITY_HINT),
         ],
@@ -141,14 +148,16 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
 }
 
 /// Renders the table of nines, with a row for this system. The cell that is often misprinted is marked.
-pub fn nines(run: &AvailabilityRun) -> Html {
+pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let row = |availability: Probability, n_nines: u32| {
         let is_here = system.is_some_and(|system| system.percent() == availability.percent());
         Row {
             class: if is_here { "here" } else { "" },
             name: text(strings::nines_row(availability, is_here)),
-            cells: Period::ALL.map(|period| text(strings::nines_cell(n_nines, availability, period))).to_vec(),
+            cells: Period::ALL
+                .map(|period| text(strings::nines_cell(n_nines, availability, period, calendar)))
+                .to_vec(),
         }
     };
     let whole = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
@@ -163,7 +172,7 @@ pub fn nines(run: &AvailabilityRun) -> Html {
         strings::NINES,
         vec![
             table(strings::NINES, &columns, rows),
-            hint(format!("{} {}", strings::NINES_HINT, strings::YEAR_CONVENTION)),
+            hint(format!("{} {}", strings::NINES_HINT, strings::year_convention(calendar))),
         ],
     )
 }

@@ -3,7 +3,7 @@
 //! A diagram cannot show this: blocks replace each other only if one can carry the whole load, and a cache is rarely a
 //! spare for its database. So the page asks, and each answer edits the diagram.
 
-use faultline_model::block_diagram::{Block, BlockPath, Diagram, Edit, Name};
+use faultline_model::block_diagram::{Block, BlockAt, BlockPath, Diagram, Edit, Name};
 
 use super::strings;
 
@@ -54,7 +54,13 @@ impl Role {
 
 /// Returns all prompts for a diagram, in reading order.
 pub fn redundancy_prompts(diagram: &Diagram) -> Vec<RedundancyPrompt> {
-    diagram.blocks().into_iter().filter_map(|at| prompt_for(at.path, at.block)).collect()
+    // Bridges and standby groups have no count to change.
+    let has_count = |at: &BlockAt| {
+        at.block.as_bridge().is_none()
+            && diagram.enclosing_bridge(&at.path).is_none()
+            && diagram.as_standby(at.block).is_none()
+    };
+    diagram.blocks().into_iter().filter(has_count).filter_map(|at| prompt_for(at.path, at.block)).collect()
 }
 
 fn prompt_for(path: BlockPath, block: &Block) -> Option<RedundancyPrompt> {
@@ -74,8 +80,19 @@ fn group_question(members: &[Block]) -> (String, &'static str) {
     match (find(Role::Cache), find(Role::Queue), find(Role::Database)) {
         (Some(cache), _, Some(database)) => (strings::ask_spare(cache, database), strings::CACHE_WARNING),
         (None, Some(queue), Some(database)) => (strings::ask_spare(queue, database), strings::QUEUE_WARNING),
-        _ => (strings::ask_members(&names), ""),
+        _ => (strings::ask_members(&member_names(members, &names)), ""),
     }
+}
+
+/// Names each member by its first component or, if those are not distinct, by all its components: `a–e–d`.
+fn member_names(members: &[Block], firsts: &[Name]) -> Vec<String> {
+    let are_distinct = (1..firsts.len()).all(|i| !firsts[..i].contains(&firsts[i]));
+    let name = |member: &Block| {
+        let components = member.drawn_components();
+        let shown = components.iter().take(if are_distinct { 1 } else { usize::MAX });
+        shown.map(strings::component_label).collect::<Vec<_>>().join("–")
+    };
+    members.iter().map(name).collect()
 }
 
 /// Returns the first component of a block, which is used as its name.
@@ -117,6 +134,13 @@ mod tests {
         );
         assert_eq!(questions("2 of 3 app 99%"), ["How many replicas of app must be up to carry the load?"]);
         assert_eq!(questions("2 of 30 app 99%"), Vec::<String>::new());
+    }
+
+    #[test]
+    fn branches_that_start_alike_are_named_in_full() {
+        let asked = questions("a 90% > c 90% | b 90% > d 90% | a > e 90% > d | b > e > c");
+        assert_eq!(asked, ["How many of a–c, b–d, a–e–d and b–e–c must be up to carry the load?"]);
+        assert_eq!(questions("bridge (a 9% | b 9% | c 9% | d 9% | e 9%) > standby 2 u 9%"), Vec::<String>::new());
     }
 
     #[test]

@@ -1,8 +1,12 @@
 //! The result in large type at the end of a lesson's diagram.
 
-use faultline_model::maths::probability::Probability;
+use faultline_model::maths::availability::evaluate;
+use faultline_model::maths::mission::{Mission, hours};
 use yew::prelude::*;
 
+use super::digits::{in_hours, precise_percent};
+use super::run::common_cause;
+use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{Direction, ViewModel};
 use crate::ui::format;
@@ -28,8 +32,14 @@ pub struct LabelLayout {
 }
 
 /// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
-pub fn lines(system: Option<Probability>) -> [String; 2] {
-    system.map(|system| [format::probability(system), strings::down_a_year(system)]).unwrap_or_default()
+pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
+    let lines = match config.mission.map(hours) {
+        Some(t) => Mission::new(&config.diagram)
+            .map(|mission| [precise_percent(mission.reliability(t)), format!("reliability at {}", in_hours(t))]),
+        None => evaluate(&config.diagram, common_cause(config))
+            .map(|exact| [format::probability(exact.system), strings::downtime_phrase(exact.system, config.calendar)]),
+    };
+    lines.unwrap_or_default()
 }
 
 /// Places the result next to or below the diagram's end. The page scales a large diagram down, so the font size grows

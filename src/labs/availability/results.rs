@@ -1,10 +1,11 @@
-//! The expected downtime per period, as a table and as the days of a year.
+//! The results in the tab "This run": the expected downtime per period, and the further lines of the report.
 
 use faultline_model::tick::Period;
 use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::downtime_days::DowntimeCalendar;
+use super::report::{analysis_lines, mission_lines};
 use super::run::{AvailabilityRun, shared_components};
 use super::strings;
 use crate::ui::table::{head, row, table};
@@ -12,14 +13,15 @@ use crate::ui::widgets::{error_message, hint, panel, paragraph};
 
 /// Renders the downtime panel.
 pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    let calendar = context.session.config.calendar;
     let mut parts = match &run.exact {
         Ok(exact) => {
             let system = exact.system;
-            let row = |period| row(strings::per(period), vec![strings::downtime(system, period)]);
+            let row = |period| row(strings::per(period), vec![strings::downtime(system, period, calendar)]);
             vec![
                 paragraph(strings::nines_sentence(system)),
                 table(strings::DOWNTIME, &head(&[strings::PERIOD, strings::DOWNTIME]), Period::ALL.map(row).to_vec()),
-                hint(strings::YEAR_CONVENTION),
+                hint(strings::year_convention(calendar)),
                 html! { <DowntimeCalendar {system} is_narrow={context.is_narrow} /> },
             ]
         }
@@ -28,4 +30,14 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let shared = shared_components(&context.session.config.diagram);
     parts.push(html! { <div>{ for shared.iter().map(|(name, n)| hint(strings::shared_remark(name, *n))) }</div> });
     panel("results", strings::DOWNTIME, parts)
+}
+
+/// Renders the report's lines about the mission, the minimal sets, the error budget and the component to solve for.
+pub fn analysis(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    const TITLE: &str = "Further results";
+    let config = &context.session.config;
+    let mission = run.mission.iter().flat_map(|mission| mission_lines(config, mission));
+    let row = |line: String| line.split_once(": ").map(|(name, value)| row(name.to_owned(), vec![value.to_owned()]));
+    let rows = mission.chain(analysis_lines(config, run)).filter_map(row).collect();
+    panel("analysis", TITLE, vec![table(TITLE, &head(&["Quantity", "Value"]), rows)])
 }

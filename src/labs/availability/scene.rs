@@ -8,9 +8,11 @@ use super::context::EditorContext;
 use super::crashes::{is_single_point_of_failure, survives};
 use super::diagram::block_tree;
 use super::draw::{path, text, wires};
+use super::highlight::math;
+use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Direction, Metrics, ViewModel, view_model};
-use super::working::{Step, decimal, dependence, k_of_n, steps};
+use super::working::{Step, dependence, digits, k_of_n, steps};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -19,6 +21,9 @@ use crate::viz::cluster::labels::{Term, Tone, term_label};
 const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
 const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
 const K_OF_N: Term = Term { text: "k of n", id: "k-of-n", tone: Tone::Plain };
+const TMR: Term = Term { text: "TMR", id: "tmr", tone: Tone::Plain };
+const STANDBY: Term = Term { text: "cold standby", id: "cold-standby", tone: Tone::Plain };
+const BRIDGE: Term = Term { text: "bridge", id: "bridge", tone: Tone::Plain };
 const SINGLE_POINT: Term =
     Term { text: "single point of failure", id: "single-point-of-failure", tone: Tone::Highlight };
 const OUTAGE: Term = Term { text: "outage", id: "downtime", tone: Tone::Anomaly };
@@ -76,24 +81,27 @@ impl Scene {
         toolbar: Html,
     ) -> Html {
         let (config, [left, top, width, height]) = (&context.session.config, self.view);
-        let (steps, dependence) = (steps(&config.diagram), dependence(config));
+        let (steps, dependence) = (steps(config), dependence(config));
         let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
         let (mut beside, mut listed) = (Vec::new(), Vec::new());
         for step in inner_steps {
-            self.place_step(step, &config.diagram, &mut beside, &mut listed);
+            self.place_step(step, config, &mut beside, &mut listed);
         }
         let root = config.diagram.root();
         let is_series = root.kind() == BlockKind::Series;
         let (formula, reason) = match (&dependence, steps.last()) {
             (Some(dependence), Some(step)) => {
-                ("A", strings::dependence(dependence, config, system.and(Some(step.value))))
+                (strings::symbol(config), strings::dependence(dependence, config, system.and(Some(step.value))))
             }
-            (_, step) => (step.map_or("A", |step| &step.formula), strings::rule(root)),
+            (_, step) => (step.map_or(strings::symbol(config), |step| &step.formula), strings::rule(config, root)),
         };
-        let (formula, result) = match so_far {
-            Some(downtime) => (strings::DOWN_SO_FAR.to_owned(), downtime),
-            None => (format!("{formula} = "), system.map_or_else(|| "?".to_owned(), decimal)),
+        let equation = context.highlights.current().and_then(|highlight| highlight.equation.as_ref());
+        let (formula, result) = match (so_far, equation) {
+            (Some(downtime), _) => (strings::DOWN_SO_FAR.to_owned(), downtime),
+            (_, Some(equation)) => (equation.left_side(), equation.result.clone()),
+            _ => (format!("{formula} = "), system.map_or_else(|| "?".to_owned(), digits(config))),
         };
+        let reason = equation.map_or_else(|| with_terms(&reason), |equation| math(&equation.title));
         let leader =
             context.selection.as_ref().and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
         let leader = leader.filter(|_| self.vm.direction == Direction::Across);
@@ -111,7 +119,7 @@ impl Scene {
                             { self.ana(survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0)) }
                             { block_tree(&self.vm, context) }
                             <g>{ for beside }</g>
-                            <g>{ for self.labels(&config.diagram, system.is_some()) }</g>
+                            <g>{ for self.labels(config, system.is_some()) }</g>
                         </svg>
                         <div class="toolbar-row">{ toolbar }</div>
                         <svg class="diagram bracket" width={drawn_width} viewBox={format!("{left} 0 {width} {}", if is_series { 30 } else { 1 })}>
@@ -122,27 +130,28 @@ impl Scene {
                 <section class="calculation" aria-label={strings::WORKING}>
                     <ul>{ for listed }</ul>
                     <p class={classes!("formula", (formula.chars().count() > 30).then_some("long"))}>
-                        { dynamic_text(formula) }<b>{ dynamic_text(result) }</b>
+                        { math(&formula) }<b>{ dynamic_text(result) }</b>
                     </p>
-                    <p class={classes!("reason", dependence.map(|_| "lit"))}>{ with_terms(&reason) }</p>
+                    <p class={classes!("reason", dependence.map(|_| "lit"))}>{ reason }</p>
                 </section>
             </div>
         }
     }
 
     /// Writes a group's working above the group if it fits there, and otherwise in the list below the diagram.
-    fn place_step(&self, step: &Step, diagram: &Diagram, beside: &mut Vec<Html>, listed: &mut Vec<Html>) {
+    fn place_step(&self, step: &Step, config: &AvailabilityConfig, beside: &mut Vec<Html>, listed: &mut Vec<Html>) {
         let Metrics { font_size, header, gap, .. } = self.vm.metrics;
         let block = self.vm.blocks.iter().find(|block| block.path == step.path);
-        let Some((block, group)) = block.zip(diagram.block(&step.path)) else {
+        let Some((block, group)) = block.zip(config.diagram.block(&step.path)) else {
             return;
         };
+        let decimal = digits(config);
         let line = format!("{} = {}", step.formula, decimal(step.value));
         let room = block.width + if step.path.depth() == 1 { gap / 2 } else { 0 };
         let size = font_size.min(room * 9 / 4 / line.chars().count() as i32);
-        let fits = block.kind != BlockKind::Series && size >= font_size * 3 / 4;
+        let fits = block.kind != BlockKind::Series && size >= font_size * 3 / 4 && !line.contains('^');
         if !fits {
-            listed.push(html! { <li>{ dynamic_text(format!("{}: {line}", strings::group_name(group))) }</li> });
+            listed.push(html! { <li>{ math(&format!("{}: {line}", strings::group_name(config, group))) }</li> });
         }
         if block.kind != BlockKind::Series {
             let (size, line) = if fits { (size, line) } else { (font_size, decimal(step.value)) };
@@ -158,8 +167,8 @@ impl Scene {
     }
 
     /// Labels each redundant group, and each single point of failure.
-    fn labels(&self, diagram: &Diagram, shows_outcome: bool) -> Vec<Html> {
-        let mut labels = Vec::new();
+    fn labels(&self, config: &AvailabilityConfig, shows_outcome: bool) -> Vec<Html> {
+        let (diagram, mut labels) = (&config.diagram, Vec::new());
         // Neighbours' labels would overlap, except in the largest size. On a phone, Ana's bubble is above the first.
         let alternates = self.vm.direction == Direction::Across && self.vm.metrics != Metrics::WIDE;
         let mut is_below = alternates && self.is_narrow;
@@ -178,10 +187,16 @@ impl Scene {
                 }
                 Some(Block::Parallel(_)) => labels.push(self.label(&PARALLEL, (x, y))),
                 Some(Block::Series(_)) | None => {}
+                Some(group) if group.as_bridge().is_some() => labels.push(self.label(&BRIDGE, (x, y))),
                 Some(group) => {
                     let (k, n) = k_of_n(group);
                     let count = text("count", (x - 46, y + 6), self.vm.metrics.font_size, format!("{k} of {n}"));
-                    let (term, offset) = if k == 1 { (&PARALLEL, 40) } else { (&K_OF_N, 26) };
+                    let (term, offset) = match (k, n) {
+                        _ if diagram.as_standby(group).is_some() => (&STANDBY, 50),
+                        (1, _) => (&PARALLEL, 40),
+                        (2, 3) if config.mission.is_some() => (&TMR, 26),
+                        _ => (&K_OF_N, 26),
+                    };
                     labels.extend([count, self.label(term, (x + offset, y))]);
                 }
             }
@@ -249,7 +264,7 @@ mod tests {
     #[test]
     fn every_label_is_in_the_glossary() {
         let glossary = TextBundle::Glossary.texts().expect("the glossary is embedded");
-        for term in [SERIES, PARALLEL, K_OF_N, SINGLE_POINT, OUTAGE] {
+        for term in [SERIES, PARALLEL, K_OF_N, TMR, STANDBY, BRIDGE, SINGLE_POINT, OUTAGE] {
             assert!(glossary.terms.iter().any(|entry| entry.id == term.id), "{}", term.id);
         }
     }

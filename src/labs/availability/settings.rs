@@ -1,26 +1,49 @@
 //! The availability lab's settings and their URL parameters.
 
-use faultline_model::block_diagram::{Diagram, Name};
+use faultline_model::block_diagram::rating::compact_hours;
+use faultline_model::block_diagram::{Diagram, Name, Rating};
+use faultline_model::calendar::Calendar;
 use faultline_model::decimal::Decimal;
+use faultline_model::maths::mission::Life;
 use faultline_model::tick::{Tick, parse_duration};
 
+use super::notation::{missing_unit, normalise};
 use super::strings;
 use crate::lab_kit::setting::{
-    Config, Control, DURATION_FIELD, SeedSetting, Setting, SettingValue, TextSetting, fingerprint_field, lens, row,
-    state_row,
+    ChoiceSetting, Config, Control, DURATION_FIELD, Lens, SeedSetting, Setting, SettingValue, TextSetting,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
-use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
+use crate::platform::query_values::{Choices, parse_builtin, parse_count, parse_percent};
 
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
 const DIAGRAM: &str = "lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)";
 
+const CALENDARS: Choices<Calendar> = &[("average", Calendar::Average), ("30d", Calendar::ThirtyDays)];
+const PANELS: Choices<Option<Panel>> =
+    &[("none", None), ("working", Some(Panel::Working)), ("cuts", Some(Panel::Cuts)), ("solve", Some(Panel::Solve))];
+
+/// A panel of Play mode.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Panel {
+    Working,
+    Cuts,
+    Solve,
+}
+
 /// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AvailabilityConfig {
+    /// Its specs follow `mttr` and `calendar`, so change it with [`AvailabilityConfig::set_diagram`].
     pub diagram: Diagram,
+    /// The length of a mission without repair. If there is one, the lab is about reliability instead of availability.
+    pub mission: Option<Tick>,
+    pub calendar: Calendar,
+    /// The component to solve for.
+    pub solve: Option<Name>,
+    pub panel: Option<Panel>,
     /// The common-cause factor β: the percentage of a redundant component's unavailability that hits its whole group at
     /// once.
     pub beta: Decimal,
@@ -44,6 +67,10 @@ impl Default for AvailabilityConfig {
     fn default() -> Self {
         AvailabilityConfig {
             diagram: parse_builtin(DIAGRAM),
+            mission: None,
+            calendar: Calendar::Average,
+            solve: None,
+            panel: None,
             beta: Decimal::default(),
             mttr: Tick::HOUR,
             target: None,
@@ -70,12 +97,55 @@ impl AvailabilityConfig {
             [id.clone(), format!("{id}#1")].into_iter().find(|id| instances.iter().any(|it| it.id == *id))
         };
         self.crashed = self.crashed.iter().filter_map(same).collect();
-        self.diagram = diagram;
+        self.diagram = diagram.resolved(self.mttr, self.calendar);
+    }
+
+    /// Replaces the ratings of the named components. Nothing changes if the result would be invalid.
+    pub fn rate(&mut self, names: &[Name], change: impl Fn(&Rating) -> Option<Rating>) {
+        if let Ok(diagram) = self.diagram.with_ratings(|name, old| names.contains(name).then(|| change(old))?) {
+            self.set_diagram(diagram);
+        }
+    }
+
+    /// Returns how one of the diagram's components fails on a mission.
+    ///
+    /// # Panics
+    /// If the diagram has no such component.
+    pub fn life(&self, name: &Name) -> Life {
+        Life::from_spec(self.diagram.spec(name).expect("the name comes from this diagram"))
+    }
+
+    /// Returns the component to solve for: the chosen one if the diagram still has it, or else the first.
+    pub fn solved_component(&self) -> Name {
+        self.existing(self.solve.as_ref()).unwrap_or_else(|| self.diagram.names().swap_remove(0))
+    }
+
+    fn existing(&self, name: Option<&Name>) -> Option<Name> {
+        name.filter(|name| self.diagram.spec(name).is_some()).cloned()
+    }
+
+    /// Names what the scene has that the β-factor model does not cover, if anything.
+    pub fn excludes_beta(&self) -> Option<&'static str> {
+        let standby = self.diagram.has_standby().then_some("cold standby");
+        self.mission.map(|_| "a mission without repair").or(standby)
+    }
+
+    /// Checks that the settings can be combined.
+    ///
+    /// # Errors
+    /// Names the conflict and the fix.
+    pub fn check(&self) -> Result<(), String> {
+        match self.excludes_beta().filter(|_| self.beta.digits() > 0) {
+            Some(other) => {
+                Err(format!("a common cause cannot be combined with {other}; set β to 0 under Settings first"))
+            }
+            None => Ok(()),
+        }
     }
 
     /// Returns the replica calculator's component, if the diagram still has it.
     pub fn chosen_component(&self) -> Option<Name> {
-        self.part.clone().filter(|part| self.diagram.names().contains(part))
+        self.existing(self.part.as_ref())
     }
 }
 
@@ -86,27 +156,34 @@ impl Config for AvailabilityConfig {
             "d",
             strings::NOTATION_LABEL,
             &TextSetting {
-                lens: lens!(diagram),
+                lens: Lens { get: |config: &Self| config.diagram.clone(), set: Self::set_diagram },
                 parse: parse_diagram,
                 format: Diagram::to_string,
                 control: Control::Hidden,
             },
         ),
         row(
-            "beta",
-            strings::BETA_LABEL,
+            "t",
+            strings::MISSION_TIME,
             &TextSetting {
-                lens: lens!(beta),
-                parse: parse_percent,
-                format: Decimal::to_string,
+                lens: lens!(mission),
+                parse: |text| if text.trim().is_empty() { Ok(None) } else { parse_mission(text).map(Some) },
+                format: |mission| mission.map(compact_hours).unwrap_or_default(),
                 control: Control::Hidden,
             },
         ),
+        row("beta", strings::BETA_LABEL, &BetaValue),
         row(
             "mttr",
             strings::MTTR_LABEL,
             &TextSetting {
-                lens: lens!(mttr),
+                lens: Lens {
+                    get: |config: &Self| config.mttr,
+                    set: |config, mttr| {
+                        config.mttr = mttr;
+                        config.set_diagram(config.diagram.clone());
+                    },
+                },
                 parse: parse_mttr,
                 format: |mttr| mttr.compact(),
                 control: DURATION_FIELD,
@@ -125,10 +202,34 @@ impl Config for AvailabilityConfig {
             },
         )
         .hint(strings::TARGET_HINT),
-        row("part", strings::COMPONENT, &ComponentValue),
+        row(
+            "month",
+            strings::MONTH_LABEL,
+            &ChoiceSetting {
+                lens: Lens {
+                    get: |config: &Self| config.calendar,
+                    set: |config, calendar| {
+                        config.calendar = calendar;
+                        config.set_diagram(config.diagram.clone());
+                    },
+                },
+                choices: CALENDARS,
+                name: strings::month_name,
+            },
+        ),
+        row(
+            "solve",
+            strings::SOLVE_FOR,
+            &ComponentValue(Lens {
+                get: |config| config.solve.clone(),
+                set: |config, name| (config.solve, config.panel) = (name, Some(Panel::Solve)),
+            }),
+        ),
+        row("part", strings::COMPONENT, &ComponentValue(lens!(part))),
         row("need", strings::NEEDED, &NeededValue),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
         state_row("down", &CrashedValue),
+        state_row("show", &ChoiceSetting { lens: lens!(panel), choices: PANELS, name: |_| "" }),
     ];
 
     fingerprint_field!(trace);
@@ -136,7 +237,41 @@ impl Config for AvailabilityConfig {
 
 /// Parses a diagram. Only text that is invalid as it stands is read as typed text, so released links keep their meaning.
 fn parse_diagram(text: &str) -> Result<Diagram, String> {
-    text.parse().or_else(|_| super::notation::normalise(text)?.parse().map_err(|error| format!("{error}")))
+    let typed = || normalise(text)?.parse().map_err(|error| missing_unit(text).unwrap_or_else(|| format!("{error}")));
+    text.parse().or_else(|_| typed())
+}
+
+/// Parses a mission time.
+///
+/// # Errors
+/// Describes the expected input.
+pub fn parse_mission(text: &str) -> Result<Tick, String> {
+    match parse_duration(text) {
+        Ok(Tick::ZERO) => Err("expected a mission time above 0, such as `150h`".to_owned()),
+        result => result.map_err(|error| error.to_string()),
+    }
+}
+
+/// The `beta` setting, which is refused where the β-factor model does not apply.
+struct BetaValue;
+
+impl SettingValue<AvailabilityConfig> for BetaValue {
+    fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
+        let beta = parse_percent(text)?;
+        if let Some(other) = config.excludes_beta().filter(|_| beta.digits() > 0) {
+            return Err(format!("a common cause cannot be combined with {other}"));
+        }
+        config.beta = beta;
+        Ok(())
+    }
+
+    fn write(&self, config: &AvailabilityConfig) -> String {
+        config.beta.to_string()
+    }
+
+    fn control(&self, _: &AvailabilityConfig) -> Control {
+        Control::Hidden
+    }
 }
 
 fn parse_mttr(text: &str) -> Result<Tick, String> {
@@ -147,19 +282,19 @@ fn parse_mttr(text: &str) -> Result<Tick, String> {
     }
 }
 
-/// The `part` setting: the name of the replica calculator's component.
-struct ComponentValue;
+/// A setting that names one of the diagram's components.
+struct ComponentValue(Lens<AvailabilityConfig, Option<Name>>);
 
 impl SettingValue<AvailabilityConfig> for ComponentValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         let part = config.diagram.names().into_iter().find(|name| name.as_str() == text);
         let part = part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
-        config.part = Some(part);
+        (self.0.set)(config, Some(part));
         Ok(())
     }
 
     fn write(&self, config: &AvailabilityConfig) -> String {
-        config.chosen_component().as_ref().map(Name::to_string).unwrap_or_default()
+        config.existing((self.0.get)(config).as_ref()).as_ref().map(Name::to_string).unwrap_or_default()
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
@@ -244,6 +379,12 @@ mod tests {
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
                 color: this page has no such setting and ignored it; it knows d, beta, mttr, target, part, need, seed, down, trace"#]],
         );
+    }
+
+    #[test]
+    fn a_common_cause_is_refused_with_a_mission_or_standby() {
+        testing::check::<AvailabilityConfig>("t=150h&beta=5&solve=lb", expect![[]]);
+        testing::check::<AvailabilityConfig>("d=standby 2 a mttf 9h&beta=5&t=0h&solve=a&show=none", expect![[]]);
     }
 
     #[test]

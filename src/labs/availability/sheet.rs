@@ -7,6 +7,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::EditorContext;
+use super::crashes::instance_ids;
 use super::diagram::SELECTED_BLOCK;
 use super::run::AvailabilityRun;
 use super::scene::Scene;
@@ -24,6 +25,10 @@ pub struct Sheet {
     pub toolbar: Html,
     /// The fields behind the toolbar's "…".
     pub fields: Html,
+    /// The bar above the picture, in Play mode.
+    pub bar: Option<Html>,
+    /// The reliability over time, on a mission.
+    pub curve: Option<Html>,
     /// The reason why the last edit was refused.
     pub refusal: Option<String>,
 }
@@ -38,8 +43,13 @@ impl Sheet {
         if let Some((year, at)) = playing {
             drawn.session.config.crashed = down_at(year, at);
         }
+        if let Some(highlight) = context.highlights.current().filter(|highlight| highlight.equation.is_some()) {
+            let failed = highlight.given.iter().filter(|(_, works)| !works);
+            drawn.session.config.crashed =
+                failed.flat_map(|(name, _)| instance_ids(&context.session.config.diagram, name)).collect();
+        }
         // A question shows the change, and hides only its outcome.
-        let system = run.exact.as_ref().ok().filter(|_| !is_asking && playing.is_none()).map(|exact| exact.system);
+        let system = run.system().filter(|_| !is_asking && playing.is_none());
         let so_far = playing.map(|(year, at)| strings::in_days(downtime_until(year, at)));
         let on_restart = {
             let context = context.clone();
@@ -59,6 +69,7 @@ impl Sheet {
         let can_restart = !context.session.config.crashed.is_empty() && !context.session.mode().is_scripted();
         html! {
             <div class={classes!("diagram-sheet", playing.map(|_| "playing"))} data-setting="d down" {onkeydown}>
+                <div class="play-bar" hidden={self.bar.is_none()}>{ self.bar.clone().unwrap_or_default() }</div>
                 { scene.view(&drawn, system, so_far, self.toolbar.clone()) }
                 { self.fields.clone() }
                 <div class="caption">
@@ -68,8 +79,21 @@ impl Sheet {
                     </p>
                     <button type="button" hidden={!can_restart} onclick={on_restart}>{ strings::RESTART_ALL }</button>
                 </div>
-                { year_strip(context, run, playing_at) }
+                { self.curve.clone().unwrap_or_else(|| year_strip(context, run, playing_at)) }
             </div>
+        }
+    }
+
+    /// Returns the caption for a step's assumption, an open panel or a mission. Crashes have a caption of their own.
+    fn problem_caption(&self, drawn: &EditorContext) -> Option<String> {
+        if let Some((name, works)) = drawn.highlights.current().and_then(|highlight| highlight.given.last()) {
+            return Some(strings::assumption(name, *works));
+        }
+        let config = &drawn.session.config;
+        self.run.system().filter(|_| config.crashed.is_empty() && !drawn.session.mode().is_asking())?;
+        match (drawn.panel(), &self.run.mission) {
+            (Some(panel), _) => Some(strings::panel_caption(panel).to_owned()),
+            (_, mission) => Some(strings::mission_caption(config, mission.as_ref()?, drawn.selected().map(|it| it.1))),
         }
     }
 
@@ -77,6 +101,9 @@ impl Sheet {
         let (config, mode) = (&drawn.session.config, drawn.session.mode());
         let year: Option<&Simulation> = self.run.first_year.as_ref().ok().filter(|_| mode.has_view(PLAYS_YEAR));
         let scripted = mode.shown().map(|shown| &shown.caption).filter(|text| !text.is_empty());
+        if let (None, Some(text)) = (&self.refusal, self.problem_caption(drawn)) {
+            return text;
+        }
         match (&self.refusal, &self.run.exact, scripted, year) {
             (Some(reason), ..) => strings::refusal(reason),
             (_, Err(error), ..) => strings::refusal(&error.to_string()),

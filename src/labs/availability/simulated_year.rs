@@ -61,7 +61,12 @@ fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -
             <g key={at} {class}>
                 <text x="0" y={(y + 13).to_string()}>{ strings::bars_name(&bars.id) }</text>
                 <rect class="up" x={name_width.clone()} y={(y + 3).to_string()} width={year_width.clone()} height="12" />
-                <path class="down" d={bars_path(&bars.down, y, width)} />
+                if bars.n_not_kept() == 0 {
+                    <path class="down" d={bars_path(&bars.down, y, width)} />
+                } else {
+                    // Only the first outages are stored, and drawing those would suggest that the rest of the year had none.
+                    <text x={fixed(NAME_WIDTH + 4.0, 0)} y={(y + 13).to_string()}>{ strings::too_many_to_draw(bars) + ", too many to draw" }</text>
+                }
             </g>
         }
     };

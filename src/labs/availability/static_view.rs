@@ -1,12 +1,10 @@
 //! The non-interactive diagram for lessons: one image with a text alternative, and the result at its end.
 
 use faultline_model::block_diagram::Block;
-use faultline_model::maths::availability::evaluate;
 use yew::prelude::*;
 
 use super::draw::{block_shape, key, text, wires};
-use super::result_label;
-use super::run::common_cause;
+use super::result_label::{self, result_lines};
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Direction, Metrics, view_model};
@@ -14,11 +12,6 @@ use super::view_model::{BlockBox, Direction, Metrics, view_model};
 /// Renders a configuration's diagram and result.
 pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {
     diagram_with_result(config, direction, result_lines(config))
-}
-
-/// Returns the system's availability and its downtime, as text.
-pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
-    result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system))
 }
 
 /// Renders a configuration's diagram, with `lines` in the place of the result.
@@ -31,7 +24,7 @@ pub fn diagram_with_result(config: &AvailabilityConfig, direction: Direction, li
         let group =
             config.diagram.block(&block.path).filter(|it| !matches!(it, Block::Component(_) | Block::Series(_)));
         let header =
-            group.map(|group| text("label", (block.centre().0, block.y + 13), 14, strings::arrangement(group)));
+            group.map(|group| text("label", (block.centre().0, block.y + 13), 14, strings::arrangement(config, group)));
         html! { <g key={key(&block.path)}>{ block_shape(block, &vm, config) }{ for header }</g> }
     };
     html! {

@@ -1,6 +1,7 @@
-//! UI strings and the text report of the availability lab.
+//! UI strings of the availability lab.
 
-use faultline_model::block_diagram::{Block, Diagram, Name, NotationError, Spec};
+use faultline_model::block_diagram::{Block, Name, NotationError, Rating, Spec};
+use faultline_model::calendar::Calendar;
 use faultline_model::maths::availability::{ComponentResult, Evaluation, ReplicasNeeded};
 use faultline_model::maths::confidence::Interval;
 use faultline_model::maths::mtbf::at_repair_time;
@@ -8,12 +9,12 @@ use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::controls::names_in;
 use super::crashes::{is_single_point_of_failure, survives};
+use super::digits::{in_hours, precise_percent};
 use super::input_mode::InputMode;
-use super::run::{AvailabilityRun, shared_components};
-use super::settings::AvailabilityConfig;
-use super::working::{self, Dependence, decimal};
+use super::run::{AvailabilityRun, MissionRun, reference_component};
+use super::settings::{AvailabilityConfig, Panel};
+use super::working::{self, Dependence};
 use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
@@ -21,8 +22,7 @@ pub const DIAGRAM_LABEL: &str = "Block diagram";
 pub const DIAGRAM_HINT: &str = "In the picture, the arrow keys select a component and Page Up selects its group. Enter goes to the toolbar and Esc closes it. Alt with an arrow key moves the selection, and Delete removes it.";
 pub const NOTATION: &str = "Type your own system";
 pub const NOTATION_LABEL: &str = "The same diagram as text";
-pub const NOTATION_HINT: &str =
-    "Give each component a name and an availability, such as 99.9% or 3 nines. Press an example to try it.";
+pub const NOTATION_HINT: &str = "Give each component a name and an availability, such as 99.9% or 3 nines, or a lifetime, such as mttf 2000h. Press an example to try it.";
 pub const ADD_IN_SERIES: &str = "Add in series";
 pub const ADD_IN_PARALLEL: &str = "Add in parallel";
 pub const ADD_BEFORE: &str = "Add in front";
@@ -39,7 +39,36 @@ pub const LATER: &str = "Move later";
 pub const REMOVE: &str = "Remove";
 pub const RESET: &str = "Start again";
 
-pub const YEAR_CONVENTION: &str = "A year has 365.2425 days, and a month is a twelfth of it.";
+pub const ADD_COLD_SPARE: &str = "Add a cold spare";
+pub const MAKE_BRIDGE: &str = "Make it a bridge";
+pub const PLAY_BAR: &str = "Repair switch and examples";
+pub const PLAY_PANELS: &str = "Working, cut sets and solving";
+pub const MISSION_TIME: &str = "Mission time (t)";
+pub const SOLVE_FOR: &str = "Solve for";
+pub const MONTH_LABEL: &str = "A month is";
+
+/// Names a calendar by its month.
+pub fn month_name(calendar: Calendar) -> &'static str {
+    if calendar == Calendar::Average { "average (30.44 days)" } else { "30 days" }
+}
+
+/// States the lengths of a year and a month.
+pub fn year_convention(calendar: Calendar) -> &'static str {
+    match calendar {
+        Calendar::Average => "A year has 365.2425 days, and a month is a twelfth of it.",
+        _ => "A year has 365 days, and a month has 30.",
+    }
+}
+
+/// Names what the lab computes for a configuration.
+pub fn measure(config: &AvailabilityConfig) -> &'static str {
+    if config.mission.is_some() { "reliability" } else { "availability" }
+}
+
+/// Returns the symbol of what the lab computes.
+pub fn symbol(config: &AvailabilityConfig) -> &'static str {
+    if config.mission.is_some() { "R" } else { "A" }
+}
 
 pub const BETA_LABEL: &str = "Common cause β, in percent";
 pub const BETA_HINT: &str = "Some failures hit all redundant components at once, such as a power cut, a bad release or an expired certificate. β is their share of each component’s unavailability (Fleming 1975, used in IEC 61508-6).";
@@ -47,15 +76,19 @@ pub const MTTR_LABEL: &str = "Mean time to repair (MTTR)";
 pub const SEED_LABEL: &str = "Seed";
 
 /// Returns a block's accessible name.
-pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
+pub fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> String {
+    if let Some((name, n)) = config.diagram.as_standby(block) {
+        return format!("{n} units of {} in cold standby", component_label(name));
+    }
     match block {
-        Block::Component(name) => match diagram.spec(name) {
+        _ if block.as_bridge().is_some() => format!("a bridge of {}", join_names(&block.drawn_components())),
+        Block::Component(name) => match entered_spec(config, name) {
             // Start with the visible text, so that voice control can address the block.
             Some(spec) if spec_long(spec) == spec_short(spec) => {
                 format!("{}, {}", component_label(name), spec_short(spec))
             }
             Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_long(spec)),
-            None => component_label(name),
+            None => format!("{}, {}", component_label(name), box_value(config, name)),
         },
         Block::Series(members) if is_root => {
             format!("the whole system, {} blocks in series", members.len())
@@ -72,8 +105,25 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
     }
 }
 
+/// Returns a component's availability as it was entered, or `None` if its box shows a lifetime instead.
+fn entered_spec<'a>(config: &'a AvailabilityConfig, name: &Name) -> Option<&'a Spec> {
+    match config.diagram.rating(name)? {
+        Rating::Spec(spec) if config.mission.is_none() || config.life(name).mttf().is_none() => Some(spec),
+        _ => None,
+    }
+}
+
+/// Formats a component's rating to fit its box.
+pub fn box_value(config: &AvailabilityConfig, name: &Name) -> String {
+    match (entered_spec(config, name), config.diagram.rating(name)) {
+        (Some(spec), _) => spec_short(spec),
+        (_, Some(Rating::Rate { failures, per, .. })) => format!("λ = {failures}/{}", per.map_or("h", Period::word)),
+        _ => format!("MTTF {}", in_hours(config.life(name).mttf().unwrap_or_default())),
+    }
+}
+
 /// Formats a component's availability in full.
-pub fn spec_long(spec: &Spec) -> String {
+fn spec_long(spec: &Spec) -> String {
     match spec {
         Spec::Percent { up, .. } => format::with_percent_sign(up),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
@@ -83,7 +133,7 @@ pub fn spec_long(spec: &Spec) -> String {
 }
 
 /// Formats a component's availability to fit its box.
-pub fn spec_short(spec: &Spec) -> String {
+fn spec_short(spec: &Spec) -> String {
     match spec {
         Spec::Percent { up, .. } => format::with_percent_sign(up),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
@@ -98,36 +148,6 @@ pub fn nines(probability: Probability) -> String {
         true => fixed(probability.nines(), 2),
         false => "∞".to_owned(),
     }
-}
-
-/// Formats the result as plain text. The tests also check cards' evidence against it.
-pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
-    let mut lines = vec![format!("Diagram: {}", config.diagram)];
-    match &run.exact {
-        Ok(exact) => lines.extend(exact_lines(config, exact)),
-        Err(error) => lines.push(format!("Availability: not computed, {error}")),
-    }
-    for (name, n) in shared_components(&config.diagram) {
-        lines.push(format!("Shared: {name} appears {n} times and is one component"));
-    }
-    match run.simulated() {
-        Ok(simulation) => lines.push(simulated_line(config, simulation)),
-        Err(error) => lines.push(format!("Simulated: not run, {error}")),
-    }
-    lines.extend(run.first_year.iter().map(|year| format!("First year: {}", first_year(year))));
-    lines.extend((!config.crashed.is_empty()).then(|| {
-        let state = if survives(&config.diagram, &config.crashed) { "up" } else { "down" };
-        format!("Crashed: {}; the system is {state}", config.crashed.join(", "))
-    }));
-    lines.push(YEAR_CONVENTION.to_owned());
-    // Replace non-breaking spaces, which would break searching in a document.
-    lines.join("\n").replace('\u{a0}', " ")
-}
-
-fn first_year(year: &Simulation) -> String {
-    let outages = pluralise(year.system.n_outages as usize, "outage");
-    let failures: Vec<String> = year.instances.iter().map(|it| format!("{} {}", it.id, it.n_outages)).collect();
-    format!("{outages}, down for {}; failures: {}", year.system.down_total, failures.join(", "))
 }
 
 /// Returns the components with the highest gain; several if they tie.
@@ -146,66 +166,25 @@ pub fn instance_label(id: &str) -> String {
     id.replace('_', " ").replace('#', " #")
 }
 
-fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
-    let system = exact.system;
-    let mut lines = vec![
-        format!("Availability: {}", format::probability(system)),
-        format!("Unavailability: {}", significant(system.down)),
-        format!("Nines: {}", nines(system)),
-    ];
-    lines.extend(Period::ALL.map(|period| format!("Downtime per {}: {}", period.word(), system.downtime(period))));
-    if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
-        let gain = Probability::from_down(first.gain).downtime(Period::Year);
-        let names: Vec<String> = weakest(exact).map(component_label).collect();
-        lines.push(format!(
-            "Improve first: {}; if it never failed, the downtime would be {gain} a year less",
-            names.join(" or ")
-        ));
-    }
-    if config.beta.digits() > 0 {
-        let groups = pluralise(exact.groups.len(), "redundant group");
-        lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
-    }
-    let verdict = if is_met(system, config) { "met" } else { "missed" };
-    let by = hidden_shortfall(system, target(config)).map(|shortfall| format!(" by {shortfall}")).unwrap_or_default();
-    lines.push(format!("Target: {} % is {verdict}{by}", config.target_or_default()));
-    lines
-}
-
 /// Returns whether the configured target is met.
 pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
-    reaches(system, target(config))
-}
-
-/// Compares unavailabilities, which stay precise near 1. The tolerance absorbs floating-point error, by which 0.1 × 0.1
-/// exceeds 0.01.
-pub fn reaches(system: Probability, target: Probability) -> bool {
-    system.down <= target.down * (1.0 + 1e-12)
+    system.reaches(target(config))
 }
 
 /// Formats the yearly downtime by which `system` misses `target`.
-fn shortfall(system: Probability, target: Probability) -> String {
-    format!("{} a year", downtime(Probability::from_down(system.down - target.down), Period::Year))
+fn shortfall(system: Probability, target: Probability, calendar: Calendar) -> String {
+    format!("{} a year", downtime(Probability::from_down(system.down - target.down), Period::Year, calendar))
 }
 
 /// Returns the shortfall if `system` misses `target` although both round to the same percentage.
 pub fn hidden_shortfall(system: Probability, target: Probability) -> Option<String> {
-    (!reaches(system, target) && system.percent() == target.percent()).then(|| shortfall(system, target))
+    (!system.reaches(target) && system.percent() == target.percent())
+        .then(|| shortfall(system, target, Calendar::Average))
 }
 
 /// Returns the target as a probability.
 pub fn target(config: &AvailabilityConfig) -> Probability {
     Spec::percent(config.target_or_default()).map_or(Probability::UP, |spec| Probability::from_spec(&spec))
-}
-
-fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> String {
-    format!(
-        "Simulated: {} with seed {}: {}; trace {}",
-        pluralise(simulation.n_years() as usize, "year"),
-        config.seed,
-        interval(simulation),
-        simulation.fingerprint_text(),
-    )
 }
 
 /// Formats the simulated mean with its confidence interval.
@@ -269,26 +248,32 @@ pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &Avai
 }
 
 /// Formats the expected downtime per period, which may be none.
-pub fn downtime(probability: Probability, period: Period) -> String {
-    match probability.downtime(period) {
+pub fn downtime(probability: Probability, period: Period, calendar: Calendar) -> String {
+    match probability.downtime_in(period, calendar) {
         Tick::ZERO if probability.down > 0.0 => "under 1 µs".to_owned(),
         Tick::ZERO => "none".to_owned(),
         tick => tick.to_string(),
     }
 }
 
-/// Formats the yearly downtime in its two largest units: `17 h 31 min`.
-pub fn yearly_downtime(system: Probability) -> String {
-    let exact = system.downtime(Period::Year);
+/// Formats the downtime in its two largest units: `17 h 31 min`. It is that of a month if months have 30 days, and
+/// otherwise that of a year.
+pub fn headline_downtime(system: Probability, calendar: Calendar) -> String {
+    let exact = system.downtime_in(if calendar == Calendar::Average { Period::Year } else { Period::Month }, calendar);
     if exact == Tick::ZERO && system.down > 0.0 {
         return "under 1 µs".to_owned();
     }
     exact.to_string().split(' ').take(4).collect::<Vec<_>>().join(" ")
 }
 
-/// Formats the yearly downtime as a phrase: `down 17 h 31 min a year`.
-pub fn down_a_year(system: Probability) -> String {
-    if system.down > 0.0 { format!("down {} a year", yearly_downtime(system)) } else { "never down".to_owned() }
+/// Formats the downtime as a phrase: `down 17 h 31 min a year`.
+pub fn downtime_phrase(system: Probability, calendar: Calendar) -> String {
+    let period = if calendar == Calendar::Average { "a year" } else { "in 30 days" };
+    if system.down > 0.0 {
+        format!("down {} {period}", headline_downtime(system, calendar))
+    } else {
+        "never down".to_owned()
+    }
 }
 
 // --- The picture and the controls
@@ -301,10 +286,22 @@ pub const YEAR_PAUSED: &str = "Paused on 1 January, until you answer.";
 pub const ANOTHER_YEAR: &str = "Another year";
 pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
 pub const PER_YEAR: &str = "of downtime a year, on average";
-pub const OF_ALL: &str = "Availability of every component";
-pub const OF_GROUP: &str = "Availability of each in this group";
-pub const OF_COMPONENT: &str = "Availability of this component";
-pub const IN_PERCENT: &str = "Availability in percent";
+pub const PER_MONTH: &str = "of downtime in a 30-day month";
+/// The labels of the slider for one component, a group and all components, and of its field: with and without repair.
+pub const PERCENT_LABELS: [[&str; 4]; 2] = [
+    [
+        "Availability of this component",
+        "Availability of each in this group",
+        "Availability of every component",
+        "Availability in percent",
+    ],
+    [
+        "Reliability of this component",
+        "Reliability of each in this group",
+        "Reliability of every component",
+        "Reliability in percent",
+    ],
+];
 pub const MIXED: &str = "different values";
 pub const PERCENT_EXPECTED: &str = "Enter a number from 0 to 100, such as 99.9.";
 pub const HOW_TO: [&str; 3] = [
@@ -327,8 +324,10 @@ pub fn n_down(n_down: usize, n: usize) -> String {
 }
 
 /// Names a group's arrangement: `in series`, `in parallel` or `2 of 3`.
-pub fn arrangement(group: &Block) -> String {
+pub fn arrangement(config: &AvailabilityConfig, group: &Block) -> String {
     match (group, working::k_of_n(group)) {
+        _ if group.as_bridge().is_some() => "bridge".to_owned(),
+        (_, (_, n)) if config.diagram.as_standby(group).is_some() => format!("{n} in cold standby"),
         (Block::Series(_), _) => "in series".to_owned(),
         (Block::Parallel(_), _) => "in parallel".to_owned(),
         (_, (k, n)) => format!("{k} of {n}"),
@@ -336,14 +335,24 @@ pub fn arrangement(group: &Block) -> String {
 }
 
 /// Names a group by its components: `web and db, in series`.
-pub fn group_name(group: &Block) -> String {
-    format!("{}, {}", join_names(&names_in(group)), arrangement(group))
+pub fn group_name(config: &AvailabilityConfig, group: &Block) -> String {
+    format!("{}, {}", join_names(&group.drawn_components()), arrangement(config, group))
 }
 
 /// States the rule behind a block's formula.
-pub fn rule(block: &Block) -> String {
+pub fn rule(config: &AvailabilityConfig, block: &Block) -> String {
+    if let Some([.., middle]) = block.as_bridge() {
+        return format!("Weight two cases: {0} works, or {0} has failed.", component_label(&middle));
+    }
     match working::k_of_n(block) {
         (_, 1) => "There is only one component.".to_owned(),
+        (_, n) if config.diagram.as_standby(block).is_some() => {
+            format!("A spare cannot fail while it waits. The group fails only when all {n} units are broken.")
+        }
+        (1, _) if config.mission.is_some() => "Any one is enough, so their chances of failing multiply.".to_owned(),
+        (k, n) if k == n && config.mission.is_some() => {
+            "Every stage is needed, so their reliabilities multiply.".to_owned()
+        }
         (1, _) => "Any one is enough, so their unavailabilities multiply.".to_owned(),
         (k, n) if k == n => "Every stage is needed, so their availabilities multiply.".to_owned(),
         (k, n) => format!("Add up the cases in which at least {k} of the {n} are up."),
@@ -360,7 +369,8 @@ pub fn dependence(dependence: &Dependence, config: &AvailabilityConfig, by_formu
             format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of the downtime", config.beta)
         }
     };
-    let wrong = by_formula.map(|value| format!(" It would give {}.", decimal(value))).unwrap_or_default();
+    let wrong =
+        by_formula.map(|value| format!(" It would give {}.", working::digits(config)(value))).unwrap_or_default();
     format!("{cause}, so failures are not independent and the simple product does not apply.{wrong}")
 }
 
@@ -378,6 +388,15 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
             n => format!("{n} components have"),
         };
         return match survives(diagram, &config.crashed) {
+            true if diagram
+                .instances()
+                .iter()
+                .any(|it| it.id == *last && diagram.standby_units(&it.name).is_some()) =>
+            {
+                format!(
+                    "{subject} crashed, so a spare in [cold standby](term:cold-standby) takes over and starts to age."
+                )
+            }
             true => {
                 format!("{subject} crashed, but [redundancy](term:redundancy) keeps the system up.")
             }
@@ -395,13 +414,56 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
         (Some(Block::Component(_)), _) => "This component has [redundancy](term:redundancy).".to_owned(),
         (Some(Block::Series(_)), _) => "These blocks are [in series](term:series).".to_owned(),
         (Some(Block::Parallel(_)), _) => "These blocks are [in parallel](term:parallel).".to_owned(),
-        (Some(group), _) => format!("This group needs [{}](term:k-of-n) to be up.", arrangement(group)),
+        (Some(group), _) if group.as_bridge().is_some() => "These blocks form a [bridge](term:bridge).".to_owned(),
+        (Some(group), _) if diagram.as_standby(group).is_some() => {
+            "These units are in [cold standby](term:cold-standby).".to_owned()
+        }
+        (Some(group), _) => format!("This group needs [{}](term:k-of-n) to be up.", arrangement(config, group)),
         (None, [name]) if exact.components.len() > 1 => {
             format!("Improve “{}” first.", component_label(name))
         }
         (None, _) => "Press a component to change it.".to_owned(),
     };
     format!("The system is up {} of the time. {detail}", format::probability(exact.system))
+}
+
+/// Returns the caption of a mission, which compares the system with one component where their curves cross.
+pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, selected: Option<&Block>) -> String {
+    let name = reference_component(config, selected);
+    let (one, name) = (config.life(&name), component_label(&name));
+    let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
+    match mission.model.crossover(one) {
+        Some(at) if mission.hours < at && is_ahead => {
+            format!("The system beats one {name} on this mission, but not on a mission longer than {}.", in_hours(at))
+        }
+        Some(at) if mission.hours >= at && !is_ahead => {
+            format!("After {}, one {name} alone is more reliable than the whole system.", in_hours(at))
+        }
+        _ => format!(
+            "Nothing is repaired. The system survives {} with a probability of {}.",
+            in_hours(mission.hours),
+            precise_percent(mission.reliability)
+        ),
+    }
+}
+
+/// Says how an open panel works together with the picture.
+pub fn panel_caption(panel: Panel) -> &'static str {
+    match panel {
+        Panel::Working => "Point at a step, or press it, to see its part of the diagram.",
+        Panel::Cuts => "Press a component to crash it. The system is down once a whole [cut set](term:cut-set) is.",
+        Panel::Solve => "Press a component to solve for it.",
+    }
+}
+
+/// Explains the assumption of a step of the working.
+pub fn assumption(name: &Name, works: bool) -> String {
+    match works {
+        true => format!("Suppose that {} works. You can then treat it as a plain wire.", component_label(name)),
+        false => {
+            format!("Suppose that {} has failed. You can then leave it out of the diagram.", component_label(name))
+        }
+    }
 }
 
 /// Says whether Ana's order goes through, in words that name none of the ideas that the story has yet to teach.
@@ -470,15 +532,11 @@ pub const QUEUE_WARNING: &str = "A queue stores requests, but cannot answer them
 
 /// Joins names for a sentence: `a, b and c`.
 fn join_names(names: &[Name]) -> String {
-    let names: Vec<String> = names.iter().map(component_label).collect();
-    match names.split_last() {
-        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        _ => names.concat(),
-    }
+    join_words(&names.iter().map(component_label).collect::<Vec<_>>(), "and")
 }
 
-pub fn ask_members(names: &[Name]) -> String {
-    format!("How many of {} must be up to carry the load?", join_names(names))
+pub fn ask_members(members: &[String]) -> String {
+    format!("How many of {} must be up to carry the load?", join_words(members, "and"))
 }
 
 pub fn ask_replicas(name: &Name) -> String {
@@ -505,6 +563,9 @@ pub const TOOLBAR_LABEL: &str = "Edit the diagram";
 pub const SELECTED: &str = "Selected";
 pub const SERIES_HINT: &str =
     "A series is up only while every block in it is up. Select a block in the picture to change it.";
+pub const BRIDGE_HINT: &str =
+    "A bridge has two lines and a link between them. Select a component in the picture to change it.";
+pub const N_UNITS: &str = "Units, including the active one";
 pub const NEEDED: &str = "How many are needed";
 pub const N_REPLICAS: &str = "Replicas";
 pub const NAME: &str = "Name";
@@ -525,6 +586,8 @@ pub fn input_mode(input_mode: InputMode) -> &'static str {
         InputMode::Nines => "Number of nines",
         InputMode::Downtime => "Downtime",
         InputMode::Mtbf => "MTBF and MTTR",
+        InputMode::Mttf => "MTTF",
+        InputMode::Rate => "Failure rate",
     }
 }
 
@@ -535,18 +598,26 @@ pub fn input_mode_hint(mode: InputMode) -> &'static str {
         InputMode::Nines => "such as 3 nines or 3.5 nines",
         InputMode::Downtime => "such as down 5m/week; year, month, week or day",
         InputMode::Mtbf => "such as mtbf 1000h mttr 4h",
+        InputMode::Mttf => "such as mttf 2000h",
+        InputMode::Rate => "such as rate 0.0002/h; h, d or year",
     }
 }
 
 /// Formats a component's availability in all input modes.
-pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
+pub fn same_as(config: &AvailabilityConfig, name: &Name, spec: &Spec) -> String {
+    if config.mission.is_some() {
+        return match config.life(name).mttf() {
+            Some(mttf) => format!("MTTF {}. For a fixed probability, enter only a percentage.", in_hours(mttf)),
+            None => "A fixed probability, whatever the mission time.".to_owned(),
+        };
+    }
     let probability = Probability::from_spec(spec);
-    let mttr = spec.mttr().unwrap_or(default_mttr);
+    let mttr = spec.mttr().unwrap_or(config.mttr);
     let failure_text = match at_repair_time(probability, mttr) {
         Some(failure_text) => format!("fails every {}, repaired in {mttr} on average", failure_text.mtbf),
         None => "never fails".to_owned(),
     };
-    let down = downtime(probability, Period::Year);
+    let down = downtime(probability, Period::Year, config.calendar);
     format!("{} · {} nines · down {down} a year · {failure_text}", format::probability(probability), nines(probability))
 }
 
@@ -615,11 +686,17 @@ pub fn nines_sentence(probability: Probability) -> String {
 /// Says whether the target is met, and gives its downtime budget.
 pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> String {
     let target = target(config);
-    let budget = downtime(target, Period::Year);
+    let budget = downtime(target, Period::Year, config.calendar);
     match is_met(system, config) {
+        true if config.mission.is_some() => format!("✓ Meets the target of {}\u{a0}%", config.target_or_default()),
+        false if config.mission.is_some() => format!("✗ Misses the target of {}\u{a0}%", config.target_or_default()),
         true => format!("✓ Meets the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
         false => {
-            format!("✗ Misses the target of {}\u{a0}% by {}", config.target_or_default(), shortfall(system, target))
+            format!(
+                "✗ Misses the target of {}\u{a0}% by {}",
+                config.target_or_default(),
+                shortfall(system, target, config.calendar)
+            )
         }
     }
 }
@@ -632,9 +709,9 @@ pub fn shared_remark(name: &str, n: usize) -> String {
 }
 
 /// Formats the yearly downtime saved if the component never failed.
-pub fn gain(component: &ComponentResult) -> String {
+pub fn gain(component: &ComponentResult, calendar: Calendar) -> String {
     match component.gain > 0.0 {
-        true => downtime(Probability::from_down(component.gain), Period::Year),
+        true => downtime(Probability::from_down(component.gain), Period::Year, calendar),
         false => "none".to_owned(),
     }
 }
@@ -661,9 +738,9 @@ pub fn nines_row(probability: Probability, is_here: bool) -> String {
 }
 
 /// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
-pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
+pub fn nines_cell(n: u32, probability: Probability, period: Period, calendar: Calendar) -> String {
     let mark = if n == 4 && period == Period::Week { "*" } else { "" };
-    format!("{}{mark}", downtime(probability, period))
+    format!("{}{mark}", downtime(probability, period, calendar))
 }
 
 /// Formats a row label of the simulated year.
@@ -707,7 +784,7 @@ pub fn k_of_n(k: u8, n: u8) -> String {
 pub fn replicas_verdict(availability: Probability, target: Probability) -> String {
     match hidden_shortfall(availability, target) {
         Some(shortfall) => format!("missed by {shortfall}"),
-        None if reaches(availability, target) => REACHED.to_owned(),
+        None if availability.reaches(target) => REACHED.to_owned(),
         None => String::new(),
     }
 }
@@ -722,11 +799,11 @@ pub fn replicas_hint(config: &AvailabilityConfig) -> String {
 }
 
 /// Introduces the reliability table.
-pub fn reliability_intro(system: Probability) -> String {
+pub fn reliability_intro(system: Probability, calendar: Calendar) -> String {
     format!(
         "There are many ways to reach {}. Each row is down for {} a year:",
         format::probability(system),
-        downtime(system, Period::Year)
+        downtime(system, Period::Year, calendar)
     )
 }
 

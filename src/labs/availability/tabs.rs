@@ -6,9 +6,11 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::context::EditorContext;
+use super::mission_theory::mission_theory;
 use super::notation::notation_panel;
 use super::panels::{failure_settings, improve, nines, reliability_panel, replicas, target_panel};
-use super::results::results;
+use super::report::report;
+use super::results::{analysis, results};
 use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
@@ -17,6 +19,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::theory::folded;
+use crate::ui::widgets::placeholder;
 
 /// Inputs of the tabs.
 #[derive(Clone)]
@@ -26,22 +29,38 @@ pub struct AvailabilityTabProps {
     pub layout: LabLayout,
 }
 
+impl AvailabilityTabProps {
+    fn has_repair(&self) -> bool {
+        self.context.session.config.mission.is_none()
+    }
+
+    /// Renders a section that is about availability, and so means nothing on a mission.
+    fn with_repair(&self, view: impl FnOnce() -> Html) -> Html {
+        if self.has_repair() { view() } else { placeholder() }
+    }
+}
+
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
-        section(Tab::Theory, "Nines, what to improve first, the formula", theory),
-        section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
-        section(Tab::Run, "Downtime", |props| results(&props.context, &props.run)),
-        section(Tab::Run, "Simulated year", |props| simulated_year(&props.context, &props.run)),
+        section(Tab::Theory, "Nines, what to improve first, the formula", |props| match props.has_repair() {
+            true => theory(props),
+            false => mission_theory(),
+        }),
+        section(Tab::Theory, "", |props| props.with_repair(|| folded(strings::DETAILS, details(props)))),
+        section(Tab::Run, "Downtime", |props| props.with_repair(|| results(&props.context, &props.run))),
+        section(Tab::Run, "Simulated year", |props| props.with_repair(|| simulated_year(&props.context, &props.run))),
+        section(Tab::Run, "", |props| analysis(&props.context, &props.run)),
         section(Tab::Settings, "As text", |props| notation_panel(&props.context)),
         section(Tab::Settings, "Target", |props| target_panel(&props.context)),
         section(Tab::Settings, "Failures", |props| failure_settings(&props.context, &props.run)),
     ],
     condition: |props, name, value| condition(name, value, &props.context.session.config, &props.run),
-    report: |props| strings::report(&props.context.session.config, &props.run),
+    report: |props| report(&props.context.session.config, &props.run),
 };
 
 fn details(AvailabilityTabProps { context, run, .. }: &AvailabilityTabProps) -> Html {
-    html! { <>{ improve(run) }{ replicas(context) }{ nines(run) }{ reliability_panel(run) }</> }
+    let calendar = context.session.config.calendar;
+    html! { <>{ improve(run, calendar) }{ replicas(context) }{ nines(run, calendar) }{ reliability_panel(run, calendar) }</> }
 }
 
 /// Renders the tabs.

@@ -1,19 +1,20 @@
 //! The availability lab's Theory tab: the system's nines, what to improve first, and where its number comes from.
 
-use faultline_model::block_diagram::{Block, BlockPath, Diagram, Spec};
+use faultline_model::block_diagram::{Block, BlockPath, Rating, Spec};
+use faultline_model::calendar::Calendar;
 use faultline_model::maths::availability::evaluate;
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Period;
 use yew::prelude::*;
 
-use super::controls::names_in;
+use super::digits::decimal;
 use super::nines_scale::nines_scale;
 use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::tabs::AvailabilityTabProps;
-use super::toolbar::add_in_parallel;
-use super::working::{decimal, dependence, steps};
+use super::toolbar::{add_in_parallel, apply};
+use super::working::{dependence, steps};
 use crate::content;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::session::Session;
@@ -56,7 +57,7 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
         </>
     };
     let all = [
-        nines(system, context.is_narrow),
+        nines(system, session.config.calendar, context.is_narrow),
         weakest(session, system, &stages),
         formula(&session.config, system, &stages),
     ];
@@ -78,9 +79,7 @@ fn stages(config: &AvailabilityConfig) -> Vec<Stage<'_>> {
     };
     let stage = |path: BlockPath| {
         let block = diagram.block(&path)?;
-        let names = names_in(block);
-        let specs = diagram.specs().iter().filter(|(name, _)| names.contains(name));
-        let alone = Diagram::new(block.clone(), specs.map(|(name, spec)| (name.clone(), spec.clone()))).ok()?;
+        let alone = diagram.sub_diagram(&path)?;
         Some(Stage { path, block, availability: evaluate(&alone, common_cause(config)).ok()?.system })
     };
     paths.into_iter().filter_map(stage).collect()
@@ -89,39 +88,41 @@ fn stages(config: &AvailabilityConfig) -> Vec<Stage<'_>> {
 impl Stage<'_> {
     /// Returns the name of its first component.
     fn name(&self) -> String {
-        strings::component_label(&names_in(self.block)[0])
+        strings::component_label(&self.block.drawn_components()[0])
     }
 
     /// Returns the system with a spare in this stage, and with this stage's components down a tenth as long.
     fn improvements(&self, config: &AvailabilityConfig) -> Vec<Improvement> {
-        let (diagram, names, name) = (&config.diagram, names_in(self.block), self.name());
-        let spare = diagram.apply(&add_in_parallel(diagram, &self.path, self.block)).ok().map(|edited| edited.diagram);
+        let (diagram, names, name) = (&config.diagram, self.block.drawn_components(), self.name());
+        let spare = apply(&(diagram.clone(), add_in_parallel(diagram, &self.path, self.block)))
+            .ok()
+            .map(|edited| edited.diagram);
         let tenth = |spec: &Spec| Probability::from_down(Probability::from_spec(spec).down / 10.0);
         let better =
             |spec: &Spec| Some(Spec::Percent { up: parse_percent(&tenth(spec).percent()).ok()?, mttr: spec.mttr() });
-        let specs = diagram.specs().iter().map(|(name, spec)| {
-            (name.clone(), names.contains(name).then(|| better(spec)).flatten().unwrap_or_else(|| spec.clone()))
+        let upgraded = diagram.with_ratings(|name, _| {
+            diagram.spec(name).filter(|_| names.contains(name)).and_then(better).map(Rating::Spec)
         });
         let upgrade = match (self.block, diagram.spec(&names[0])) {
             (Block::Component(_), Some(spec)) => format!("Make the {name} {}", format::probability(tenth(spec))),
             _ => format!("Add a nine to each part of the {name} stage"),
         };
-        let improvement = |(name, diagram): (String, Option<Diagram>)| {
+        let improvement = |(name, diagram): (String, Option<_>)| {
             let mut config = AvailabilityConfig { trace: None, ..config.clone() };
             config.set_diagram(diagram?);
             let availability = evaluate(&config.diagram, common_cause(&config)).ok()?.system;
             Some(Improvement { name, config, availability })
         };
-        let all = [(format!("Add a spare {name}"), spare), (upgrade, Diagram::new(diagram.root().clone(), specs).ok())];
+        let all = [(format!("Add a spare {name}"), spare), (upgrade, upgraded.ok())];
         all.into_iter().filter_map(improvement).collect()
     }
 }
 
-fn yearly(availability: Probability) -> String {
-    strings::in_one_unit(availability.downtime(Period::Year))
+fn yearly(availability: Probability, calendar: Calendar) -> String {
+    strings::in_one_unit(availability.downtime_in(Period::Year, calendar))
 }
 
-fn nines(system: Probability, is_narrow: bool) -> Chapter {
+fn nines(system: Probability, calendar: Calendar, is_narrow: bool) -> Chapter {
     // The tolerance lets 99.9 % count as three nines, whatever the rounding.
     let whole = (system.nines() + 1e-7) as usize;
     let count = match whole {
@@ -133,7 +134,7 @@ fn nines(system: Probability, is_narrow: bool) -> Chapter {
         true => format!(
             "Your system is up {} of the time: *{count}*. On average, it is down for *{}* a year.",
             format::probability(system),
-            yearly(system)
+            yearly(system, calendar)
         ),
         false => "Your system is never down. No real system is: it would have infinitely many nines.".to_owned(),
     };
@@ -147,6 +148,7 @@ fn nines(system: Probability, is_narrow: bool) -> Chapter {
 }
 
 fn weakest(session: &Session<AvailabilityConfig>, system: Probability, stages: &[Stage]) -> Chapter {
+    let yearly = |availability| yearly(availability, session.config.calendar);
     let worst = stages.iter().map(|stage| stage.availability.down).fold(0.0, f64::max);
     let weak: Vec<&Stage> = stages.iter().filter(|stage| stage.availability.down >= worst * (1.0 - 1e-9)).collect();
     let here = match weak[..] {
@@ -192,9 +194,9 @@ fn weakest(session: &Session<AvailabilityConfig>, system: Probability, stages: &
 }
 
 fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -> Chapter {
-    let (steps, dependence) = (steps(&config.diagram), dependence(config));
+    let (steps, dependence) = (steps(config), dependence(config));
     let stage = |(nth, stage): (usize, &Stage)| {
-        let names = names_in(stage.block);
+        let names = stage.block.drawn_components();
         let instances = config.diagram.instances().into_iter().filter(|instance| names.contains(&instance.name));
         let mut parts: Vec<String> = instances.map(|instance| strings::instance_label(&instance.id)).collect();
         if parts.len() > PARTS_MAX {

@@ -1,11 +1,11 @@
 //! The toolbar at the selected block, and the edits behind its buttons.
 
+use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
 use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::controls::names_in;
-use super::crashes::instance_ids;
+use super::crashes::{crash_or_restart, n_crashed};
 use super::strings;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::icon::{self, icon};
@@ -19,12 +19,26 @@ const MORE_ICON: &str = "M-7 0h.01M0 0h.01M7 0h.01";
 /// Names for new components, in the order in which "Add in series" uses them.
 pub const NEW_NAMES: [&str; 7] = ["load_balancer", "cache", "payments", "queue", "web_server", "database", "component"];
 
-/// Applies an edit.
+/// Applies an edit. A new component is rated in the same form as the one that it copies.
 ///
 /// # Errors
 /// Says why the edit is not possible.
 pub fn apply((diagram, edit): &(Diagram, Edit)) -> Result<Edited, String> {
-    diagram.apply(edit).map_err(|error| error.to_string())
+    if let Edit::Replicate { path, n, .. } = edit
+        && *n > STANDBY_UNITS_MAX
+        && diagram.block(path).is_some_and(|block| diagram.as_standby(block).is_some())
+    {
+        return Err(format!("cold standby takes at most {STANDBY_UNITS_MAX} units"));
+    }
+    let mut edited = diagram.apply(edit).map_err(|error| error.to_string())?;
+    if let Edit::InsertAfter { path, part } | Edit::InsertBefore { path, part } | Edit::AddBeside { path, part } = edit
+        && let (ComponentRef::New(new, _), Some(like)) = (part, diagram.block(path))
+    {
+        let rating = diagram.rating(&like.drawn_components()[0]);
+        let rated = edited.diagram.with_ratings(|name, _| rating.filter(|_| name == new).cloned());
+        edited.diagram = rated.map_err(|error| error.to_string())?;
+    }
+    Ok(edited)
 }
 
 /// Renders the toolbar, if a block is selected.
@@ -43,23 +57,24 @@ pub fn toolbar(context: &EditorContext) -> Html {
         }
     };
     let edit_tool = |names, shape, edit: Edit| {
-        tool(names, shape, diagram.apply(&edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
+        tool(
+            names,
+            shape,
+            apply(&(diagram.clone(), edit.clone())).is_ok(),
+            context.on_edit.reform(move |_| edit.clone()),
+        )
     };
     let crash = match block {
         Block::Component(name) => {
-            let ids = instance_ids(diagram, name);
-            let running = ids.iter().find(|id| !config.crashed.contains(id)).cloned();
-            let (name, shape) =
-                if running.is_some() { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
-            let context = context.clone();
+            let (n_down, n) = n_crashed(config, name);
+            let (label, shape) =
+                if n_down < n { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
+            let (context, name) = (context.clone(), name.clone());
             let onclick = Callback::from(move |_| {
-                let (ids, running) = (ids.clone(), running.clone());
-                context.change(false, move |config| match running {
-                    Some(id) => config.crashed.push(id),
-                    None => config.crashed.retain(|id| !ids.contains(id)),
-                });
+                let name = name.clone();
+                context.change(false, move |config| crash_or_restart(config, &name));
             });
-            tool([name; 2], shape, true, onclick)
+            tool([label; 2], shape, true, onclick)
         }
         _ => placeholder(),
     };
@@ -79,7 +94,7 @@ pub fn toolbar(context: &EditorContext) -> Html {
 
 /// Creates a component with a fresh name, as available as the first component of `like`.
 pub fn new_component(diagram: &Diagram, stem: &Name, like: &Block) -> ComponentRef {
-    let spec = diagram.spec(&names_in(like)[0]).cloned().unwrap_or_else(|| parse_builtin("99%"));
+    let spec = diagram.spec(&like.drawn_components()[0]).cloned().unwrap_or_else(|| parse_builtin("99%"));
     ComponentRef::New(diagram.fresh_name(stem), spec)
 }
 
@@ -107,7 +122,7 @@ pub fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Ed
     if let Block::Series(_) = block {
         return Edit::Replicate { path: path.clone(), k: 1, n: 2 };
     }
-    let name = names_in(block).swap_remove(0);
+    let name = block.drawn_components().swap_remove(0);
     let numbered = format!("{name}_2").parse().ok().filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
     Edit::AddBeside { path: path.clone(), part: new_component(diagram, &numbered.unwrap_or(name), block) }
 }

@@ -3,6 +3,7 @@
 //! Series extend along the *main* axis and parallel groups along the cross axis. Everything is computed as (main,
 //! cross) and converted to (x, y) at the end, so a narrow page gets the same layout running downwards.
 
+use faultline_model::block_diagram::bridge::MEMBER_STEPS;
 use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram};
 
 /// The direction of the main axis.
@@ -120,6 +121,12 @@ impl ViewModel {
 
     fn extent(&self, block: &Block, depth: usize) -> Extent {
         match block {
+            _ if block.as_bridge().is_some() => {
+                let (main, cross) = self.to_xy(self.metrics.component.into());
+                let (header_main, header_cross) = self.to_xy((0, self.metrics.header));
+                let reach = cross + CROSS_GAP + cross / 2;
+                Extent { main: 2 * (main + 2 * FORK) + header_main, before: reach + header_cross, after: reach }
+            }
             Block::Component(_) => {
                 let (main, cross) = self.to_xy(self.metrics.component.into());
                 Extent { main, before: cross / 2, after: cross / 2 }
@@ -203,11 +210,31 @@ impl ViewModel {
             return;
         }
         let (fork, join) = (start + self.to_xy((0, self.metrics.header)).0, start + extent.main);
+        if let Some(names) = block.as_bridge() {
+            return self.place_bridge(names.map(Block::Component), &path, [start, fork, join], axis);
+        }
         for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
             let (main, cross) = ((fork + join - member.main) / 2, axis + offset);
             self.wire(&path.child(i), &[(start, axis), (fork, axis), (fork, cross), (main, cross)]);
             self.wire(&path.child(i), &[(main + member.main, cross), (join, cross), (join, axis)]);
             self.place(&members[i], path.child(i), (main, cross), (i + 1, members.len()));
+        }
+    }
+
+    /// Places a bridge's two lines on either side of the axis, and its middle component on the link between them.
+    fn place_bridge(&mut self, members: [Block; 5], path: &BlockPath, [start, fork, join]: [i32; 3], axis: i32) {
+        let (length, thickness) = self.to_xy(self.metrics.component.into());
+        let (middle, offset) = ((fork + join) / 2, thickness + CROSS_GAP);
+        for (i, (member, steps)) in members.iter().zip(MEMBER_STEPS).enumerate() {
+            let path = BlockPath([&path.0[..], &steps].concat());
+            let line = if i % 2 == 0 { axis - offset } else { axis + offset };
+            let (at, wire) = match i {
+                0 | 1 => ((fork + FORK, line), vec![(start, axis), (fork, axis), (fork, line), (middle, line)]),
+                2 | 3 => ((middle + FORK, line), vec![(middle, line), (join, line), (join, axis)]),
+                _ => ((middle - length / 2, axis), vec![(middle, axis - offset), (middle, axis + offset)]),
+            };
+            self.wire(&path, &wire);
+            self.place(member, path, at, (i + 1, members.len()));
         }
     }
 }
@@ -218,12 +245,13 @@ mod tests {
 
     #[test]
     fn components_lie_inside_the_diagram_and_never_overlap() {
-        let text = "a 99% > (b 99% | 2 of 3 (c 99% > d 99%) | 2 of (e 99% | f 99% > (g 99% | h 99%) | i 99%)) > j 99%";
+        let text = "a 99% > (b 99% | 2 of 3 (c 99% > d 99%) | 2 of (e 99% | f 99% > (g 99% | h 99%) | i 99%)) > j 99% \
+ > bridge (k 9% | l 9% | m 9% | n 9% | o 9%)";
         let diagram: Diagram = text.parse().expect("notation");
         for direction in [Direction::Across, Direction::Down] {
             let vm = view_model(&diagram, direction, Metrics::COMPACT);
             let boxes: Vec<_> = vm.blocks.iter().filter(|block| block.is_component()).collect();
-            assert_eq!(boxes.len(), 10);
+            assert_eq!(boxes.len(), 15);
             for (i, a) in boxes.iter().enumerate() {
                 assert!(a.x > 0 && a.y > 0 && a.x + a.width < vm.width && a.y + a.height < vm.height, "{a:?}");
                 for b in &boxes[..i] {

@@ -2,10 +2,12 @@
 //!
 //! The formulas assume independent failures. [`Dependence`] says when that does not hold.
 
-use faultline_model::block_diagram::{Block, BlockPath, Diagram};
+use faultline_model::block_diagram::{Block, BlockPath};
+use faultline_model::maths::derivation::{self, Formula, Rule};
 use faultline_model::maths::probability::Probability;
 
-use super::run::shared_components;
+use super::digits::{Digits, decimal, precise, six_digits};
+use super::run::{common_cause, shared_components};
 use super::settings::AvailabilityConfig;
 
 /// A longer sum of binomial terms is written with Σ.
@@ -32,35 +34,74 @@ pub enum Dependence {
 /// Returns why the formulas do not apply to a configuration, if they do not.
 pub fn dependence(config: &AvailabilityConfig) -> Option<Dependence> {
     let shared = shared_components(&config.diagram).into_iter().next().map(|(name, _)| Dependence::Shared(name));
-    let has_common_cause = config.beta.digits() > 0 && !config.diagram.structure().groups.is_empty();
-    shared.or(has_common_cause.then_some(Dependence::CommonCause))
+    shared.or(has_common_cause(config).then_some(Dependence::CommonCause))
+}
+
+/// Returns whether a common cause affects any group.
+pub fn has_common_cause(config: &AvailabilityConfig) -> bool {
+    common_cause(config).beta_percent().digits() > 0 && !config.diagram.structure().groups.is_empty()
+}
+
+/// Returns how the picture writes probabilities.
+pub fn digits(config: &AvailabilityConfig) -> Digits {
+    if config.mission.is_some() { precise } else { decimal }
 }
 
 /// Returns a step for each group, innermost first. The last one is the whole system, unless that is one component.
-pub fn steps(diagram: &Diagram) -> Vec<Step> {
-    let mut steps = Vec::new();
-    evaluate(diagram, diagram.root(), BlockPath::default(), &mut steps);
-    steps
+pub fn steps(config: &AvailabilityConfig) -> Vec<Step> {
+    let all = derivation::derive_ignoring_shared(&config.diagram, config.mission).into_iter();
+    let write = |step: derivation::Step| Step {
+        formula: formula(config, &step, digits(config)),
+        path: step.path,
+        value: step.value,
+    };
+    all.filter(|step| step.given.is_empty()).map(write).collect()
 }
 
-fn evaluate(diagram: &Diagram, block: &Block, path: BlockPath, steps: &mut Vec<Step>) -> Probability {
-    if let Block::Component(name) = block {
-        return diagram.spec(name).map_or(Probability::UP, Probability::from_spec);
+/// Writes the formula of one step of a derivation.
+pub fn formula(config: &AvailabilityConfig, step: &derivation::Step, digits: Digits) -> String {
+    match &step.rule {
+        Rule::Formula(formula) => {
+            let is_series = matches!(config.diagram.block(&step.path), Some(Block::Series(_)));
+            expression(formula, is_series || !step.given.is_empty(), digits)
+        }
+        Rule::Standby { n, ratio } => standby(usize::from(*n), &six_digits(*ratio), config.mission.is_some()),
+        Rule::Cases { weight, if_up, if_down, .. } => {
+            format!("{} + {}", product([*weight, *if_up], digits), product([weight.inverted(), *if_down], digits))
+        }
+        _ => digits(step.value),
     }
-    let (k, n) = k_of_n(block);
-    let mut members = Vec::new();
-    for (i, member) in block.children().iter().enumerate() {
-        members.push(evaluate(diagram, member, path.child(i), steps));
-    }
-    // A replica group has one child for all its members.
-    members.resize(n, members[0]);
-    let value = Probability::at_least(k, &members);
-    let formula = match block {
-        Block::Series(_) => product(members.iter().copied()),
-        _ => at_least(k, &members),
+}
+
+/// Writes a formula, whose members may be groups. `lists_factors` prefers `a × a` to `a²`.
+fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String {
+    let (k, members) = (formula.k, &formula.members);
+    let factors = |write: &dyn Fn(&Formula) -> String| members.iter().map(write).collect::<Vec<_>>().join(" × ");
+    let factor = |member: &Formula| match member.k == member.members.len() {
+        true => expression(member, true, digits),
+        false => format!("({})", expression(member, true, digits)),
     };
-    steps.push(Step { path, formula, value });
-    value
+    let complement = |member: &Formula| match member.members.is_empty() {
+        true => digits(member.value.inverted()),
+        false => format!("(1 − {})", factor(member)),
+    };
+    match members.len() {
+        0 => digits(formula.value),
+        n if k == n && lists_factors => factors(&factor),
+        _ if k == 1 && lists_factors => format!("1 − {}", factors(&complement)),
+        _ => at_least(k, &members.iter().map(|member| member.value).collect::<Vec<_>>(), digits),
+    }
+}
+
+/// Writes the probability of `n` units in cold standby, where `x` is t / MTTF on a mission and else MTTR / MTTF.
+fn standby(n: usize, x: &str, is_mission: bool) -> String {
+    let term = |i: usize| match i {
+        0 => "1".to_owned(),
+        1 => x.to_owned(),
+        _ => format!("{}/{}", power(x, i), (1..=i).product::<usize>()),
+    };
+    let sum = |n_terms: usize| (0..n_terms).map(term).collect::<Vec<_>>().join(" + ");
+    if is_mission { format!("e^(−{x}) × ({})", sum(n)) } else { format!("1 − ({}) / ({})", term(n), sum(n + 1)) }
 }
 
 /// Returns how many of a block's members must be up, and how many it has.
@@ -75,14 +116,14 @@ pub fn k_of_n(block: &Block) -> (usize, usize) {
 }
 
 /// Writes the probability that at least `k` members are up.
-fn at_least(k: usize, members: &[Probability]) -> String {
+fn at_least(k: usize, members: &[Probability], digits: Digits) -> String {
     let (n, are_equal) = (members.len(), members.iter().all(|member| *member == members[0]));
-    let (up, down) = (decimal(members[0]), decimal(members[0].inverted()));
+    let (up, down) = (digits(members[0]), digits(members[0].inverted()));
     let mut terms = Vec::new();
     match (k, are_equal) {
         (1, true) => return format!("1 − {}", power(&down, n)),
         (1, false) => {
-            return format!("1 − {}", product(members.iter().map(|member| member.inverted())));
+            return format!("1 − {}", product(members.iter().map(|member| member.inverted()), digits));
         }
         (_, true) if n - k >= TERMS_MAX => {
             return format!("Σ C({n}, i) × {up}ⁱ × {down}^({n} − i) for i ≥ {k}");
@@ -95,7 +136,7 @@ fn at_least(k: usize, members: &[Probability]) -> String {
                 terms.push(format!("{n_ways} × {} × {}", power(&up, n - n_down), power(&down, n_down)));
             }
         }
-        _ if k == n => terms.push(product(members.iter().copied())),
+        _ if k == n => terms.push(product(members.iter().copied(), digits)),
         _ if n > MEMBERS_MAX => {
             return format!("the sum over all combinations with at least {k} of {n} up");
         }
@@ -104,15 +145,15 @@ fn at_least(k: usize, members: &[Probability]) -> String {
                 let state = |i: usize| {
                     if failed >> i & 1 == 1 { members[i].inverted() } else { members[i] }
                 };
-                terms.push(product((0..n).map(state)));
+                terms.push(product((0..n).map(state), digits));
             }
         }
     }
     terms.join(" + ")
 }
 
-fn product(factors: impl Iterator<Item = Probability>) -> String {
-    factors.map(decimal).collect::<Vec<_>>().join(" × ")
+fn product(factors: impl IntoIterator<Item = Probability>, digits: Digits) -> String {
+    factors.into_iter().map(digits).collect::<Vec<_>>().join(" × ")
 }
 
 const SUPERSCRIPTS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
@@ -123,18 +164,6 @@ fn power(base: &str, exponent: usize) -> String {
         text.extend(exponent.to_string().bytes().map(|digit| SUPERSCRIPTS[usize::from(digit - b'0')]));
     }
     text
-}
-
-/// Formats a probability as a decimal fraction, with the same digits as its percentage: `0.9801`.
-pub fn decimal(probability: Probability) -> String {
-    let percent = probability.percent();
-    if !percent.is_ascii() {
-        // Beyond 24 nines, the percentage is in scientific notation.
-        return format!("({percent})\u{a0}%");
-    }
-    let (whole, fraction) = percent.split_once('.').unwrap_or((&percent, ""));
-    let digits = format!("{whole:0>3}{fraction}");
-    format!("{}.{}", &digits[..1], &digits[1..]).trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 #[cfg(test)]
@@ -185,7 +214,7 @@ mod tests {
             Σ C(9, i) × 0.5ⁱ × 0.5^(9 − i) for i ≥ 5 = 0.5
             0.9999 × 0.99801 × 0.999702 × 0.85 × 0.5 = 0.424
         "#]]
-        .assert_eq(&steps(&config(text).diagram).iter().map(line).collect::<String>());
+        .assert_eq(&steps(&config(text)).iter().map(line).collect::<String>());
     }
 
     #[test]
@@ -197,7 +226,7 @@ mod tests {
             ("d=a 99% | b 99%", None),
         ] {
             let config = config(query);
-            let by_formula = steps(&config.diagram).last().expect("a group").value;
+            let by_formula = steps(&config).last().expect("a group").value;
             assert_eq!(by_formula.percent() == exact(&config).percent(), expected.is_none(), "{query}");
             assert_eq!(dependence(&config), expected, "{query}");
         }
@@ -225,7 +254,7 @@ mod tests {
                 .map(|(i, rest)| if i == 0 { rest.to_owned() } else { format!("c{i}{rest}") })
                 .collect();
             let config = config(&format!("d=first 99% > {named}"));
-            let steps = steps(&config.diagram);
+            let steps = steps(&config);
             let (system, exact) = (steps.last().expect("a series").value, exact(&config));
             prop_assert!((system.down - exact.down).abs() <= exact.down * 1e-9, "{system:?} {exact:?}");
             for step in steps.iter().filter(|step| !step.formula.starts_with("the sum") && !step.formula.contains('%')) {

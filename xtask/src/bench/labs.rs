@@ -36,7 +36,7 @@ const LIVE_RUNS: [(&str, &str); 2] =
 const FIRST_SERVER: &str = "#picture .hand.box";
 
 /// Presses in the pictures of the core labs: a label, the lab's URL and the selector of what is pressed.
-const PRESSES: [(&str, &str, &str); 2] = [
+const PRESSES: [(&str, &str, &str); 4] = [
     (
         "CAP lab in live mode: partition and heal the network",
         "cap/?live=on&side=both",
@@ -46,6 +46,16 @@ const PRESSES: [(&str, &str, &str); 2] = [
         "availability lab: select a block",
         "availability/?mode=play",
         "#picture [role=treeitem]:not([aria-selected=true])",
+    ),
+    (
+        "availability lab, 12 components with their working: switch repair off and on",
+        "availability/?d=bridge(a+90%25|b+91%25|c+92%25|d+93%25|e+94%25)%3E2+of+4+f+99%25%3E(g+95%25|h+96%25|i+97%25)&mttr=1d&show=working",
+        "#picture .play-bar [aria-pressed=false]",
+    ),
+    (
+        "availability lab, 12 components with 1,716 minimal sets: switch repair off and on",
+        "availability/?d=6+of+12+a+99%25&mttr=1d&show=cuts",
+        "#picture .play-bar [aria-pressed=false]",
     ),
 ];
 

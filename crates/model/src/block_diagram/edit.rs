@@ -2,10 +2,13 @@
 //!
 //! Edits are pure, so undo only has to keep the old diagram, and the UI can test whether an edit applies before
 //! offering it.
+//!
+//! A bridge always has five components, so an edit that would insert, remove or move one acts on the whole bridge.
 
 use std::fmt;
 
 use super::name::NAME_CHARS_MAX;
+use super::standby::STANDBY_UNITS_MAX;
 use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs};
 pub use crate::deprecated::in_block_diagram_edit::*;
 
@@ -144,7 +147,11 @@ pub enum EditError {
 
 /// Returns an unused name: the stem, or the stem with its trailing number replaced by the first free one from 2.
 pub(super) fn fresh_name(diagram: &Diagram, stem: &Name) -> Name {
-    if diagram.spec(stem).is_none() {
+    unused_name(diagram.specs(), stem)
+}
+
+fn unused_name(specs: &Specs, stem: &Name) -> Name {
+    if !specs.contains_key(stem) {
         return stem.clone();
     }
     let bare = stem.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
@@ -154,7 +161,7 @@ pub(super) fn fresh_name(diagram: &Diagram, stem: &Name) -> Name {
         prefix + &number
     });
     // A name starts with a letter, so the bare stem is never empty and some number is free: diagrams are finite.
-    let fresh = numbered.filter_map(|text| text.parse().ok()).find(|name| diagram.spec(name).is_none());
+    let fresh = numbered.filter_map(|text| text.parse().ok()).find(|name| !specs.contains_key(name));
     fresh.unwrap_or_else(|| stem.clone())
 }
 
@@ -179,7 +186,51 @@ enum Kind {
 }
 
 pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError> {
-    apply_boxed(diagram, edit).map_err(|error| *error)
+    let mut edit = edit.clone();
+    match &mut edit {
+        Edit::SetSpec { .. } | Edit::Rename { .. } => {}
+        Edit::Replace { path, .. }
+        | Edit::InsertAfter { path, .. }
+        | Edit::InsertBefore { path, .. }
+        | Edit::AddBeside { path, .. }
+        | Edit::Replicate { path, .. }
+        | Edit::SetK { path, .. }
+        | Edit::Unwrap { path }
+        | Edit::Remove { path }
+        | Edit::Move { path, .. } => *path = diagram.enclosing_bridge(path).unwrap_or_else(|| path.clone()),
+    }
+    apply_boxed(diagram, &edit).map_err(|error| *error)
+}
+
+pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edited> {
+    let block = diagram.block(path).filter(|_| diagram.enclosing_bridge(path).is_none())?;
+    let (name, n) = match block {
+        Block::Component(name) if diagram.standby_units(name).is_some() => {
+            return add_cold_spare(diagram, &path.parent()?.0);
+        }
+        Block::Component(name) => (name, 1),
+        _ => diagram.as_standby(block).filter(|(_, n)| *n < STANDBY_UNITS_MAX)?,
+    };
+    let (mut root, mut specs) = (Node::from_block(diagram.root().clone()), diagram.specs().clone());
+    replicate(root.at(path).ok()?, 1, n + 1).ok()?;
+    specs.set_standby(name, true);
+    finish(root, specs).ok()
+}
+
+pub(super) fn make_bridge(diagram: &Diagram, path: &BlockPath) -> Option<Edited> {
+    let Block::Component(name) = diagram.block(path)? else { return None };
+    if diagram.enclosing_bridge(path).is_some() || diagram.standby_units(name).is_some() {
+        return None;
+    }
+    let (mut root, mut specs) = (Node::from_block(diagram.root().clone()), diagram.specs().clone());
+    let rating = diagram.rating(name)?;
+    let members = std::array::from_fn(|i| {
+        let member = if i == 0 { name.clone() } else { unused_name(&specs, name) };
+        specs.rate(member.clone(), rating.clone());
+        member
+    });
+    *root.at(path).ok()? = Node { is_selected: true, ..Node::from_block(Block::bridge(&members)) };
+    finish(root, specs).ok()
 }
 
 /// Result of an edit step. The error is boxed because it is propagated through every step.
@@ -209,7 +260,10 @@ fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {
         }
         Edit::AddBeside { path, part: component } => {
             let component = new_leaf(&mut specs, component)?;
-            add_beside(&mut root, path, component)?;
+            match diagram.block(path).and_then(Block::as_bridge) {
+                Some(_) => root.at(path)?.join(Kind::Parallel, component, Toward::End),
+                None => add_beside(&mut root, path, component)?,
+            }
         }
         Edit::Replicate { path, k, n } => replicate(root.at(path)?, *k, *n)?,
         Edit::SetK { path, k } => set_k(root.at(path)?, *k)?,
@@ -231,8 +285,9 @@ fn rename(root: &mut Node, specs: &mut Specs, from: &Name, to: &Name) -> EditRes
     if from != to && specs.contains_key(to) {
         return Err(EditError::NameTaken(to.clone()).into());
     }
-    let spec = specs.remove(from).ok_or_else(|| EditError::NoComponent(from.clone()))?;
-    specs.insert(to.clone(), spec);
+    if !specs.rename(from, to) {
+        return Err(EditError::NoComponent(from.clone()).into());
+    }
     root.rename(from, to);
     root.select_first(to);
     Ok(())

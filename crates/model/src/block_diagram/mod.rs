@@ -4,25 +4,35 @@
 //! appears twice in the tree is one shared component: when it is down, it is down in both places. Replicas are the
 //! opposite: identical but independent components.
 //!
+//! A [`bridge`] and cold [`standby`] are special cases of these blocks, with a notation of their own.
+//!
 //! A diagram has a one-line text form ([`notation`]), is changed by pure edits ([`edit`]), and expands into instances
 //! and a flat structure function for the maths ([`structure`]).
 //!
 //! The tree is always in normal form: no group of one, no series directly in a series, no parallel directly in a
 //! parallel, no `1 of …` group that is not a parallel, no single replica. Equal diagrams therefore have equal texts.
 
+pub mod bridge;
 pub mod edit;
+pub mod minimal_sets;
 pub mod name;
 pub mod notation;
+pub mod rating;
 pub mod spec;
 pub mod specs;
+pub mod standby;
 pub mod structure;
 
 use std::fmt;
+
+use crate::calendar::Calendar;
+use crate::tick::Tick;
 
 pub use crate::deprecated::in_block_diagram::*;
 pub use edit::{ComponentRef, Edit, EditError, Edited, Toward};
 pub use name::{Name, NameError};
 pub use notation::{NotationError, NotationErrorKind};
+pub use rating::Rating;
 pub use spec::{Spec, SpecError};
 pub use specs::Specs;
 pub use structure::{Instance, Structure};
@@ -142,6 +152,9 @@ impl Diagram {
         let names = structure::names(&root);
         specs.retain(&names);
         for name in names {
+            if specs.is_standby(&name) && standby::units_in(&root, &name).is_none() {
+                specs.set_standby(&name, false);
+            }
             match specs.get(&name) {
                 Some(spec) => spec.check().map_err(|error| DiagramError::Spec(name, error))?,
                 None => return Err(DiagramError::NoSpec(name)),
@@ -172,6 +185,38 @@ impl Diagram {
     /// Returns the spec of one component.
     pub fn spec(&self, name: &Name) -> Option<&Spec> {
         self.specs.get(name)
+    }
+
+    /// Returns what was entered for one component.
+    pub fn rating(&self, name: &Name) -> Option<&Rating> {
+        self.specs.rating(name)
+    }
+
+    /// Returns the diagram with each rating replaced by what `change` returns for it.
+    ///
+    /// # Errors
+    /// Fails if a rating is out of range, or the text becomes too long.
+    pub fn with_ratings(&self, change: impl Fn(&Name, &Rating) -> Option<Rating>) -> Result<Diagram, DiagramError> {
+        let mut specs = self.specs.clone();
+        for name in self.names() {
+            if let Some(rating) = self.rating(&name).and_then(|rating| change(&name, rating)) {
+                specs.rate(name, rating);
+            }
+        }
+        Diagram::from_specs(self.root.clone(), specs)
+    }
+
+    /// Returns the diagram whose specs follow from its ratings under these conventions. The text stays the same.
+    ///
+    /// Until then, a rating without a time to repair assumes an hour, and months and years are average ones.
+    pub fn resolved(mut self, default_mttr: Tick, calendar: Calendar) -> Diagram {
+        self.specs.resolve(default_mttr, calendar);
+        self
+    }
+
+    /// Returns the block at `path` as a diagram of its own.
+    pub fn sub_diagram(&self, path: &BlockPath) -> Option<Diagram> {
+        Diagram::from_specs(self.block(path)?.clone(), self.specs.clone()).ok()
     }
 
     /// Returns the component names in order of first occurrence.
@@ -217,6 +262,18 @@ impl Diagram {
     /// Fails if the edit is not applicable. The error's message suggests a fix.
     pub fn apply(&self, edit: &Edit) -> Result<Edited, EditError> {
         edit::apply(self, edit)
+    }
+
+    /// Puts a component in cold standby with one spare, or adds a spare to its standby group. Returns `None` if `path`
+    /// is neither, is inside a bridge or is shared, or if a limit would be exceeded.
+    pub fn with_cold_spare(&self, path: &BlockPath) -> Option<Edited> {
+        edit::add_cold_spare(self, path)
+    }
+
+    /// Replaces a component with a bridge of it and four new ones like it. Returns `None` if `path` is not a component,
+    /// is in a bridge or in standby, or if a limit would be exceeded.
+    pub fn with_bridge(&self, path: &BlockPath) -> Option<Edited> {
+        edit::make_bridge(self, path)
     }
 }
 

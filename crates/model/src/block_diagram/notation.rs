@@ -8,10 +8,12 @@
 //! item     = component | "(" parallel ")"
 //!          | K "of" N replicated              N replicas, of which K must be up
 //!          | K "of" "(" parallel ")"          of the members between "|", K must be up
+//!          | "standby" N component            N units, of which one runs at a time
+//!          | "bridge" "(" component { "|" component } ")"      five: lines a–c and b–d, joined by e
 //! replicated = component | "(" parallel ")"
 //! component  = name { word } [ value ]        `load balancer` is the name `load_balancer`
 //! value    = number "%" [repair] | number "nines" [repair] | "down" duration "/" period [repair]
-//!          | "mtbf" duration "mttr" duration
+//!          | ("mttf" | "mtbf") duration [repair] | "rate" number "/" ("h" | "d" | period) [repair]
 //! repair   = "mttr" duration
 //! period   = "year" | "month" | "week" | "day"
 //! ```
@@ -19,16 +21,24 @@
 //! A component's spec (`value` in the grammar) may be given at any of its occurrences, and repeated if it is the same.
 //! `Display` writes it at the first, and is canonical: its output parses to an equal diagram.
 //!
+//! `standby`, `bridge`, `mttf` and `rate` are keywords only where they cannot be part of a name: `error rate 99%` is a
+//! component.
+//!
 //! Error spans count characters, not bytes, so that the UI can underline them.
 
 use std::fmt;
 use std::ops::Range;
 use std::str::FromStr;
 
+use super::bridge::CUT_SETS;
 use super::name::{is_name_part, is_name_start, is_reserved};
+use super::rating::mean_life;
+use super::standby::{self, STANDBY_UNITS_MAX};
 use super::{
-    Block, DEPTH_MAX, Diagram, DiagramError, Name, NameError, REPLICAS_MAX, Spec, SpecError, Specs, TEXT_CHARS_MAX,
+    Block, DEPTH_MAX, Diagram, DiagramError, Name, NameError, REPLICAS_MAX, Rating, Spec, SpecError, Specs,
+    TEXT_CHARS_MAX,
 };
+use crate::calendar::Calendar;
 use crate::decimal::{Decimal, DecimalError};
 use crate::tick::{DurationError, Period, Tick, parse_duration};
 
@@ -83,6 +93,18 @@ fn parse_spec_boxed(text: &str) -> ParseResult<Spec> {
             Err(parser.expected_at(start, "a value such as `99.9%`, `3 nines`, `down 5m/year` or `mtbf 1000h mttr 4h`"))
         }
     }
+}
+
+/// Parses a single rating, such as `mttf 2000h`.
+pub(super) fn parse_rating(text: &str) -> Result<Rating, NotationError> {
+    let parse = || {
+        let mut parser = Parser::new(text)?;
+        match parser.rating()? {
+            Some(rating) => parser.expect_end("the end").map(|()| rating),
+            None => Err(parser.expected_here("a value such as `99.9%`, `3 nines`, `mttf 1000h` or `rate 0.001/h`")),
+        }
+    };
+    parse().map_err(|error| *error)
 }
 
 impl FromStr for Diagram {
@@ -160,6 +182,10 @@ impl Parser {
     fn item(&mut self, depth: usize) -> ParseResult<Block> {
         match self.peek() {
             Some(c) if c.is_ascii_digit() => self.k_of(depth),
+            _ if self.is_at_standby() => self.standby(),
+            _ if self.after_word(self.pos, "bridge").is_some_and(|at| self.chars.get(at) == Some(&'(')) => {
+                self.bridge()
+            }
             _ => self.primary(depth, "a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`"),
         }
     }
@@ -168,8 +194,7 @@ impl Parser {
     fn primary(&mut self, depth: usize, expected: &'static str) -> ParseResult<Block> {
         match self.peek() {
             Some('(') => self.parentheses(depth).map(Block::Parallel),
-            Some(c) if is_name_start(c) => self.component(),
-            _ => Err(self.expected_here(expected)),
+            _ => self.named_component(expected).map(Block::Component),
         }
     }
 
@@ -215,6 +240,46 @@ impl Parser {
         Ok(Block::Replicas { k, n: n as u8, of: Box::new(of) })
     }
 
+    /// Returns whether `standby`, a number and then something other than a value come next.
+    fn is_at_standby(&self) -> bool {
+        let Some(number) = self.after_word(self.pos, "standby") else { return false };
+        let unit = self.skip(self.skip(number, |c| c.is_ascii_digit()), char::is_whitespace);
+        let is_value = is_reserved(&self.word_at(unit)) || self.is_lifetime_at(unit);
+        self.is_digit_at(number) && self.chars.get(unit).is_some_and(|&c| c == '(' || is_name_start(c)) && !is_value
+    }
+
+    fn standby(&mut self) -> ParseResult<Block> {
+        const UNITS: &str = "2 to 9 units, including the active one, such as `standby 3 unit mttf 1000h`";
+        self.eat_word("standby");
+        let out_of_range = self.expected_here(UNITS);
+        let n = u8::try_from(self.whole_number(UNITS)?).ok().filter(|n| (2..=STANDBY_UNITS_MAX).contains(n));
+        let n = n.ok_or(out_of_range)?;
+        let name = self.named_component("one component, such as `standby 3 unit mttf 1000h`")?;
+        self.specs.set_standby(&name, true);
+        Ok(Block::Replicas { k: 1, n, of: Box::new(Block::Component(name)) })
+    }
+
+    fn bridge(&mut self) -> ParseResult<Block> {
+        const MEMBER: &str = "five different components: two on the left, two on the right, then the middle one";
+        self.eat_word("bridge");
+        self.eat('(');
+        let mut names: Vec<Name> = Vec::new();
+        for nth in 0..5 {
+            if nth > 0 && !self.eat('|') {
+                return Err(self.expected_here("`|` and the next of the bridge's five components"));
+            }
+            let repeated = self.expected_here(MEMBER);
+            names.push(Some(self.named_component(MEMBER)?).filter(|name| !names.contains(name)).ok_or(repeated)?);
+        }
+        if !self.eat(')') {
+            return Err(self.expected_here("the closing `)` after the bridge's five components"));
+        }
+        // Errors find their place by counting the occurrences in the tree.
+        let typed = self.mentions.split_off(self.mentions.len() - names.len());
+        self.mentions.extend(CUT_SETS.concat().into_iter().map(|i| typed[i].clone()));
+        Ok(Block::bridge(&std::array::from_fn(|i| names[i].clone())))
+    }
+
     fn checked_k(&self, start: usize, k: u64, n: u64) -> ParseResult<u8> {
         match u8::try_from(k) {
             Ok(small) if k >= 1 && k <= n => Ok(small),
@@ -222,25 +287,98 @@ impl Parser {
         }
     }
 
-    fn component(&mut self) -> ParseResult<Block> {
+    fn named_component(&mut self, expected: &'static str) -> ParseResult<Name> {
+        if !self.peek().is_some_and(is_name_start) {
+            return Err(self.expected_here(expected));
+        }
         let (start, word) = (self.pos, self.name_words());
         let at = start..self.pos;
         let name: Name = word.parse().map_err(|error| error_at(at.clone(), NotationErrorKind::Name(error)))?;
         self.mentions.push((name.clone(), at));
         self.skip_whitespace();
         let start = self.pos;
-        if let Some(spec) = self.spec()? {
-            match self.specs.get(&name) {
-                Some(first) if *first != spec => {
-                    let kind = NotationErrorKind::OtherSpec(name, first.clone());
+        if let Some(rating) = self.rating()? {
+            match self.specs.rating(&name) {
+                Some(first) if *first != rating => {
+                    let kind = NotationErrorKind::OtherSpec(name, first.to_spec(Tick::HOUR, Calendar::Average));
                     return Err(error_at(start..self.pos, kind));
                 }
-                _ => self.specs.insert(name.clone(), spec),
+                _ => self.specs.rate(name.clone(), rating),
             }
         } else if self.peek().is_some_and(|c| !matches!(c, '>' | '|' | ')')) {
             return Err(self.expected_here("a value such as `99.9%`, or `>`, `|` or the end"));
         }
-        Ok(Block::Component(name))
+        Ok(name)
+    }
+
+    /// Parses a rating, if one starts here.
+    fn rating(&mut self) -> ParseResult<Option<Rating>> {
+        self.skip_whitespace();
+        let (start, is_mtbf) = (self.pos, self.eat_word("mtbf"));
+        let rating = if is_mtbf || self.eat_word("mttf") {
+            match (self.duration()?, self.repair()?) {
+                (mtbf, Some(mttr)) if is_mtbf => Rating::Spec(Spec::Mtbf { mtbf, mttr }),
+                (mttf, mttr) => Rating::Mttf { mttf, mttr },
+            }
+        } else if self.eat_word("rate") {
+            self.failure_rate()?
+        } else {
+            return Ok(self.spec()?.map(Rating::Spec));
+        };
+        let spec = rating.to_spec(Tick::HOUR, Calendar::Average);
+        spec.check().map_err(|error| error_at(start..self.pos, NotationErrorKind::Spec(error)))?;
+        Ok(Some(rating))
+    }
+
+    /// Parses what follows `rate`.
+    fn failure_rate(&mut self) -> ParseResult<Rating> {
+        const NUMBER: &str = "a failure rate of at least one in 100,000 years, such as `0.0002/h` or `2e-4/h`";
+        const UNIT: &str = "a unit: `/h`, `/d` or `/year`";
+        let (invalid, start) = (self.expected_here(NUMBER), self.pos);
+        self.pos = self.skip(start, is_rate_part);
+        let failures = scientific(&self.chars[start..self.pos].iter().collect::<String>()).ok_or(invalid.clone())?;
+        if !self.eat('/') {
+            return Err(self.expected_here(UNIT));
+        }
+        let short = [("h", None), ("hour", None), ("d", Some(Period::Day)), ("y", Some(Period::Year))];
+        let mut units = short.into_iter().chain(Period::ALL.map(|period| (period.word(), Some(period))));
+        let Some((_, per)) = units.find(|(word, _)| self.eat_word(word)) else { return Err(self.expected_here(UNIT)) };
+        // The shorter month of the other calendar must not round the life down to nothing.
+        if !(Tick(2)..=Tick::MAX_TYPED).contains(&mean_life(failures, per, Calendar::Average)) {
+            return Err(invalid);
+        }
+        Ok(Rating::Rate { failures, per, mttr: self.repair()? })
+    }
+
+    /// Returns whether `mttf` or `rate` stands at a position, and is followed by something that no name can be.
+    fn is_lifetime_at(&self, at: usize) -> bool {
+        let after_number = |keyword: &str, accepts: fn(char) -> bool| {
+            let number = self.after_word(at, keyword).filter(|number| self.is_digit_at(*number))?;
+            Some(self.skip(self.skip(number, accepts), char::is_whitespace))
+        };
+        let is_unit = |at: usize| Some(self.word_at(at)).is_some_and(|word| !word.is_empty() && !is_reserved(&word));
+        after_number("mttf", is_number_part).is_some_and(is_unit)
+            || after_number("rate", is_rate_part).is_some_and(|at| self.chars.get(at) == Some(&'/'))
+    }
+
+    /// Returns the position after a whole word and the whitespace that follows it, if the word stands at `at`.
+    fn after_word(&self, at: usize, word: &str) -> Option<usize> {
+        self.word_at(at).eq_ignore_ascii_case(word).then(|| self.skip(at + word.len(), char::is_whitespace))
+    }
+
+    /// Returns the word of a name that starts at a position, which may be empty.
+    fn word_at(&self, at: usize) -> String {
+        let starts_word = self.chars.get(at).is_some_and(|&c| is_name_start(c));
+        self.chars[at..if starts_word { self.skip(at, is_name_part) } else { at }].iter().collect()
+    }
+
+    fn is_digit_at(&self, at: usize) -> bool {
+        self.chars.get(at).is_some_and(char::is_ascii_digit)
+    }
+
+    /// Returns the first position from `at` on whose character is not accepted.
+    fn skip(&self, at: usize, accepts: fn(char) -> bool) -> usize {
+        at + self.chars[at..].iter().take_while(|&&c| accepts(c)).count()
     }
 
     /// Parses a spec, if one starts here.
@@ -386,12 +524,14 @@ impl Parser {
         let rest = &self.chars[self.pos + space..];
         let n_word = rest.iter().take_while(|&&c| is_name_part(c)).count();
         let word: String = rest[..n_word].iter().collect();
-        if space == 0 || word.is_empty() || is_reserved(&word) {
+        if space == 0 || word.is_empty() || is_reserved(&word) || self.is_lifetime_at(self.pos + space) {
             return false;
         }
         let after: String = rest[n_word..].iter().skip_while(|c| c.is_whitespace()).collect();
-        let is_before_value =
-            after.starts_with(|c: char| c.is_ascii_digit()) || after.starts_with("down ") || after.starts_with("mtbf ");
+        let is_before_value = after.starts_with(|c: char| c.is_ascii_digit())
+            || after.starts_with("down ")
+            || after.starts_with("mtbf ")
+            || self.is_lifetime_at(self.skip(self.pos + space + n_word, char::is_whitespace));
         word.starts_with(is_name_start) || word.chars().all(|c| c.is_ascii_digit()) && is_before_value
     }
 
@@ -446,6 +586,17 @@ fn is_number_part(c: char) -> bool {
     c.is_ascii_digit() || c == '.'
 }
 
+fn is_rate_part(c: char) -> bool {
+    is_number_part(c) || matches!(c, 'e' | 'E' | '-')
+}
+
+/// Parses a decimal number with an optional negative exponent: `2.5e-4`.
+fn scientific(text: &str) -> Option<Decimal> {
+    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "-0"));
+    let (mantissa, places): (Decimal, u8) = (mantissa.parse().ok()?, exponent.strip_prefix('-')?.parse().ok()?);
+    Decimal::new(mantissa.digits(), mantissa.scale().checked_add(places)?)
+}
+
 /// Truncates a token for use in an error message.
 fn truncate(text: &str) -> String {
     const CHARS_MAX: usize = 30;
@@ -472,12 +623,23 @@ impl fmt::Display for Block {
 /// Printer that writes each component's spec only once.
 struct Writer<'a> {
     specs: Option<&'a Specs>,
-    /// The specs written so far, compared by address because different components may have equal specs.
-    written: Vec<&'a Spec>,
+    /// The components whose specs have been written.
+    written: Vec<Name>,
 }
 
 impl<'a> Writer<'a> {
     fn write(&mut self, f: &mut fmt::Formatter<'_>, block: &'a Block) -> fmt::Result {
+        if let Some(members) = block.as_bridge() {
+            for (i, name) in members.iter().enumerate() {
+                f.write_str(if i == 0 { "bridge (" } else { " | " })?;
+                self.component(f, name)?;
+            }
+            return f.write_str(")");
+        }
+        if let Some((name, n)) = standby::shape(block).filter(|it| self.specs.is_some_and(|all| all.is_standby(it.0))) {
+            write!(f, "standby {n} ")?;
+            return self.component(f, name);
+        }
         match block {
             Block::Component(name) => self.component(f, name),
             Block::Series(members) => self.list(f, members, " > "),
@@ -514,12 +676,12 @@ impl<'a> Writer<'a> {
         f.write_str(")")
     }
 
-    fn component(&mut self, f: &mut fmt::Formatter<'_>, name: &'a Name) -> fmt::Result {
+    fn component(&mut self, f: &mut fmt::Formatter<'_>, name: &Name) -> fmt::Result {
         write!(f, "{name}")?;
-        match self.specs.and_then(|specs| specs.get(name)) {
-            Some(spec) if !self.written.iter().any(|given| std::ptr::eq(*given, spec)) => {
-                self.written.push(spec);
-                write!(f, " {spec}")
+        match self.specs.and_then(|specs| specs.rating(name)) {
+            Some(rating) if !self.written.contains(name) => {
+                self.written.push(name.clone());
+                write!(f, " {rating}")
             }
             _ => Ok(()),
         }

@@ -3,11 +3,23 @@
 //! It is a sorted vector with binary search: a diagram has at most 64 components, which does not justify the code size
 //! of a `BTreeMap`.
 
-use super::{Name, Spec};
+use super::{Name, Rating, Spec};
+use crate::calendar::Calendar;
+use crate::tick::Tick;
 
 /// Map from component name to [`Spec`], sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Specs(Vec<(Name, Spec)>);
+pub struct Specs(Vec<Entry>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Entry {
+    name: Name,
+    /// What was entered.
+    rating: Rating,
+    /// The availability that follows from the rating.
+    spec: Spec,
+    is_standby: bool,
+}
 
 impl Specs {
     /// Creates an empty map.
@@ -17,17 +29,17 @@ impl Specs {
 
     /// Iterates over names and specs, sorted by name.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Name, &Spec)> {
-        self.0.iter().map(|(name, spec)| (name, spec))
+        self.0.iter().map(|entry| (&entry.name, &entry.spec))
     }
 
     /// Iterates over the specs, sorted by name.
     pub fn values(&self) -> impl ExactSizeIterator<Item = &Spec> {
-        self.0.iter().map(|(_, spec)| spec)
+        self.0.iter().map(|entry| &entry.spec)
     }
 
     /// Returns the spec for `name`.
     pub fn get(&self, name: &Name) -> Option<&Spec> {
-        self.search(name).ok().map(|i| &self.0[i].1)
+        self.search(name).ok().map(|i| &self.0[i].spec)
     }
 
     /// Returns whether `name` has a spec.
@@ -37,25 +49,61 @@ impl Specs {
 
     /// Sets the spec for `name`, replacing any previous one.
     pub fn insert(&mut self, name: Name, spec: Spec) {
+        self.rate(name, Rating::Spec(spec));
+    }
+
+    /// Returns what was entered for `name`.
+    pub(super) fn rating(&self, name: &Name) -> Option<&Rating> {
+        self.search(name).ok().map(|i| &self.0[i].rating)
+    }
+
+    /// Sets the rating for `name`, and the spec that it gives with an hour to repair and the average calendar.
+    pub(super) fn rate(&mut self, name: Name, rating: Rating) {
+        let spec = rating.to_spec(Tick::HOUR, Calendar::Average);
         match self.search(&name) {
-            Ok(i) => self.0[i].1 = spec,
-            Err(i) => self.0.insert(i, (name, spec)),
+            Ok(i) => (self.0[i].rating, self.0[i].spec) = (rating, spec),
+            Err(i) => self.0.insert(i, Entry { name, rating, spec, is_standby: false }),
         }
+    }
+
+    /// Derives every spec from its rating again.
+    pub(super) fn resolve(&mut self, default_mttr: Tick, calendar: Calendar) {
+        self.0.iter_mut().for_each(|entry| entry.spec = entry.rating.to_spec(default_mttr, calendar));
+    }
+
+    /// Returns whether the replicas of `name` are in cold standby.
+    pub(super) fn is_standby(&self, name: &Name) -> bool {
+        self.search(name).is_ok_and(|i| self.0[i].is_standby)
+    }
+
+    pub(super) fn set_standby(&mut self, name: &Name, is_standby: bool) {
+        if let Ok(i) = self.search(name) {
+            self.0[i].is_standby = is_standby;
+        }
+    }
+
+    /// Moves everything known about a component to an unused name. Returns whether there is such a component.
+    pub(super) fn rename(&mut self, from: &Name, to: &Name) -> bool {
+        let Ok(i) = self.search(from) else { return false };
+        let entry = Entry { name: to.clone(), ..self.0.remove(i) };
+        let (Ok(at) | Err(at)) = self.search(to);
+        self.0.insert(at, entry);
+        true
     }
 
     /// Removes `name` and returns its spec.
     pub fn remove(&mut self, name: &Name) -> Option<Spec> {
-        self.search(name).ok().map(|i| self.0.remove(i).1)
+        self.search(name).ok().map(|i| self.0.remove(i).spec)
     }
 
     /// Keeps these names only.
     pub(super) fn retain(&mut self, names: &[Name]) {
-        self.0.retain(|(name, _)| names.contains(name));
+        self.0.retain(|entry| names.contains(&entry.name));
     }
 
     /// Returns the index of `name`, or the index at which to insert it.
     fn search(&self, name: &Name) -> Result<usize, usize> {
-        self.0.binary_search_by(|(other, _)| other.cmp(name))
+        self.0.binary_search_by(|entry| entry.name.cmp(name))
     }
 }
 
@@ -72,7 +120,7 @@ impl IntoIterator for Specs {
     type IntoIter = std::vec::IntoIter<(Name, Spec)>;
 
     fn into_iter(self) -> Self::IntoIter {
-        self.0.into_iter()
+        self.0.into_iter().map(|entry| (entry.name, entry.spec)).collect::<Vec<_>>().into_iter()
     }
 }
 

@@ -40,7 +40,7 @@ pub struct Structure {
     /// The common-cause groups: sorted sets of two or more instances that a single event fails together.
     ///
     /// A group is either the replicas of one component, or the components that are direct members of one parallel or
-    /// k-of-n group. An instance belongs only to the first such group in pre-order.
+    /// k-of-n group. An instance belongs only to the first such group in pre-order. Units in cold standby belong to none.
     pub groups: Vec<Vec<usize>>,
 }
 
@@ -226,7 +226,7 @@ fn groups(diagram: &Diagram, instances: &[Instance]) -> Vec<Vec<usize>> {
             _ => continue,
         };
         for mut names in candidates {
-            names.retain(|name| !grouped.contains(name));
+            names.retain(|name| !grouped.contains(name) && !diagram.specs().is_standby(name));
             let is_member = |&i: &usize| names.contains(&&instances[i].name);
             let group: Vec<usize> = (0..instances.len()).filter(is_member).collect();
             if group.len() > 1 {

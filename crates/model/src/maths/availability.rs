@@ -17,6 +17,7 @@ use std::fmt;
 use super::bdd::{Bdd, DOWN, Ref, TooLarge, UP};
 use super::failure_processes::{Process, Processes};
 use super::probability::Probability;
+use super::requirement::{self, Requirement};
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Name, REPLICAS_MAX, Structure};
 use crate::decimal::Decimal;
@@ -108,7 +109,7 @@ pub enum ReplicasNeeded {
 /// Fails if the BDD exceeds its node limit.
 pub fn evaluate(diagram: &Diagram, common_cause: CommonCause) -> Result<Evaluation, EvaluateError> {
     let structure = diagram.structure();
-    let processes = Processes::new(diagram, &structure, common_cause);
+    let processes = Processes::new(diagram, &structure, common_cause).with_standby_merged(diagram, &structure);
     let probabilities: Vec<Probability> = processes.all.iter().map(|process| process.probability).collect();
     let mut bdd = Bdd::new();
     let root = compile(&mut bdd, &structure, &processes, None)?;
@@ -126,7 +127,34 @@ pub fn evaluate(diagram: &Diagram, common_cause: CommonCause) -> Result<Evaluati
     Ok(Evaluation { system, components, groups, n_bdd_nodes, processes })
 }
 
+/// Returns the availability that each replica of a component needs for the system to reach `target`.
+///
+/// # Errors
+/// Fails if the BDD exceeds its node limit.
+pub fn requirement(
+    diagram: &Diagram,
+    common_cause: CommonCause,
+    name: &Name,
+    target: Probability,
+) -> Result<Requirement, EvaluateError> {
+    let (structure, mut bdd) = (diagram.structure(), Bdd::new());
+    let root = compile(&mut bdd, &structure, &Processes::new(diagram, &structure, common_cause), None)?;
+    let system = |availability: Probability| {
+        let processes = Processes::with_override(diagram, &structure, common_cause, Some((name, availability)));
+        let processes = processes.with_standby_merged(diagram, &structure).all;
+        bdd.probability(root, &processes.iter().map(|process| process.probability).collect::<Vec<_>>())
+    };
+    Ok(requirement::solve(system, target))
+}
+
 impl Evaluation {
+    /// Returns the system's mean uptime between outages in hours: its availability divided by its outage frequency.
+    /// Returns `None` if it never fails or never works.
+    pub fn mean_uptime_hours(&self, default_mttr: Tick) -> Option<f64> {
+        let outages = self.outages_per_year(default_mttr);
+        (outages > 0.0).then(|| self.system.up * super::mission::hours(Tick::YEAR) / outages)
+    }
+
     /// Returns the expected system outages per year: Σ importance · failures per year, over all failure processes
     /// (Vesely 1970).
     ///
@@ -154,11 +182,9 @@ pub fn replicas_for_target(
 ) -> ReplicasAnswer {
     let k = k.clamp(1, REPLICAS_MAX);
     let available = |n: u8| replicated(replica, k, n, common_cause);
-    // Three replicas at 99 % give 99.9999 %; rounding error must not demand a fourth.
-    let reaches = |probability: Probability| probability.down <= target.down * (1.0 + 1e-12);
     let table = (k..=REPLICAS_MAX).take(7).map(|n| (n, available(n))).collect();
     let shared = common_cause.common_cause_part(replica);
-    let needed = match (k..=REPLICAS_MAX).find(|&n| reaches(available(n))) {
+    let needed = match (k..=REPLICAS_MAX).find(|&n| available(n).reaches(target)) {
         Some(n) => ReplicasNeeded::Enough(n),
         None if replica.up <= 0.0 => ReplicasNeeded::Never { ceiling: Probability::DOWN },
         // The ceiling itself is approached but never reached.
@@ -216,7 +242,7 @@ impl CommonCause {
 }
 
 /// Compiles a structure to a BDD, treating the instances of the `perfect` component as always up.
-fn compile(
+pub(super) fn compile(
     bdd: &mut Bdd,
     structure: &Structure,
     processes: &Processes,

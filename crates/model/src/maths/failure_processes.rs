@@ -9,7 +9,8 @@
 
 use super::availability::CommonCause;
 use super::probability::Probability;
-use crate::block_diagram::{Diagram, Structure};
+use super::standby;
+use crate::block_diagram::{Diagram, Name, Structure};
 use crate::tick::Tick;
 
 /// An independent process that alternates between up and down.
@@ -23,6 +24,8 @@ pub(super) struct Process {
     pub probability: Probability,
     /// The members' mean times to repair, where specified.
     mttrs: Vec<Option<Tick>>,
+    /// The number of repairs under way while it is down, of which the first to finish ends the outage.
+    n_repairs: u8,
 }
 
 /// All processes of a diagram. A common cause precedes the instances that it affects.
@@ -48,26 +51,46 @@ impl Process {
         if self.probability.up <= 0.0 {
             return 0.0;
         }
-        Tick::YEAR.0 as f64 * self.probability.down / self.mttr(default_mttr).0 as f64
+        Tick::YEAR.0 as f64 * self.probability.down / self.mttr(default_mttr).0 as f64 * f64::from(self.n_repairs)
     }
 }
 
 impl Processes {
     pub fn new(diagram: &Diagram, structure: &Structure, common_cause: CommonCause) -> Processes {
+        Processes::with_override(diagram, structure, common_cause, None)
+    }
+
+    /// Like [`Processes::new`], with another availability for one component.
+    pub fn with_override(
+        diagram: &Diagram,
+        structure: &Structure,
+        common_cause: CommonCause,
+        replaced: Option<(&Name, Probability)>,
+    ) -> Processes {
+        // A valid diagram has a spec for every name.
+        let parameters = |i: usize| {
+            let name = &structure.instances[i].name;
+            let spec = diagram.spec(name);
+            let own = || spec.map_or(Probability::UP, Probability::from_spec);
+            (replaced.filter(|(other, _)| *other == name).map_or_else(own, |it| it.1), spec.and_then(|it| it.mttr()))
+        };
         let n = structure.instances.len();
         let mut processes = Processes { all: Vec::new(), own: Vec::new(), shared: vec![None; n] };
         let has_common_cause = common_cause != CommonCause::NONE;
         for (i, instance) in structure.instances.iter().enumerate() {
-            let (probability, mttr) = instance_parameters(diagram, structure, i);
+            let (probability, mttr) = parameters(i);
             let group = structure.groups.iter().find(|group| has_common_cause && group.contains(&i));
-            let process = Process { id: instance.id.clone(), is_shared: false, probability, mttrs: vec![mttr] };
+            let process =
+                Process { id: instance.id.clone(), is_shared: false, probability, mttrs: vec![mttr], n_repairs: 1 };
             if let Some(group) = group
                 && group.first() == Some(&i)
             {
                 for &member in group {
                     processes.shared[member] = Some(processes.all.len());
                 }
-                processes.all.push(common_cause_process(diagram, structure, group, common_cause));
+                let (members, mttrs): (Vec<Probability>, _) = group.iter().map(|&i| parameters(i)).unzip();
+                let probability = common_cause.common_cause_part(geometric_mean(&members));
+                processes.all.push(Process { is_shared: true, probability, mttrs, ..process.clone() });
             }
             processes.own.push(processes.all.len());
             processes.all.push(match group {
@@ -77,25 +100,19 @@ impl Processes {
         }
         processes
     }
-}
 
-fn instance_parameters(diagram: &Diagram, structure: &Structure, i: usize) -> (Probability, Option<Tick>) {
-    // A valid diagram has a spec for every name.
-    diagram
-        .spec(&structure.instances[i].name)
-        .map_or((Probability::UP, None), |spec| (Probability::from_spec(spec), spec.mttr()))
-}
-
-fn common_cause_process(
-    diagram: &Diagram,
-    structure: &Structure,
-    group: &[usize],
-    common_cause: CommonCause,
-) -> Process {
-    let (probabilities, mttrs): (Vec<Probability>, _) =
-        group.iter().map(|&i| instance_parameters(diagram, structure, i)).unzip();
-    let probability = common_cause.common_cause_part(geometric_mean(&probabilities));
-    Process { id: structure.instances[group[0]].id.clone(), is_shared: true, probability, mttrs }
+    /// Lets the first unit of each standby group stand for the whole group, because its units are not independent.
+    pub fn with_standby_merged(mut self, diagram: &Diagram, structure: &Structure) -> Processes {
+        for group in diagram.standby_groups(structure) {
+            let first = &mut self.all[self.own[group.start]];
+            first.n_repairs = group.len() as u8;
+            first.probability = standby::availability(first.n_repairs, first.probability);
+            for spare in group.skip(1) {
+                self.all[self.own[spare]].probability = Probability::DOWN;
+            }
+        }
+        self
+    }
 }
 
 /// Returns the probability whose `down` is the geometric mean of the members'.

@@ -11,6 +11,8 @@
 //! Each process has its own RNG stream, named by the instance's id, so adding or changing another component does not
 //! affect its outages. Times are whole microseconds, and the fingerprint is a hash of this integer trace.
 //!
+//! The units of a standby group depend on each other, so they are sampled together as one Markov chain.
+//!
 //! Not modelled: ageing (rates are constant), limited repair crews, and latent failures that only use reveals.
 
 use std::fmt;
@@ -19,6 +21,7 @@ use super::availability::CommonCause;
 use super::confidence::{Interval, N_OUTAGES_ROUGH};
 use super::failure_processes::{Process, Processes};
 use super::probability::Probability;
+use super::standby::poisson_terms;
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Instance, Structure};
 pub use crate::maths::deprecated::in_maths_outages::*;
@@ -107,6 +110,9 @@ pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, Si
     let n_years = years_within_budget(&processes, settings)?;
     let mut sources: Vec<EventSource> =
         processes.all.iter().map(|process| EventSource::new(process, settings)).collect();
+    for group in diagram.standby_groups(&structure) {
+        sources[processes.own[group.start]].n_units = group.len();
+    }
     let network = CounterNetwork::new(&structure, &processes);
     let mut totals = OutageTotals::default();
     let mut year = Year::default();
@@ -213,6 +219,8 @@ struct EventSource {
     /// Mean times in microseconds.
     mtbf: f64,
     mttr: f64,
+    /// The size of the standby group that this process is the first of, or else 1.
+    n_units: usize,
 }
 
 impl EventSource {
@@ -225,6 +233,7 @@ impl EventSource {
             probability,
             mtbf: mttr * (probability.up / probability.down),
             mttr,
+            n_units: 1,
         }
     }
 
@@ -255,6 +264,44 @@ impl EventSource {
             events.push(Event::new(tick, process));
         }
     }
+
+    /// Samples one year of a standby group: whether each unit starts in working order, and when that changes.
+    fn sample_standby_year(&mut self) -> Vec<(bool, Vec<u64>)> {
+        if self.probability.down <= 0.0 || self.probability.up <= 0.0 {
+            return vec![(self.probability.down <= 0.0, Vec::new()); self.n_units];
+        }
+        let weights: Vec<f64> = poisson_terms(self.mttr / self.mtbf).take(self.n_units + 1).collect();
+        let n_broken = self.choose(&weights);
+        let mut units: Vec<_> = (0..self.n_units).map(|unit| (unit >= n_broken, Vec::new())).collect();
+        let mut is_working: Vec<bool> = units.iter().map(|unit| unit.0).collect();
+        let (mut active, mut tick) = (None, 0);
+        loop {
+            active = active.filter(|unit| is_working[*unit]).or_else(|| is_working.iter().position(|works| *works));
+            let rate = |unit: usize| match is_working[unit] {
+                true if active == Some(unit) => 1.0 / self.mtbf,
+                true => 0.0,
+                false => 1.0 / self.mttr,
+            };
+            let rates: Vec<f64> = (0..self.n_units).map(rate).collect();
+            tick += self.exponential(1.0 / rates.iter().sum::<f64>());
+            if tick >= Tick::YEAR.0 {
+                return units;
+            }
+            let unit = self.choose(&rates);
+            is_working[unit] = !is_working[unit];
+            units[unit].1.push(tick);
+        }
+    }
+
+    /// Samples an index in proportion to its weight.
+    fn choose(&mut self, weights: &[f64]) -> usize {
+        let (point, mut sum) = (self.uniform() * weights.iter().sum::<f64>(), 0.0);
+        let is_reached = |weight: &f64| {
+            sum += weight;
+            sum >= point
+        };
+        weights.iter().position(is_reached).unwrap_or_default()
+    }
 }
 
 /// The events of all processes in one year.
@@ -275,9 +322,17 @@ impl Year {
         self.events.clear();
         self.starts_up.clear();
         self.ends.clear();
-        for (i, source) in sources.iter_mut().enumerate() {
-            self.starts_up.push(source.sample_year(i, &mut self.events));
-            self.ends.push(self.events.len());
+        while let Some(source) = sources.get_mut(self.ends.len()) {
+            if source.n_units == 1 {
+                self.starts_up.push(source.sample_year(self.ends.len(), &mut self.events));
+                self.ends.push(self.events.len());
+                continue;
+            }
+            for (starts_up, ticks) in source.sample_standby_year() {
+                self.events.extend(ticks.into_iter().map(|tick| Event::new(tick, self.ends.len())));
+                self.starts_up.push(starts_up);
+                self.ends.push(self.events.len());
+            }
         }
     }
 

@@ -9,6 +9,7 @@
 
 use super::digits::four_digits;
 use crate::block_diagram::Spec;
+use crate::calendar::Calendar;
 use crate::decimal::format_fixed;
 pub use crate::maths::deprecated::in_maths_probability::*;
 use crate::tick::{Period, Tick};
@@ -115,7 +116,18 @@ impl Probability {
 
     /// Returns the mean downtime in a period, rounded to the microsecond.
     pub fn downtime(self, period: Period) -> Tick {
-        Tick(libm::round(period.length().0 as f64 * self.down) as u64)
+        self.downtime_in(period, Calendar::Average)
+    }
+
+    /// Like [`Probability::downtime`], with a calendar's month and year.
+    pub fn downtime_in(self, period: Period, calendar: Calendar) -> Tick {
+        Tick(libm::round(calendar.length(period).0 as f64 * self.down) as u64)
+    }
+
+    /// Returns whether this is at least `target`. It compares the complements, which stay precise near 1, and tolerates
+    /// floating-point error, by which 0.1 × 0.1 exceeds 0.01.
+    pub fn reaches(self, target: Probability) -> bool {
+        self.down <= target.down * (1.0 + 1e-12)
     }
 
     /// Formats the availability in percent, without the sign, to four significant digits of the unavailability:

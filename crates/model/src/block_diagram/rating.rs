@@ -1,0 +1,109 @@
+//! Everything that can follow a component's name in the notation: a [`Spec`], a mean time to failure or a failure rate.
+
+use std::fmt;
+use std::str::FromStr;
+
+use super::{NotationError, Spec, notation};
+use crate::calendar::Calendar;
+use crate::decimal::{Decimal, format_fixed};
+use crate::tick::{Period, Tick};
+
+/// How dependable a component is, as entered. `Display` and `FromStr` round-trip: `rate 0.0002/h mttr 4h`.
+///
+/// Unlike a [`Spec`], a rating may need the default time to repair and the calendar to give an availability.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Rating {
+    /// An availability: `99.9%`.
+    Spec(Spec),
+    /// A mean time to failure: `mttf 2000h`.
+    Mttf {
+        /// Above 0.
+        mttf: Tick,
+        /// Mean time to repair, above 0.
+        mttr: Option<Tick>,
+    },
+    /// A constant failure rate: `rate 0.0002/h`.
+    Rate {
+        /// Failures in each `per`, above 0.
+        failures: Decimal,
+        /// The period, or `None` for an hour.
+        per: Option<Period>,
+        /// Mean time to repair, above 0.
+        mttr: Option<Tick>,
+    },
+}
+
+impl Rating {
+    /// Returns the mean time to repair, if it was given.
+    pub fn mttr(&self) -> Option<Tick> {
+        match self {
+            Rating::Spec(spec) => spec.mttr(),
+            Rating::Mttf { mttr, .. } | Rating::Rate { mttr, .. } => *mttr,
+        }
+    }
+
+    /// Returns the rating with this mean time to repair.
+    pub fn with_mttr(mut self, time: Tick) -> Rating {
+        match &mut self {
+            Rating::Spec(Spec::Mtbf { mttr, .. }) => *mttr = time,
+            Rating::Spec(Spec::Percent { mttr, .. } | Spec::Nines { mttr, .. } | Spec::Down { mttr, .. })
+            | Rating::Mttf { mttr, .. }
+            | Rating::Rate { mttr, .. } => *mttr = Some(time),
+        }
+        self
+    }
+
+    /// Returns the spec with the same availability.
+    pub fn to_spec(&self, default_mttr: Tick, calendar: Calendar) -> Spec {
+        let mttr = self.mttr().unwrap_or(default_mttr);
+        match *self {
+            Rating::Spec(Spec::Down { down, per, mttr }) if calendar.length(per) != per.length() => {
+                // Rounded down, so that a downtime that equals an error budget still meets it.
+                let yearly = u128::from(down.0) * u128::from(Tick::YEAR.0) / u128::from(calendar.length(per).0);
+                Spec::Down { down: Tick(yearly.min(Tick::YEAR.0.into()) as u64), per: Period::Year, mttr }
+            }
+            Rating::Spec(ref spec) => spec.clone(),
+            Rating::Mttf { mttf, .. } => Spec::Mtbf { mtbf: mttf, mttr },
+            Rating::Rate { failures, per, .. } => Spec::Mtbf { mtbf: mean_life(failures, per, calendar), mttr },
+        }
+    }
+}
+
+/// Returns the reciprocal of a failure rate. It saturates if the rate is 0 or tiny.
+pub(super) fn mean_life(failures: Decimal, per: Option<Period>, calendar: Calendar) -> Tick {
+    let period = per.map_or(Tick::HOUR, |per| calendar.length(per));
+    let life = (u128::from(period.0) * failures.unit()).checked_div(failures.digits().into());
+    Tick(life.and_then(|life| life.try_into().ok()).unwrap_or(u64::MAX))
+}
+
+/// Formats a duration exactly, and in hours where that is short, because lifetimes are usually given in hours.
+pub fn compact_hours(time: Tick) -> String {
+    let step = Tick::HOUR.0 / 10_000;
+    match time >= Tick::HOUR && time.0.is_multiple_of(step) && !time.0.is_multiple_of(Tick::YEAR.0) {
+        true => format!("{}h", format_fixed(time.0 / step, 4)),
+        false => time.compact(),
+    }
+}
+
+impl fmt::Display for Rating {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Rating::Spec(spec) => return spec.fmt(f),
+            Rating::Mttf { mttf, .. } => write!(f, "mttf {}", compact_hours(*mttf))?,
+            Rating::Rate { failures, per, .. } => write!(f, "rate {failures}/{}", per.map_or("h", Period::word))?,
+        }
+        match self.mttr() {
+            Some(mttr) => write!(f, " mttr {}", compact_hours(mttr)),
+            None => Ok(()),
+        }
+    }
+}
+
+impl FromStr for Rating {
+    type Err = NotationError;
+
+    fn from_str(text: &str) -> Result<Rating, NotationError> {
+        notation::parse_rating(text)
+    }
+}

@@ -1,0 +1,219 @@
+//! The complete working, from the components' ratings to the downtime or the MTTF, for its panel and the report. Pure.
+
+use faultline_model::block_diagram::{Block, Diagram, Name, Rating, Spec};
+use faultline_model::calendar::Calendar;
+use faultline_model::maths::derivation::{self, Rule, Step};
+use faultline_model::maths::mission::{Life, hours};
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::Period;
+
+use super::digits::{in_hours, precise, six_digits, to_digits};
+use super::highlight::{Equation, Highlight};
+use super::run::{AvailabilityRun, MissionRun};
+use super::settings::AvailabilityConfig;
+use super::strings::component_label;
+use super::working::{formula, has_common_cause, k_of_n};
+use crate::ui::format::join_words;
+
+/// R(t) is written as a sum of exponentials if it has at most this many.
+const EXPONENTIALS_MAX: usize = 6;
+/// The most components that a group's name lists.
+const NAMES_MAX: usize = 4;
+
+/// Returns the steps in order. Each has an equation.
+pub fn full_working(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Highlight> {
+    let Some(system) = run.system() else { return Vec::new() };
+    let mut lines = Vec::new();
+    for name in config.diagram.names() {
+        let about = |equation| Highlight { components: vec![name.clone()], ..plain(equation) };
+        lines.extend(component_steps(config, &name).into_iter().map(about));
+    }
+    let not_written = |why: &str| {
+        plain(equation(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
+    };
+    match derivation::derive(&config.diagram, config.mission) {
+        _ if has_common_cause(config) => lines.push(not_written("A common cause links the components")),
+        None => lines.push(not_written("The shared components need too many cases")),
+        Some(steps) => lines.extend(steps.into_iter().map(|step| Highlight {
+            equation: Some(equation(
+                title(&config.diagram, &step),
+                formula(config, &step, precise),
+                precise(step.value),
+            )),
+            components: step.given.iter().map(|(name, _)| name.clone()).collect(),
+            group: step.given.is_empty().then_some(step.path),
+            given: step.given,
+        })),
+    }
+    match &run.mission {
+        Some(mission) => lines.extend(mttf_step(config, mission).map(plain)),
+        None => lines.extend(downtime_steps(config, run, system).into_iter().map(plain)),
+    }
+    lines
+}
+
+fn equation(title: String, formula: String, result: String) -> Equation {
+    Equation { title, formula: if formula == result { String::new() } else { formula }, result }
+}
+
+fn plain(equation: Equation) -> Highlight {
+    Highlight { equation: Some(equation), ..Highlight::default() }
+}
+
+/// Returns the steps that turn a component's rating into a probability.
+fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
+    let diagram = &config.diagram;
+    let Some((rating, spec)) = diagram.rating(name).zip(diagram.spec(name)) else { return Vec::new() };
+    let is_replicated = diagram.instances().iter().any(|it| it.name == *name && it.id != name.as_str());
+    let who = format!("{}{}", if is_replicated { "One " } else { "" }, component_label(name));
+    let step = |rule: &str, formula, result| equation(format!("{who}: {rule}"), formula, result);
+    let (value, life) = (precise(derivation::component(diagram, name, config.mission)), Life::from_spec(spec).mttf());
+    let (mttf, mttr) = (life.unwrap_or_default(), six_digits(hours(spec.mttr().unwrap_or(config.mttr))));
+    let (availability, is_rate) = (Probability::from_spec(spec), matches!(rating, Rating::Rate { .. }));
+    let (rate, shown_mttf) = (six_digits(1.0 / mttf), six_digits(mttf));
+    let mut steps = Vec::new();
+    match (config.mission.zip(life), rating, spec) {
+        (Some((t, _)), ..) => {
+            let t = six_digits(hours(t));
+            if !matches!(spec, Spec::Mtbf { .. }) {
+                let formula = format!("{mttr} × {} / {}", precise(availability), precise(availability.inverted()));
+                steps.push(step("MTTF = MTTR × A / (1 − A)", formula, in_hours(mttf)));
+            }
+            steps.push(match is_rate {
+                true => step("R = e^(−λt)", format!("e^(−{rate} × {t})"), value),
+                false => step("R = e^(−t / MTTF)", format!("e^(−{t} / {shown_mttf})"), value),
+            });
+        }
+        (_, _, Spec::Mtbf { .. }) => {
+            steps.extend(is_rate.then(|| step("MTTF = 1 / λ", format!("1 / {rate}"), in_hours(mttf))));
+            steps.push(step("A = MTTF / (MTTF + MTTR)", format!("{shown_mttf} / ({shown_mttf} + {mttr})"), value));
+        }
+        (_, Rating::Spec(Spec::Down { down, per, .. }), _) => {
+            let [down, period] = [*down, config.calendar.length(*per)].map(|time| six_digits(hours(time) * 60.0));
+            steps.push(step("1 − downtime / period", format!("1 − {down} min / {period} min"), value));
+        }
+        (_, _, Spec::Nines { nines, .. }) => steps.push(step("from its nines", format!("1 − 10^(−{nines})"), value)),
+        _ if config.mission.is_some() => steps.push(step("a fixed probability", String::new(), value)),
+        _ => {}
+    }
+    steps
+}
+
+/// Says what a step of the derivation does.
+fn title(diagram: &Diagram, step: &Step) -> String {
+    let Some(block) = diagram.block(&step.path) else { return String::new() };
+    let state = |(name, is_up): &(Name, bool)| {
+        format!("{} {}", component_label(name), if *is_up { "works" } else { "has failed" })
+    };
+    let case = join_words(&step.given.iter().map(state).collect::<Vec<_>>(), "and");
+    let arrangement = match (&step.rule, k_of_n(block)) {
+        (Rule::Cases { pivot, .. }, _) if case.is_empty() => {
+            return format!("Weight the two cases by {}", component_label(pivot));
+        }
+        (Rule::Cases { pivot, .. }, _) => format!("weight the cases by {}", component_label(pivot)),
+        (Rule::Standby { n, .. }, _) => format!("{n} units in cold standby"),
+        (Rule::Formula(formula), _) if !case.is_empty() => match (formula.k, formula.members.len()) {
+            (_, 0) if formula.value.up <= 0.0 => "no path is left".to_owned(),
+            (_, 0) if formula.value.down <= 0.0 => "nothing else is needed".to_owned(),
+            (_, 0) => "one part decides".to_owned(),
+            (1, 2) if block.as_bridge().is_some() => "two lines in parallel".to_owned(),
+            (2, 2) if block.as_bridge().is_some() => "two pairs in series".to_owned(),
+            (k, n) => format!("the rest, {}", at_least(k, n)),
+        },
+        (_, (k, n)) => at_least(k, n),
+    };
+    let subject = if case.is_empty() { group_name(block, step.path.depth() == 0) } else { format!("If {case}") };
+    format!("{subject}: {arrangement}")
+}
+
+fn at_least(k: usize, n: usize) -> String {
+    match k {
+        _ if k == n => "in series".to_owned(),
+        1 => "in parallel".to_owned(),
+        _ => format!("at least {k} of {n}"),
+    }
+}
+
+fn group_name(block: &Block, is_root: bool) -> String {
+    let mut names: Vec<String> = block.drawn_components().iter().map(component_label).collect();
+    if names.len() > NAMES_MAX {
+        let n_more = names.split_off(NAMES_MAX - 1).len();
+        names.push(format!("{n_more} more"));
+    }
+    match block {
+        _ if is_root => "The system".to_owned(),
+        Block::Replicas { .. } => format!("The {} group", join_words(&names, "and")),
+        _ => join_words(&names, "and"),
+    }
+}
+
+fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
+    let (mttf, diagram) = (mission.mttf?, &config.diagram);
+    let (title, result) = ("MTTF: the area under R(t)".to_owned(), in_hours(mttf));
+    let terms = mission.model.exponential_terms().filter(|terms| terms.len() <= EXPONENTIALS_MAX);
+    Some(match (terms, diagram.as_standby(diagram.root())) {
+        (Some(terms), _) => {
+            let sum = |write: fn(u32, String) -> String| {
+                let signed = |(c, rate): &(i32, f64)| {
+                    format!(" {} {}", if *c < 0 { '−' } else { '+' }, write(c.unsigned_abs(), six_digits(*rate)))
+                };
+                terms.iter().map(signed).collect::<String>().trim_start_matches(" + ").to_owned()
+            };
+            let curve = sum(|c, rate| if c == 1 { format!("e^(−{rate}t)") } else { format!("{c}e^(−{rate}t)") });
+            equation(format!("{title} = {curve}"), sum(|c, rate| format!("{c} / {rate}")), result)
+        }
+        (_, Some((_, n))) => equation(title, format!("{n} × {}", six_digits(mttf / f64::from(n))), result),
+        _ => equation(format!("{title}, integrated numerically"), "∫ R(t) dt".to_owned(), result),
+    })
+}
+
+fn downtime_steps(config: &AvailabilityConfig, run: &AvailabilityRun, system: Probability) -> Vec<Equation> {
+    let minutes = hours(config.calendar.length(Period::Month)) * 60.0;
+    let month = if config.calendar == Calendar::Average { "an average" } else { "a 30-day" };
+    let downtime = equation(
+        format!("Downtime in {month} month"),
+        format!("{} × {} min", precise(system.inverted()), six_digits(minutes)),
+        format!("{}\u{a0}min", to_digits(system.down * minutes, 4)),
+    );
+    let uptime = run.mean_uptime().map(|uptime| {
+        let title = "Mean uptime between outages: A / outages per hour".to_owned();
+        equation(title, format!("{} / {}", precise(system), six_digits(system.up / uptime)), in_hours(uptime))
+    });
+    [downtime].into_iter().chain(uptime).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::{Expect, expect};
+
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    fn check(query: &str, expected: &Expect) {
+        let config: AvailabilityConfig = scene::parse(query);
+        let steps = full_working(&config, &AvailabilityRun::new(&config)).into_iter().filter_map(|step| step.equation);
+        let text: String = steps.map(|it| format!("{}; {}{}\n", it.title, it.left_side(), it.result)).collect();
+        expected.assert_eq(&text.replace('\u{a0}', " "));
+    }
+
+    #[test]
+    fn a_bridge_is_split_at_its_middle() {
+        check("d=bridge (a 0.9 | b 0.9 | c 0.9 | d 0.9 | e 0.9)", &expect![[]]);
+    }
+
+    #[test]
+    fn shared_components_are_split_until_the_rest_is_independent() {
+        check("d=a 90% > c 90% | b 90% > d 90% | a > e 90% > d | b > e > c", &expect![[]]);
+    }
+
+    #[test]
+    fn the_first_step_converts_each_rating() {
+        check("d=1 of 3 pc mtbf 5d mttr 4h > api down 261s/month > standby 2 u rate 0.1/h&month=30d", &expect![[]]);
+    }
+
+    #[test]
+    fn a_mission_ends_with_its_mttf() {
+        check("d=2 of 3 module mttf 1000h&t=200h", &expect![[]]);
+        check("d=standby 3 unit 99% mttr 10h&t=99h", &expect![[]]);
+    }
+}

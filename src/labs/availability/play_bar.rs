@@ -1,0 +1,76 @@
+//! The bar above the picture in Play mode: with or without repair, and the Examples menu.
+
+use faultline_model::maths::mission::Mission;
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::context::PlayProps;
+use super::examples::{EXAMPLES, current_example};
+use super::mission_controls::rounded_time;
+use super::settings::AvailabilityConfig;
+use crate::lab_kit::switch_field::switch_field;
+use crate::ui::widgets::select;
+
+/// Renders the bar.
+pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
+    let config = &context.session.config;
+    let current = usize::from(config.mission.is_some());
+    let on_repair = {
+        let context = context.clone();
+        Callback::from(move |choice: usize| {
+            let config = context.session.config.clone();
+            match choice {
+                _ if choice == current => {}
+                0 => context
+                    .on_scene
+                    .emit(Ok((AvailabilityConfig { mission: None, ..config }, context.selection.clone()))),
+                _ => context.on_scene.emit(Ok((without_repair(config), context.selection.clone()))),
+            }
+        })
+    };
+    let names = match context.is_narrow {
+        true => ["With repair", "Without repair"],
+        false => ["With repair: availability", "Without repair: reliability"],
+    };
+    let on_example = {
+        let (on_scene, panel) = (context.on_scene.clone(), config.panel);
+        Callback::from(move |title: String| {
+            if let Some(example) = EXAMPLES.iter().find(|example| example.title == title) {
+                on_scene.emit(Ok((AvailabilityConfig { panel, ..example.scene() }, None)));
+            }
+        })
+    };
+    let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));
+    let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
+    html! {
+        <>
+            <div data-key="t">{ switch_field("Repair", &names, Some(current), on_repair) }</div>
+            <div data-key="d">{ select("Examples", options, current_example(config).map_or("", |it| it.title), on_example) }</div>
+        </>
+    }
+}
+
+/// Returns the same system on a mission of about a third of its MTTF. Each bare availability gets the default time to
+/// repair, because it would otherwise be read as a fixed probability.
+fn without_repair(mut config: AvailabilityConfig) -> AvailabilityConfig {
+    let (diagram, mttr) = (config.diagram.clone(), config.mttr);
+    let is_bare =
+        |name: &_| diagram.spec(name).is_some_and(|it| it.mttr().is_none() && Probability::from_spec(it).down > 0.0);
+    let bare: Vec<_> = diagram.names().into_iter().filter(is_bare).collect();
+    config.rate(&bare, |rating| Some(rating.clone().with_mttr(mttr)));
+    let mttf = Mission::new(&config.diagram).ok().and_then(|mission| mission.mttf());
+    AvailabilityConfig { mission: Some(mttf.map_or(Tick::DAY, |mttf| rounded_time(mttf / 3.0, 1))), ..config }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn switching_repair_off_never_turns_an_availability_into_a_reliability() {
+        let config = without_repair(scene::parse("d=web 99% > db mttf 594h > wire 100%&mttr=6h"));
+        assert_eq!(config, scene::parse("d=web 99% mttr 6h > db mttf 594h > wire 100%&mttr=6h&t=100h"));
+    }
+}

@@ -1,0 +1,147 @@
+//! The lab's result as plain text. Scripts read it by its labels, and the tests check cards' evidence against it.
+
+use faultline_model::block_diagram::minimal_sets::ENUMERATED_MAX;
+use faultline_model::maths::availability::Evaluation;
+use faultline_model::maths::outages::Simulation;
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::Period;
+
+use super::crashes::survives;
+use super::digits::{precise_percent, six_digits};
+use super::full_working::full_working;
+use super::run::{AvailabilityRun, MissionRun, reference_component, shared_components};
+use super::settings::AvailabilityConfig;
+use super::solution::{ErrorBudget, Solution};
+use super::strings::{self, component_label, hidden_shortfall, interval, is_met, nines, target, weakest};
+use crate::ui::format::{self, pluralise, significant};
+
+/// Formats the report.
+pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
+    let mut lines = vec![format!("Diagram: {}", config.diagram)];
+    match (&run.mission, &run.exact) {
+        (Some(mission), _) => lines.extend(mission_lines(config, mission)),
+        (None, Ok(exact)) => lines.extend(exact_lines(config, exact)),
+        (None, Err(error)) if config.mission.is_some() => lines.push(format!("Reliability: not computed, {error}")),
+        (None, Err(error)) => lines.push(format!("Availability: not computed, {error}")),
+    }
+    for (name, n) in shared_components(&config.diagram) {
+        lines.push(format!("Shared: {name} appears {n} times and is one component"));
+    }
+    if config.mission.is_none() {
+        match run.simulated() {
+            Ok(simulation) => lines.push(simulated_line(config, simulation)),
+            Err(error) => lines.push(format!("Simulated: not run, {error}")),
+        }
+        lines.extend(run.first_year.iter().map(|year| format!("First year: {}", first_year(year))));
+    }
+    lines.extend((!config.crashed.is_empty()).then(|| {
+        let state = if survives(&config.diagram, &config.crashed) { "up" } else { "down" };
+        format!("Crashed: {}; the system is {state}", config.crashed.join(", "))
+    }));
+    lines.extend(analysis_lines(config, run));
+    let equations = full_working(config, run).into_iter().filter_map(|step| step.equation);
+    lines
+        .extend((1..).zip(equations).map(|(n, it)| format!("Step {n}: {}; {}{}", it.title, it.left_side(), it.result)));
+    lines.extend(config.mission.is_none().then(|| strings::year_convention(config.calendar).to_owned()));
+    // Replace non-breaking spaces, which would break searching in a document.
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+fn hours_or_none(hours: Option<f64>) -> String {
+    hours.map_or_else(|| "none".to_owned(), |hours| format!("{} h", six_digits(hours)))
+}
+
+/// Returns the lines about a mission without repair.
+pub fn mission_lines(config: &AvailabilityConfig, mission: &MissionRun) -> Vec<String> {
+    let crossover = mission.model.crossover(config.life(&reference_component(config, None)));
+    let mut lines = vec![
+        format!("Mission time: {}", hours_or_none(Some(mission.hours))),
+        format!("Reliability: {}", precise_percent(mission.reliability)),
+        format!("MTTF: {}", hours_or_none(mission.mttf)),
+        format!("Crossover: {}", hours_or_none(crossover)),
+    ];
+    if config.target.is_some() {
+        lines.push(target_line(config, mission.reliability));
+        lines.push(format!("Time to target: {}", hours_or_none(mission.model.time_to(target(config)))));
+    }
+    lines
+}
+
+/// Returns the lines about the uptime, the minimal sets, the error budget and the component to solve for.
+pub fn analysis_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<String> {
+    let availability = run.system().filter(|_| config.mission.is_none());
+    let mut lines = Vec::new();
+    lines.extend(availability.map(|_| format!("Mean uptime between outages: {}", hours_or_none(run.mean_uptime()))));
+    let structure = config.diagram.structure();
+    let set = |set: &Vec<usize>| {
+        format!("{{{}}}", set.iter().map(|i| structure.instances[*i].id.as_str()).collect::<Vec<_>>().join(", "))
+    };
+    let [cuts, paths] = match structure.minimal_sets() {
+        Some(sets) => [sets.cuts, sets.paths].map(|sets| sets.iter().map(set).collect::<Vec<_>>().join(" ")),
+        None => [(); 2].map(|()| format!("not listed for more than {ENUMERATED_MAX} components")),
+    };
+    lines.extend([format!("Minimal cut sets: {cuts}"), format!("Minimal path sets: {paths}")]);
+    if let Some(budget) = availability.and_then(|system| ErrorBudget::new(config, system)) {
+        lines.push(format!("Error budget per month: {} min", six_digits(budget.allowed)));
+        lines.push(format!("Error budget left: {} min", six_digits(budget.left)));
+    }
+    let name = Some(config.solved_component()).filter(|name| config.solve.as_ref() == Some(name));
+    if let Some((solution, name)) = name.and_then(|name| Solution::new(config, run, &name).zip(Some(name))) {
+        let impossible =
+            || format!("impossible; the system reaches at most {}", precise_percent(solution.requirement.best));
+        let needed = solution.requirement.needed.map_or_else(impossible, precise_percent);
+        lines.push(format!("Needed {} of {name}: {needed}", strings::measure(config)));
+        lines.extend(solution.mttf.map(|mttf| format!("Needed MTTF of {name}: {}", hours_or_none(Some(mttf)))));
+    }
+    lines
+}
+
+fn target_line(config: &AvailabilityConfig, system: Probability) -> String {
+    let verdict = if is_met(system, config) { "met" } else { "missed" };
+    let shortfall = hidden_shortfall(system, target(config)).filter(|_| config.mission.is_none());
+    let by = shortfall.map(|shortfall| format!(" by {shortfall}")).unwrap_or_default();
+    format!("Target: {} % is {verdict}{by}", config.target_or_default())
+}
+
+fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
+    let system = exact.system;
+    let mut lines = vec![
+        format!("Availability: {}", format::probability(system)),
+        format!("Unavailability: {}", significant(system.down)),
+        format!("Nines: {}", nines(system)),
+    ];
+    lines.extend(
+        Period::ALL
+            .map(|period| format!("Downtime per {}: {}", period.word(), system.downtime_in(period, config.calendar))),
+    );
+    if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
+        let gain = Probability::from_down(first.gain).downtime_in(Period::Year, config.calendar);
+        let names: Vec<String> = weakest(exact).map(component_label).collect();
+        lines.push(format!(
+            "Improve first: {}; if it never failed, the downtime would be {gain} a year less",
+            names.join(" or ")
+        ));
+    }
+    if config.beta.digits() > 0 {
+        let groups = pluralise(exact.groups.len(), "redundant group");
+        lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
+    }
+    lines.push(target_line(config, system));
+    lines
+}
+
+fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> String {
+    format!(
+        "Simulated: {} with seed {}: {}; trace {}",
+        pluralise(simulation.n_years() as usize, "year"),
+        config.seed,
+        interval(simulation),
+        simulation.fingerprint_text(),
+    )
+}
+
+fn first_year(year: &Simulation) -> String {
+    let outages = pluralise(year.system.n_outages as usize, "outage");
+    let failures: Vec<String> = year.instances.iter().map(|it| format!("{} {}", it.id, it.n_outages)).collect();
+    format!("{outages}, down for {}; failures: {}", year.system.down_total, failures.join(", "))
+}

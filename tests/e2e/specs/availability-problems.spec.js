@@ -1,0 +1,92 @@
+// The availability lab's Play mode: entering a reliability problem through the controls, and reading its working.
+import { availabilityLab } from "../pages/availability.js";
+import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expectNoViolations, expectToFit } from "../support/look.js";
+
+test.use(STILL);
+
+async function play(page, query) {
+  const lab = availabilityLab(page);
+  await lab.open(query);
+  const panel = async (name) => {
+    await lab.button(name, { exact: true }).click();
+    return page.getByRole("group", { name: `Panel: ${name}` });
+  };
+  return { ...lab, panel, lit: lab.stage.locator(".block.lit") };
+}
+
+test("three failure rates in series give R(t), the MTTF and the time to a target", async ({ page }) => {
+  const lab = await play(page, "d=a 99% > b 99% > c 99%");
+  await lab.button(/^Without repair/).click();
+  for (const [name, life] of Object.entries({ a: "0.0002/h", b: "2000", c: "1e-4/h" })) {
+    await lab.block(new RegExp(`^${name}, `)).click();
+    await page.getByLabel("MTTF, or a failure rate").fill(life);
+  }
+  const time = page.getByLabel("Mission time, such as");
+  await time.fill("soon");
+  await expect(time).toHaveAccessibleDescription(/duration with its unit/);
+  await time.fill("150");
+  await expect(lab.result).toContainText(/88\.692\s%.*1,250\sh/);
+  const solve = await lab.panel("Solve");
+  await solve.getByLabel("Target reliability").fill("95");
+  await expect(solve).toContainText(/R falls to 95\s% at 64\.12\sh/);
+  await expectNoViolations(page);
+});
+
+test("a bridge is built with one press, and its steps and cut sets act on the diagram", async ({ page }) => {
+  const lab = await play(page, "d=a 90%");
+  await lab.openFields(/^a, /);
+  await lab.tool("Make it a bridge").click();
+  await expect(lab.result).toContainText(/97\.848\s%/);
+
+  const working = await lab.panel("Working");
+  await working.getByRole("button", { name: /^If a5 has failed/ }).focus();
+  await expect(lab.lit).toHaveCount(1);
+  await expect(lab.calculation).toContainText("= 0.9639");
+  await expectNoViolations(page);
+
+  const cut = (await lab.panel("Cut sets")).getByRole("button", { name: "a, a2", exact: true });
+  await cut.click();
+  await expect(lab.stage).toContainText("It’s down");
+  await cut.click();
+  await expect(lab.stage).toContainText("It works");
+});
+
+test("a cold spare adds a lifetime, and a common cause is refused with it", async ({ page }) => {
+  const lab = await play(page, "d=unit mttf 1000h&t=100h");
+  await lab.openFields(/^unit, /);
+  await lab.tool("Add a cold spare").click();
+  await lab.tool("Add a cold spare").click();
+  await expect(lab.result).toContainText(/3,000\sh/);
+
+  await lab.reopen("d=a 99% | b 99%&beta=5");
+  await lab.button(/^Without repair/).click();
+  await expect(lab.stage).toContainText("a common cause cannot be combined with a mission");
+});
+
+test("an example is solved for one component on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const lab = await play(page, "mode=play");
+  await lab.stage.getByLabel("Examples").selectOption("Composite SLA of a web app");
+  const solve = await lab.panel("Solve");
+  await solve.getByLabel("Target availability").fill("99.97");
+  await expect(solve).toContainText("8 min 38.7 s over");
+  await solve.getByRole("button", { name: "Use this value" }).click();
+  await expect(lab.result).toContainText("Meets the target");
+  await expect.poll(() => parameter(page, "d")).toContain("app 99.97001%");
+  await expectToFit(page);
+});
+
+test("dragging along the curve changes the mission time in one undo step", async ({ page }) => {
+  const lab = await play(page, "d=2 of 3 module mttf 1000h&t=200h");
+  const curve = lab.stage.getByRole("img", { name: /^Reliability over time/ });
+  await curve.hover();
+  const { x, y, width, height } = await curve.boundingBox();
+  await page.mouse.down();
+  await page.mouse.move(x + width - 2, y + height / 2, { steps: 4 });
+  await page.mouse.up();
+  await expect(curve).toHaveAccessibleName(/R\(2,000\sh\)/);
+  await expect(lab.stage).toContainText(/After 693\.1\sh, one module alone is more reliable/);
+  await lab.undo.click();
+  await expect(curve).toHaveAccessibleName(/R\(200\sh\) = 0\.913337/);
+});

@@ -329,7 +329,8 @@ fn lab_links_are_valid_and_show_the_percentage_in_their_label() {
             let output = report.text.replace('\u{a0}', " ");
             for figure in percentages(&label) {
                 n_figures += 1;
-                let line = format!("Availability: {figure}");
+                let measure = if output.contains("\nMission time: ") { "Reliability" } else { "Availability" };
+                let line = format!("{measure}: {figure}");
                 assert!(output.contains(&line), "{source}: [{label}](lab:{lab}?{query}) shows no `{line}`:\n{output}");
             }
         }

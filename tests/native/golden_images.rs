@@ -186,7 +186,8 @@ fn availability_figures_show_their_result() {
     for figure in figures {
         let query = query::encode_query(&figure.query);
         let report = (availability.report)(&query).text;
-        let result = report.lines().find_map(|line| line.strip_prefix("Availability: ")).expect("it has a result");
+        let label = if report.contains("\nMission time: ") { "Reliability: " } else { "Availability: " };
+        let result = report.lines().find_map(|line| line.strip_prefix(label)).expect("it has a result");
         let svg = render_svg(availability, &query).replace('\u{a0}', " ");
         assert!(svg.contains(&result.replace('\u{a0}', " ")), "{}: {result} is not in\n{svg}", figure.query);
         n_figures += 1;

@@ -102,7 +102,7 @@ pub fn curve(props: &PlayProps) -> Html {
             <div class="sheet-foot">
                 <p class="curve-key">
                     <span>{ key("system") }{ "the system" }</span>{ " " }
-                    <span key={name.clone()}>{ key("one") }{ format!("one {name}") }</span>
+                    <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
                 </p>
                 <div class="toolbar tools">{ session_tools(session, strings::RESET) }</div>
             </div>
@@ -149,7 +149,7 @@ fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
             { path("now", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
             <g>{ for mttf }</g>
             <g>{ for crossover }</g>
-            { plot.dot("knob", t, now.up) }
+            { plot.dot("mission-end", t, now.up) }
             { plot.label("reading", (plot.x(t), TOP - 9.0), reading) }
         </svg>
     }

@@ -198,22 +198,72 @@ mod tests {
 
     #[test]
     fn a_bridge_is_split_at_its_middle() {
-        check("d=bridge (a 0.9 | b 0.9 | c 0.9 | d 0.9 | e 0.9)", &expect![[]]);
+        check(
+            "d=bridge (a 0.9 | b 0.9 | c 0.9 | d 0.9 | e 0.9)",
+            &expect![[r#"
+            If e works: two pairs in series; (1 − 0.1 × 0.1) × (1 − 0.1 × 0.1) = 0.9801
+            If e has failed: two lines in parallel; 1 − (1 − 0.9 × 0.9) × (1 − 0.9 × 0.9) = 0.9639
+            Weight the two cases by e; 0.9 × 0.9801 + 0.1 × 0.9639 = 0.97848
+            Downtime in an average month; 0.02152 × 43829.1 min = 943.2 min
+            Mean uptime between outages: A / outages per hour; 0.97848 / 0.0441 = 22.19 h
+        "#]],
+        );
     }
 
     #[test]
     fn shared_components_are_split_until_the_rest_is_independent() {
-        check("d=a 90% > c 90% | b 90% > d 90% | a > e 90% > d | b > e > c", &expect![[]]);
+        check(
+            "d=a 90% > c 90% | b 90% > d 90% | a > e 90% > d | b > e > c",
+            &expect![[r#"
+            If e works and d works: the rest, in parallel; 1 − 0.1 × 0.1 = 0.99
+            If e works, d has failed and c works: the rest, in parallel; 1 − 0.1 × 0.1 = 0.99
+            If e works, d has failed and c has failed: no path is left; 0
+            If e works and d has failed: weight the cases by c; 0.9 × 0.99 + 0.1 × 0 = 0.891
+            If e works: weight the cases by d; 0.9 × 0.99 + 0.1 × 0.891 = 0.9801
+            If e has failed: the rest, in parallel; 1 − (1 − 0.9 × 0.9) × (1 − 0.9 × 0.9) = 0.9639
+            Weight the two cases by e; 0.9 × 0.9801 + 0.1 × 0.9639 = 0.97848
+            Downtime in an average month; 0.02152 × 43829.1 min = 943.2 min
+            Mean uptime between outages: A / outages per hour; 0.97848 / 0.0441 = 22.19 h
+        "#]],
+        );
     }
 
     #[test]
     fn the_first_step_converts_each_rating() {
-        check("d=1 of 3 pc mtbf 5d mttr 4h > api down 261s/month > standby 2 u rate 0.1/h&month=30d", &expect![[]]);
+        check(
+            "d=1 of 3 pc mtbf 5d mttr 4h > api down 261s/month > standby 2 u rate 0.1/h&month=30d",
+            &expect![[r#"
+            One pc: A = MTTF / (MTTF + MTTR); 120 / (120 + 4) = 0.967742
+            api: 1 − downtime / period; 1 − 4.35 min / 43200 min = 0.9998993
+            One u: MTTF = 1 / λ; 1 / 0.1 = 10 h
+            One u: A = MTTF / (MTTF + MTTR); 10 / (10 + 1) = 0.909091
+            The pc group: in parallel; 1 − 0.032258³ = 0.99996643
+            The u group: 2 units in cold standby; 1 − (0.1²/2) / (1 + 0.1 + 0.1²/2) = 0.995475
+            The system: in series; 0.99996643 × 0.9998993 × 0.995475 = 0.995341
+            Downtime in a 30-day month; 0.004659 × 43200 min = 201.2 min
+            Mean uptime between outages: A / outages per hour; 0.995341 / 0.00917385 = 108.5 h
+        "#]],
+        );
     }
 
     #[test]
     fn a_mission_ends_with_its_mttf() {
-        check("d=2 of 3 module mttf 1000h&t=200h", &expect![[]]);
-        check("d=standby 3 unit 99% mttr 10h&t=99h", &expect![[]]);
+        check(
+            "d=2 of 3 module mttf 1000h&t=200h",
+            &expect![[r#"
+            One module: R = e^(−t / MTTF); e^(−200 / 1000) = 0.818731
+            The system: at least 2 of 3; 0.818731³ + 3 × 0.818731² × 0.181269 = 0.913337
+            MTTF: the area under R(t) = 3e^(−0.002t) − 2e^(−0.003t); 3 / 0.002 − 2 / 0.003 = 833.3 h
+        "#]],
+        );
+        check(
+            "d=standby 3 unit 99% mttr 10h&t=99h",
+            &expect![[r#"
+            One unit: MTTF = MTTR × A / (1 − A); 10 × 0.99 / 0.01 = 990 h
+            One unit: R = e^(−t / MTTF); e^(−99 / 990) = 0.904837
+            The system: 3 units in cold standby; e^(−0.1) × (1 + 0.1 + 0.1²/2) = 0.9998453
+            MTTF: the area under R(t); 3 × 990 = 2,970 h
+        "#]],
+        );
     }
 }

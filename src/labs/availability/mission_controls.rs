@@ -88,7 +88,7 @@ fn time_fields(props: &PlayProps) -> Html {
         Rc::new(|text| with_unit(text).and_then(|it| parse_mission(&it)).map(compact_hours).map_err(error_sentence));
     let on_input = Callback::from(move |input| session.set("t", input));
     html! {
-        <div class="amount with-unit" data-key="t" data-setting="t">
+        <div class="amount with-unit" data-key="t">
             { slider }
             <TextField id="mission-time" label="Mission time, such as 150h" value={compact_hours(time)} {validate} {on_input}
                 is_live=true quantity={Quantity::Custom} />

@@ -21,9 +21,10 @@ use crate::viz::cluster::labels::{Term, Tone, term_label};
 const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
 const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
 const K_OF_N: Term = Term { text: "k of n", id: "k-of-n", tone: Tone::Plain };
-const TMR: Term = Term { text: "TMR", id: "tmr", tone: Tone::Plain };
+// Capitals are wider than the label expects.
+const TMR: Term = Term { text: "TMR\u{a0}", id: "tmr", tone: Tone::Plain };
 const STANDBY: Term = Term { text: "cold standby", id: "cold-standby", tone: Tone::Plain };
-const BRIDGE: Term = Term { text: "bridge", id: "bridge", tone: Tone::Plain };
+const BRIDGE: Term = Term { text: "bridge network", id: "bridge", tone: Tone::Plain };
 const SINGLE_POINT: Term =
     Term { text: "single point of failure", id: "single-point-of-failure", tone: Tone::Highlight };
 const OUTAGE: Term = Term { text: "outage", id: "downtime", tone: Tone::Anomaly };

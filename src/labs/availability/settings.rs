@@ -377,14 +377,25 @@ mod tests {
                 target: expected a number such as `99.95`, not `x`; ignored
                 part: the diagram has no component `nobody`; ignored
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
-                color: this page has no such setting and ignored it; it knows d, beta, mttr, target, part, need, seed, down, trace"#]],
+                color: this page has no such setting and ignored it; it knows d, t, beta, mttr, target, month, solve, part, need, seed, down, show, trace"#]],
         );
     }
 
     #[test]
     fn a_common_cause_is_refused_with_a_mission_or_standby() {
-        testing::check::<AvailabilityConfig>("t=150h&beta=5&solve=lb", expect![[]]);
-        testing::check::<AvailabilityConfig>("d=standby 2 a mttf 9h&beta=5&t=0h&solve=a&show=none", expect![[]]);
+        testing::check::<AvailabilityConfig>(
+            "t=150h&beta=5&solve=lb",
+            expect![[r#"
+            t=150h&solve=lb
+            beta: a common cause cannot be combined with a mission without repair; used 0 instead"#]],
+        );
+        testing::check::<AvailabilityConfig>(
+            "d=standby 2 a mttf 9h&beta=5&t=0h&solve=a&show=none",
+            expect![[r#"
+            d=standby+2+a+mttf+9h&solve=a&show=none
+            t: expected a mission time above 0, such as `150h`; ignored
+            beta: a common cause cannot be combined with cold standby; used 0 instead"#]],
+        );
     }
 
     #[test]

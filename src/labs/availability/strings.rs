@@ -434,10 +434,10 @@ pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, select
     let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
     match mission.model.crossover(one) {
         Some(at) if mission.hours < at && is_ahead => {
-            format!("The system beats one {name} on this mission, but not on a mission longer than {}.", in_hours(at))
+            format!("The system beats one “{name}” on this mission, but not on a mission longer than {}.", in_hours(at))
         }
         Some(at) if mission.hours >= at && !is_ahead => {
-            format!("After {}, one {name} alone is more reliable than the whole system.", in_hours(at))
+            format!("After {}, one “{name}” alone is more reliable than the whole system.", in_hours(at))
         }
         _ => format!(
             "Nothing is repaired. The system survives {} with a probability of {}.",

@@ -86,7 +86,7 @@ test("dragging along the curve changes the mission time in one undo step", async
   await page.mouse.move(x + width - 2, y + height / 2, { steps: 4 });
   await page.mouse.up();
   await expect(curve).toHaveAccessibleName(/R\(2,000\sh\)/);
-  await expect(lab.stage).toContainText(/After 693\.1\sh, one module alone is more reliable/);
+  await expect(lab.stage).toContainText(/After 693\.1\sh, one “module” alone is more reliable/);
   await lab.undo.click();
   await expect(curve).toHaveAccessibleName(/R\(200\sh\) = 0\.913337/);
 });

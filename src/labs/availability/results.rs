@@ -34,10 +34,10 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
 
 /// Renders the report's lines about the mission, the minimal sets, the error budget and the component to solve for.
 pub fn analysis(context: &EditorContext, run: &AvailabilityRun) -> Html {
-    const TITLE: &str = "Further results";
+    const TITLE: &str = "Further figures";
     let config = &context.session.config;
     let mission = run.mission.iter().flat_map(|mission| mission_lines(config, mission));
     let row = |line: String| line.split_once(": ").map(|(name, value)| row(name.to_owned(), vec![value.to_owned()]));
     let rows = mission.chain(analysis_lines(config, run)).filter_map(row).collect();
-    panel("analysis", TITLE, vec![table(TITLE, &head(&["Quantity", "Value"]), rows)])
+    panel("results analysis", TITLE, vec![table(TITLE, &head(&["Quantity", "Value"]), rows)])
 }

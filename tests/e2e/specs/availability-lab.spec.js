@@ -354,7 +354,7 @@ test("the settings drive the results", async ({ page }) => {
     const label = await lab.stage.getByRole("img", { name: /first simulated year/ }).getAttribute("aria-label");
     await page.getByText("The first year as a table").click();
     const [, outages, down] = label.match(/has (\d+) outages? and is down for (.+) in all/);
-    const row = page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "system", exact: true }) });
+    const row = page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "the system", exact: true }) });
     await expect(row.getByRole("cell")).toHaveText([outages, down]);
   });
 

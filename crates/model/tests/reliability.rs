@@ -116,7 +116,8 @@ fn reliability_and_its_derivation_agree_with_enumeration() {
     let mut n_split = 0;
     for diagram in Generator::diagrams(150, false) {
         let (table, times) = (truth_table(&diagram), mean_times(&diagram));
-        let reliability = enumerate(&table, &times.iter().map(|[mttf, _]| (-200.0 / mttf).exp()).collect::<Vec<_>>());
+        let reliability =
+            enumerate(&table, &times.iter().map(|[mttf, _]| libm::exp(-200.0 / mttf)).collect::<Vec<_>>());
         let repaired = enumerate(&table, &times.iter().map(|[mttf, mttr]| mttf / (mttf + mttr)).collect::<Vec<_>>());
         assert_close(mission(&diagram).reliability(200.0).up, reliability, 1e-11, &diagram);
         for (time, expected) in [(Some(Tick(200 * Tick::HOUR.0)), reliability), (None, repaired)] {
@@ -176,7 +177,10 @@ fn reliability_and_mttf_agree_with_simulated_lifetimes() {
                 // A cold spare starts to age when the unit before it fails.
                 let is_spare = diagram.standby_units(&instance.name).is_some() && !instance.id.ends_with("#1");
                 let start = if is_spare { failures[i - 1].0 } else { 0.0 };
-                failures.push((start - times[i][0] * (prng::uniform_53(&mut rng) as f64 / 2_f64.powi(53)).ln(), i));
+                failures.push((
+                    start - times[i][0] * libm::log(prng::uniform_53(&mut rng) as f64 / (1_u64 << 53) as f64),
+                    i,
+                ));
             }
             failures.sort_by(|one, other| one.0.total_cmp(&other.0));
             let mut up = table.len() - 1;
@@ -189,7 +193,7 @@ fn reliability_and_mttf_agree_with_simulated_lifetimes() {
         let (lifetimes, n): (Vec<f64>, _) = ((0..N_TRIALS).map(|_| lifetime()).collect(), N_TRIALS as f64);
         let mission = mission(&diagram);
         let mttf = mission.mttf().expect("all have rates");
-        let variance = lifetimes.iter().map(|life| (life - mttf).powi(2)).sum::<f64>() / n;
+        let variance = lifetimes.iter().map(|life| (life - mttf) * (life - mttf)).sum::<f64>() / n;
         assert_close(lifetimes.iter().sum::<f64>() / n, mttf, 4.0 * (variance / n).sqrt() / mttf, &diagram);
         for t in [0.5 * mttf, mttf, 1.5 * mttf] {
             let Probability { up, down } = mission.reliability(t);

@@ -146,7 +146,7 @@ fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
             { path("goal", config.target.map(|_| plot.level(strings::target(config).up)).unwrap_or_default()) }
             { path("one", plot.line(|t| one.reliability(t))) }
             { path("system", system) }
-            { path("now", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
+            { path("cursor", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
             <g>{ for mttf }</g>
             <g>{ for crossover }</g>
             { plot.dot("mission-end", t, now.up) }

@@ -6,7 +6,11 @@
 //!
 //! A selection is a set of topics, minus excluded cards, plus individual cards from other topics. Individual cards
 //! ignore the `kinds` filter. A URL cannot hold thousands of ids, so a topic whose cards are all selected is stored as
-//! the topic.
+//! the topic, and a long list has short hashes in place of its ids.
+
+use std::collections::BTreeMap;
+
+use faultline_model::prng::{self, Fnv1a};
 
 use crate::content::{self, Card, TextBundle, Topic};
 use crate::pages::topic_picker::toggled;
@@ -29,6 +33,11 @@ pub const KINDS: Choices<KindFilter> =
 
 /// The keys of a selection's query.
 pub const KEYS: [&str; 5] = ["topics", "cards", "without", "kinds", "answers"];
+
+/// The number of cards up to which a list has their readable ids.
+const READABLE_IDS_MAX: usize = 50;
+/// Starts a hash, and no id.
+const HASH_PREFIX: char = '_';
 
 /// A card with its topic.
 pub type Entry = (&'static Topic, &'static Card);
@@ -64,8 +73,9 @@ impl Selection {
     pub fn to_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> = topics_param(&self.topics).into_iter().collect();
         for (key, ids) in [("cards", &self.cards), ("without", &self.excluded)] {
+            let name = |id: &&str| if ids.len() > READABLE_IDS_MAX { hashed(id) } else { (*id).to_owned() };
             if !ids.is_empty() {
-                pairs.push((key, ids.join(",")));
+                pairs.push((key, ids.iter().map(name).collect::<Vec<_>>().join(",")));
             }
         }
         if self.kinds != KindFilter::All {
@@ -145,13 +155,21 @@ pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
     topics.iter().flat_map(cards_of).collect()
 }
 
-/// Consumes a list of card ids. Unknown ids become warnings.
+fn hashed(id: &str) -> String {
+    let mut hash = Fnv1a::default();
+    hash.bytes(id.as_bytes());
+    format!("{HASH_PREFIX}{}", prng::base32_id(hash.finalize()))
+}
+
+/// Consumes a list of card ids or their hashes. Unknown ids become warnings.
 fn take_cards(params: &mut QueryParams, key: &str, all_topics: &[&'static Topic]) -> Vec<&'static str> {
     let text = params.take_text(key).unwrap_or_default();
+    let all = || all_topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied();
+    let by_hash: BTreeMap<String, &'static str> =
+        if text.contains(HASH_PREFIX) { all().map(|id| (hashed(id), id)).collect() } else { BTreeMap::new() };
     let mut found = Vec::new();
     for id in text.split(',').filter(|id| !id.is_empty()) {
-        let mut all = all_topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied();
-        match all.find(|known| *known == id) {
+        match by_hash.get(id).copied().or_else(|| all().find(|known| *known == id)) {
             Some(id) if found.contains(&id) => {}
             Some(id) => found.push(id),
             None => params.warn(key, format!("there is no card `{}`; it was left out", truncate(id))),

@@ -271,7 +271,7 @@ function challenges(page) {
     verdict: region.locator(".verdict"),
     /** Asks for the hint, if there is one, and then for the solution. Returns whether a solution was offered. */
     async showSolution() {
-      await expect(button("Restart")).toBeVisible();
+      await expect(button("Restart challenge")).toBeVisible();
       if (await button("Give me a hint").count()) await button("Give me a hint").click();
       const isOffered = (await button("Show me").count()) > 0;
       if (isOffered) await button("Show me").click();

@@ -44,7 +44,7 @@ test.describe("with reduced motion", () => {
       await expect(story.onwardLink).toBeVisible();
       await challenges.open();
       await challenges.button("Start with the first").click();
-      await expect(challenges.button("Restart")).toBeVisible();
+      await expect(challenges.button("Restart challenge")).toBeVisible();
     });
   }
 

@@ -35,7 +35,7 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
     const solved = challenges.reached;
     await challenges.select("A catalogue");
     // Restarting an unsolved challenge once left it unjudged.
-    await challenges.button("Restart").click();
+    await challenges.button("Restart challenge").click();
     await expect(lab.slider(/\(W\)$/)).toHaveValue("3");
     await expect(solved).toBeHidden();
     await lab.slider(/\(N\)$/).fill("4");

@@ -32,7 +32,7 @@ const handIn = (page) => examPage(page).handIn();
 async function paper(page) {
   const questions = [];
   for (let at = 0; at < 4; at += 1) {
-    questions.push(await question(page).innerText());
+    questions.push(await question(page).locator(".card-text").innerText());
     if (at < 3) await next(page);
   }
   return questions;

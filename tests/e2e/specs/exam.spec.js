@@ -113,7 +113,7 @@ test("the keys choose and lead on, and a step can be dragged", async ({ page }) 
       await page.mouse.down();
       await page.mouse.move(x + 8, last.y + last.height, { steps: 10 });
       await page.mouse.up();
-      expect(await steps.locator(".step-text").allTextContents()).toEqual([...before.slice(1), before[0]]);
+      await expect(steps.locator(".step-text")).toHaveText([...before.slice(1), before[0]]);
       seen.order = true;
     }
     const asked = await prompt(page).textContent();

@@ -73,21 +73,21 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   const down = list.getByRole("button", { name: /^Move down/ });
   await down.first().focus();
   await page.keyboard.press("Alt+ArrowDown");
-  expect(await texts()).toEqual([before[1], before[0], ...before.slice(2)]);
+  await expect.poll(texts).toEqual([before[1], before[0], ...before.slice(2)]);
   await expect(down.nth(1)).toBeFocused();
   await expect(card(page).getByRole("status").filter({ hasText: "now 2 of" })).toBeAttached();
   await page.keyboard.press("Alt+ArrowUp");
-  expect(await texts()).toEqual(before);
+  await expect.poll(texts).toEqual(before);
   // The first step is dragged below the last one, and back above all.
   await list.scrollIntoViewIfNeeded();
   const { x, y, height } = await list.boundingBox();
   await page.mouse.move(x + 8, y + 8);
   await page.mouse.down();
   await page.mouse.move(x + 8, y + height, { steps: 10 });
-  expect(await texts()).toEqual([...before.slice(1), before[0]]);
+  await expect.poll(texts).toEqual([...before.slice(1), before[0]]);
   await page.mouse.move(x + 8, y, { steps: 10 });
   await page.mouse.up();
-  expect(await texts()).toEqual(before);
+  await expect.poll(texts).toEqual(before);
   await check(page).click();
   await expect(card(page)).toContainText("You put it at");
   const right = await card(page).locator(".marked-answer .step-text").allTextContents();
@@ -98,6 +98,7 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   for (let place = 0; place < right.length; place += 1) {
     for (let at = (await texts()).indexOf(right[place]); at > place; at -= 1) {
       await list.getByRole("button", { name: /^Move up/ }).nth(at).click();
+      await expect(list.locator(".step-text").nth(at - 1)).toHaveText(right[place]);
     }
   }
   await check(page).click();

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
 use crate::platform::course_path::{CORE_LABS, in_course_order};
-use crate::study::decks::{self, use_decks};
+use crate::study::decks::{self, DecksHandle, use_decks};
 use crate::study::progress::activity::{Activity, use_activity};
 use crate::study::progress::{Mastery, Progress, StorageStatus, use_progress};
 use crate::study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
@@ -26,7 +26,14 @@ pub struct StudyScope {
 
 #[hook]
 pub fn use_study_scope() -> StudyScope {
-    let (handle, decks, activity) = (use_progress(), use_decks(), use_activity());
+    let decks = use_decks();
+    use_study_scope_with(&decks)
+}
+
+/// Like [`use_study_scope`], for a page that changes the decks and so has their handle.
+#[hook]
+pub fn use_study_scope_with(decks: &DecksHandle) -> StudyScope {
+    let (handle, activity) = (use_progress(), use_activity());
     let is_loaded = *handle.status != StorageStatus::NotLoaded && decks.status != decks::StorageStatus::NotLoaded;
     StudyScope {
         is_loaded,

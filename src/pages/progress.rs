@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::cards::cards_location;
 use super::course_progress::{activity_warning, course_totals, lessons_and_labs};
-use super::due::use_study_scope;
+use super::due::use_study_scope_with;
 use super::study_settings::settings_form;
 use crate::content::{self, ListEntry, TextBundle, Topic};
 use crate::platform::browser;
@@ -45,7 +45,7 @@ pub fn ProgressPage() -> Html {
         use_effect_with((), move |()| now.set(Some(browser::local_time())));
     }
     let decks = use_decks();
-    let scope = use_study_scope();
+    let scope = use_study_scope_with(&decks);
     let topics = in_course_order(&scope.all_topics);
     let schedule = now.map(|now| scope.schedule(&handle.progress, now));
     let backup_controls = use_backup_controls(&handle, &decks, &message.setter());

@@ -21,7 +21,7 @@ use self::setup::ExamSetup;
 use self::storage::{AttemptHandle, use_attempt};
 use crate::content::TextBundle;
 use crate::pages::card_view::{use_card_keys, use_glossary};
-use crate::pages::due::use_study_scope;
+use crate::pages::due::use_study_scope_with;
 use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
 use crate::platform::embed;
@@ -36,7 +36,7 @@ use crate::study::question::AnswerText;
 pub fn ExamPage() -> Html {
     let site = use_site();
     let decks = use_decks();
-    let scope = use_study_scope();
+    let scope = use_study_scope_with(&decks);
     let (all_topics, is_loaded) = (scope.all_topics, scope.is_loaded);
     let (query, reviewed) = review::split_query(&site.location.query);
     let (mut config, warnings) = ExamConfig::from_query(query, &all_topics);

@@ -93,7 +93,7 @@ test("the header's search finds a term and a card, and says when there is nothin
   const found = page.getByRole("main").getByRole("listitem");
   await expect(found.filter({ hasText: /^Term/ }).getByRole("link", { name: "MTBF", exact: true })).toBeVisible();
 
-  const field = page.getByLabel("Topics, terms and cards that mention");
+  const field = page.getByLabel("cards and pages that mention");
   await expect(field).toHaveValue("MTBF");
   await field.fill("two separate chains or a shared pair");
   await expect(found.first()).toHaveText(/^Card/);
@@ -112,7 +112,7 @@ test("a long list of results shows its first hundred, and the rest when asked", 
   await expect(found.nth(100).getByRole("link")).toBeFocused();
   expect(await found.count()).toBeGreaterThan(500);
   // The button comes and goes while the field keeps the focus.
-  await page.getByLabel("Topics, terms and cards that mention").pressSequentially("satellites");
+  await page.getByLabel("cards and pages that mention").pressSequentially("satellites");
   await expect(page).toHaveURL(/\?q=satellites$/);
 });
 
@@ -136,7 +136,7 @@ test("search results and definitions link to their term in the glossary", async 
 test("typing in the search leaves one entry in the history", async ({ page }) => {
   await open(page, "");
   await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).press("Enter");
-  await page.getByLabel("Topics, terms and cards that mention").pressSequentially("quorum");
+  await page.getByLabel("cards and pages that mention").pressSequentially("quorum");
   await expect(page).toHaveURL(/\?q=quorum$/);
   await page.goBack();
   await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();

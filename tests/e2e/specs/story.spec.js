@@ -98,14 +98,14 @@ test.describe("with reduced motion", () => {
 
   test("the story is resumed after a change, and a link opens its step", async ({ page }) => {
     const lab = await openLab(page, "quorum");
-    await lab.story.goTo(3);
+    await lab.story.goTo(2);
     await lab.expectParameter("do", expect.stringContaining("partition"));
     const [link, text] = [page.url(), await lab.story.text()];
     await lab.sliderOf("n").press("ArrowRight");
     await lab.story.follow("Back to the story");
     await expect.poll(lab.story.text).toBe(text);
     await open(page, link);
-    await expect(lab.story.currentStep).toHaveText("3");
+    await expect(lab.story.currentStep).toHaveText("2");
   });
 
   test("a goal opens in its own scene, whatever was on screen, and its link restores it", async ({ page }) => {
@@ -152,7 +152,7 @@ test.describe("with reduced motion", () => {
 
   test("at most one tab is open, and the picture stays", async ({ page }) => {
     const { tabs, share, cluster } = await openLab(page, "quorum");
-    await expect(tabs.panels).toHaveCount(4);
+    await expect(tabs.panels).toHaveCount(5);
     await expect(tabs.selected).toHaveCount(0);
     await tabs.open("Theory");
     await expect(tabs.panel("Theory")).toBeVisible();

@@ -72,7 +72,8 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
     expect(found.categories).toHaveLength(2 + nCalculations);
     expect(Math.min(...found.kinds)).toBeGreaterThan(0);
     expect(found.kinds.reduce((sum, of) => sum + of, 0)).toBe(n + found.n_variants);
-    for (const [number, off] of found.numbers) expect(number > 0 && off >= 0 && off < number).toBe(true);
+    // Two quorums can share no replica, and that answer has no tolerance.
+    for (const [number, off] of found.numbers) expect(number === 0 ? off === 0 : off >= 0 && off < number).toBe(true);
   });
 });
 

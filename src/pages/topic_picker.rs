@@ -1,12 +1,11 @@
 //! The topic picker of the quiz, the revision plan, the exam and the card export.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
 use crate::platform::course_path::in_course_order;
 use crate::ui::format::pluralise;
-use crate::ui::widgets::dynamic_text;
+use crate::ui::widgets::{checkbox, dynamic_text};
 
 /// A change to the selection: some topics, and whether they are now selected.
 pub type TopicChange = (Vec<&'static Topic>, bool);
@@ -65,13 +64,4 @@ pub fn toggled(
 ) -> Vec<&'static Topic> {
     let is_chosen = |topic: &&'static Topic| if changed.contains(topic) { *is_on } else { selected.contains(topic) };
     topics.iter().copied().filter(is_chosen).collect()
-}
-
-/// Renders a labelled checkbox.
-pub fn checkbox(key: &'static str, name: String, is_on: bool, on_change: impl Fn(bool) + 'static) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        on_change(field.checked());
-    });
-    html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ name }</label> }
 }

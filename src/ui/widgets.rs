@@ -1,6 +1,6 @@
-//! Small stateless widgets: panels, paragraphs, hints, buttons and drop-downs.
+//! Small stateless widgets: panels, paragraphs, hints, buttons, checkboxes and drop-downs.
 
-use web_sys::HtmlSelectElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::content;
@@ -87,6 +87,15 @@ pub fn button(name: &'static str, onclick: Callback<MouseEvent>) -> Html {
 pub fn tool_button(name: &'static str, is_enabled: bool, onclick: Callback<MouseEvent>) -> Html {
     let is_disabled = (!is_enabled).to_string();
     html! { <button key={name} type="button" {onclick} aria-disabled={is_disabled}>{ name }</button> }
+}
+
+/// Renders a labelled checkbox.
+pub fn checkbox(key: &'static str, name: String, is_on: bool, on_change: impl Fn(bool) + 'static) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        on_change(field.checked());
+    });
+    html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ name }</label> }
 }
 
 /// Renders a drop-down from (value, label) pairs.

@@ -5,13 +5,12 @@ use yew::prelude::*;
 use super::numbers::{NumberState, numbers};
 use super::storage::AttemptHandle;
 use crate::pages::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
-use crate::pages::topic_picker::checkbox;
 use crate::platform::browser;
 use crate::study::exam::{Answer, Attempt, ExamConfig, format_duration};
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::dialog::Dialog;
 use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::{checkbox, dynamic_text, placeholder};
 
 #[derive(Properties, PartialEq)]
 pub struct ExamPaperProps {

@@ -10,12 +10,11 @@ use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::teachers::packages::STANDARDS;
-use crate::pages::topic_picker::checkbox;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::route::Route;
-use crate::ui::widgets::{button, dynamic_text, hint, paragraph, select};
+use crate::ui::widgets::{button, checkbox, dynamic_text, hint, paragraph, select};
 
 /// Elements hidden in the embed, so that students solve the task themselves.
 const HIDDEN: &str = "hint,solution";

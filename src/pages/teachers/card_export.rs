@@ -8,7 +8,7 @@ use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
 use crate::pages::query_state::use_query_state;
-use crate::pages::topic_picker::{TopicChange, TopicPicker, card_count, checkbox};
+use crate::pages::topic_picker::{TopicChange, TopicPicker, card_count};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, use_site};
@@ -19,7 +19,7 @@ use crate::study::decks::{StorageStatus, use_decks};
 use crate::study::export::{Export, Format};
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{client_only, dynamic_text, hint, select};
+use crate::ui::widgets::{checkbox, client_only, dynamic_text, hint, select};
 
 /// A way to take the cards away.
 struct Output {

@@ -100,6 +100,12 @@ impl AvailabilityConfig {
         self.diagram = diagram.resolved(self.mttr, self.calendar);
     }
 
+    /// Sets the default repair time and the calendar, and recomputes the ratings that depend on them.
+    fn set_time_basis(&mut self, mttr: Tick, calendar: Calendar) {
+        (self.mttr, self.calendar) = (mttr, calendar);
+        self.set_diagram(self.diagram.clone());
+    }
+
     /// Replaces the ratings of the named components. Nothing changes if the result would be invalid.
     pub fn rate(&mut self, names: &[Name], change: impl Fn(&Rating) -> Option<Rating>) {
         if let Ok(diagram) = self.diagram.with_ratings(|name, old| names.contains(name).then(|| change(old))?) {
@@ -179,10 +185,7 @@ impl Config for AvailabilityConfig {
             &TextSetting {
                 lens: Lens {
                     get: |config: &Self| config.mttr,
-                    set: |config, mttr| {
-                        config.mttr = mttr;
-                        config.set_diagram(config.diagram.clone());
-                    },
+                    set: |config, mttr| config.set_time_basis(mttr, config.calendar),
                 },
                 parse: parse_mttr,
                 format: |mttr| mttr.compact(),
@@ -208,10 +211,7 @@ impl Config for AvailabilityConfig {
             &ChoiceSetting {
                 lens: Lens {
                     get: |config: &Self| config.calendar,
-                    set: |config, calendar| {
-                        config.calendar = calendar;
-                        config.set_diagram(config.diagram.clone());
-                    },
+                    set: |config, calendar| config.set_time_basis(config.mttr, calendar),
                 },
                 choices: CALENDARS,
                 name: strings::month_name,

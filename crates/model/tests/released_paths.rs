@@ -743,7 +743,7 @@ mod protocols_counter_crdt {
 
 mod protocols_leaderless {
     use faultline_model::protocols::leaderless::{
-        Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, Version,
+        Conflicts, Leaderless, Message, Note, Options, Repair, Replica, Timer, Version, WithOptions,
     };
 }
 
@@ -815,6 +815,13 @@ mod queueing_limits {
 
 mod queueing_rate_limit {
     use faultline_model::queueing::rate_limit::{FIRST_MS, Limiter, MINUTE_MS, admitted, most_within, passed};
+}
+
+mod quorum_system {
+    use faultline_model::quorum_system::{
+        ENUMERATED_MAX, Family, NOTATION_CHARS_MAX, NotationError, Quorum, QuorumSystem, VotingRules, first, letters,
+        members,
+    };
 }
 
 mod random_faults {

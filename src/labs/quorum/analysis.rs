@@ -8,7 +8,6 @@ use faultline_model::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, 
 
 use super::run::node_availability;
 use super::settings::QuorumConfig;
-use super::strings;
 use crate::lab_kit::last_result::LastResult;
 
 /// Maximum number of minimal quorums on a line of the report.
@@ -106,6 +105,6 @@ pub fn lines(config: &QuorumConfig) -> Vec<(&'static str, String)> {
         ]);
     }
     lines.extend([("Read working", working(completed_reads)), ("Write working", working(writes))]);
-    lines.extend(config.exceeds_version_vectors().then(|| ("Left out", strings::VECTOR_LIMIT.to_owned())));
+    lines.extend(config.version_vector_limit().map(|limit| ("Left out", limit.to_owned())));
     lines
 }

@@ -109,7 +109,7 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
 /// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &QuorumSession) -> Html {
     let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect", "ben"];
-    let limit = if session.config.exceeds_version_vectors() { hint(strings::VECTOR_LIMIT) } else { placeholder() };
+    let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
     panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), limit])
 }
 

@@ -196,9 +196,18 @@ impl QuorumConfig {
         if self.repair == Repair::WriteBack { self.r.max(self.w) } else { self.r }
     }
 
-    /// Returns whether conflicts are resolved by version vectors, which leave out some of these replicas.
-    pub fn exceeds_version_vectors(&self) -> bool {
-        usize::from(self.n) > COUNTED_MAX && (self.conflicts != Conflicts::LastWriteWins || self.respects_causality)
+    /// Says which writes the version vectors leave out, if they resolve conflicts and leave out any.
+    ///
+    /// They count the first [`COUNTED_MAX`] replicas, and a live run's coordinators come after those. Longer vectors
+    /// would change the traces of released links.
+    pub fn version_vector_limit(&self) -> Option<&'static str> {
+        if self.conflicts == Conflicts::LastWriteWins && !self.respects_causality {
+            return None;
+        }
+        match self.scenario.live.until {
+            Some(_) => Some(strings::LIVE_VECTOR_LIMIT),
+            None => (usize::from(self.n_replicas()) > COUNTED_MAX).then_some(strings::VECTOR_LIMIT),
+        }
     }
 
     /// Returns the simulator setup.
@@ -430,5 +439,20 @@ mod tests {
     fn reducing_n_clamps_the_quorums() {
         let config = QuorumConfig { n: 5, r: 4, w: 5, ..QuorumConfig::default() }.with_n(3);
         assert_eq!((config.n, config.r, config.w), (3, 3, 3));
+    }
+
+    #[test]
+    fn the_lab_says_so_exactly_when_version_vectors_miss_a_write() {
+        let parse = |query: &str| QuorumConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        for (sizes, last) in [("n=9", 8), ("n=6&spares=3", 8), ("n=10", 9), ("n=12", 11), ("n=7&spares=3", 9)] {
+            let steps = format!("0 write c0 r{last} x=1;50 write c0 r{last} x=2;100 read c0 r0 x");
+            let config = parse(&format!("{sizes}&conflicts=siblings&do={steps}"));
+            let n_siblings = super::super::run::experiment(&config).recording.operations()[2].outcome.seen().len();
+            assert_eq!(config.version_vector_limit(), (n_siblings > 1).then_some(strings::VECTOR_LIMIT), "{sizes}");
+        }
+        for query in ["live=on&conflicts=siblings", "live=on&causal=on"] {
+            assert_eq!(parse(query).version_vector_limit(), Some(strings::LIVE_VECTOR_LIMIT), "{query}");
+        }
+        assert_eq!(parse("live=on&n=12").version_vector_limit(), None);
     }
 }

@@ -28,7 +28,8 @@ pub const SETS_HINT: &str =
     "A > B or AB needs both. A | B needs either. An empty field means every set that overlaps the other field’s.";
 pub const BEN_LABEL: &str = "In a live run, Ben";
 pub const FIGURES: &str = "The quorums in figures: minimal sets, overlap and availability";
-pub const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I coordinate, so they treat a write through J, K or L as concurrent with every later one.";
+pub const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I coordinate, so they treat a write through any other server as concurrent with every later one.";
+pub const LIVE_VECTOR_LIMIT: &str = "In a live run, version vectors do not count Ana’s and Ben’s writes, so they treat every write as concurrent with every later one.";
 pub const REPLICATION: &str = "Replication";
 pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";

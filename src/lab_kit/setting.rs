@@ -134,6 +134,12 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     /// Removes keys that this lab no longer supports, with a warning that says where the feature moved.
     fn warn_about_moved_keys(_: &mut QueryParams) {}
 
+    /// Returns whether this change from `before` gets round an embed's lock on `key` by other means than that
+    /// setting's value.
+    fn evades_lock(&self, _before: &Self, _key: &str) -> bool {
+        false
+    }
+
     /// Parses a query string. Never fails: invalid input produces warnings.
     fn from_query(query: &str) -> (Self, Vec<QueryWarning>) {
         let mut params = QueryParams::parse(query);

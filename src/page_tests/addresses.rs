@@ -133,3 +133,36 @@ fn locked_settings_survive_every_move() {
     let moved = moves.into_iter().fold(set(&state, "keeper", "coordinator"), |state, pressed| press(&state, pressed));
     assert!(moved.screen() == state.screen());
 }
+
+fn quorum_with_lock(key: &str, query: &str) -> PageState<quorum::Spec> {
+    let host = HostOptions { is_embedded: true, replaces_story: true, locked_keys: Some(key.to_owned()), preset: None };
+    PageState::new(query, host)
+}
+
+#[test]
+fn a_lock_on_a_quorum_size_covers_its_sets() {
+    for (lock, covered, free) in [("r", "reads", "writes"), ("w", "writes", "reads")] {
+        let state = quorum_with_lock(lock, "r=AB+|+BC&w=AB+|+BC&do=");
+        assert!(set(&state, covered, "A | C").screen() == state.screen(), "{lock}");
+        assert!(set(&state, free, "A | C").to_query().contains(&format!("{free}=A+|+C")), "{lock}");
+    }
+}
+
+#[test]
+fn a_locked_setting_that_the_url_omits_keeps_its_value() {
+    let majority = quorum_with_lock("w", "votes=2+1+1&w=3&do=");
+    assert_eq!(set(&majority, "votes", "3 3 3").to_query(), "votes=3+3+3&w=3&do=&at=0s");
+    for (lock, query, key, value) in [
+        ("w", "votes=2+1+1&w=3&do=", "votes", "1 1"),
+        ("n", "votes=2+1+1&do=", "votes", "2 1 1 1"),
+        ("n", "w=AB&do=", "writes", "ABC"),
+        ("w", "do=", "n", "1"),
+        ("r", "do=", "writes", "AB"),
+        ("w", "live=100ms&do=", "set", "50ms n=1"),
+    ] {
+        let state = quorum_with_lock(lock, query);
+        assert!(set(&state, key, value).screen() == state.screen(), "lock={lock}&{query}: {key}={value}");
+    }
+    let live = quorum_with_lock("w", "live=100ms&do=");
+    assert!(set(&live, "set", "50ms n=5").screen() != live.screen());
+}

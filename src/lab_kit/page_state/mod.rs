@@ -15,7 +15,7 @@ pub use self::url::{KEYS, scene_in_link, scene_query};
 use super::setting::Config;
 use crate::content::{self, Answer, Exercise, LabExercises};
 use crate::platform::embed;
-use crate::platform::query::QueryWarning;
+use crate::platform::query::{self, QueryWarning};
 
 /// Maximum depth of the undo stack.
 const UNDO_MAX: usize = 200;
@@ -292,9 +292,21 @@ impl<C: Config> PageState<C> {
     /// Restores the settings that the embed's host has locked. Rejects the change if the result would be invalid.
     fn enforce_locks(mut self, before: &PageState<C>) -> PageState<C> {
         let Some(keys) = &self.host.locked_keys else { return self };
-        let (scene, warnings) =
-            C::from_query(&embed::apply_locks(keys, &self.scene().to_query(), &before.scene().to_query()));
+        let (old, next) = (before.scene(), self.scene().to_query());
+        let locked = || C::SETTINGS.iter().filter(|row| keys.split(',').any(|key| key == row.key));
+        let mut kept = old.to_query();
+        let (mut scene, mut warnings) = C::from_query(&embed::apply_locks(keys, &next, &kept));
+        // A query omits a default, which may depend on other settings. If those have changed, it must name the value.
+        for row in locked() {
+            let value = row.value.write(old);
+            if row.value.write(&scene) != value {
+                kept = kept + "&" + &query::write(&[(row.key, value)]);
+                (scene, warnings) = C::from_query(&embed::apply_locks(keys, &next, &kept));
+            }
+        }
+        let is_kept =
+            locked().all(|row| row.value.write(&scene) == row.value.write(old) && !scene.evades_lock(old, row.key));
         self.history.present.scene = scene;
-        if warnings.is_empty() { self } else { before.clone() }
+        if warnings.is_empty() && is_kept { self } else { before.clone() }
     }
 }

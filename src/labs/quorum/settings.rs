@@ -12,7 +12,7 @@ use super::counting::{self, Counting, LiveSetting, SetsSetting, SizeSetting, Vot
 use super::strings;
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
-    Setting, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
+    Setting, SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
@@ -349,6 +349,17 @@ impl Config for QuorumConfig {
 
     fn apply_aliases(params: &mut QueryParams) {
         counting::apply_aliases(params);
+    }
+
+    /// A lock on R or W also covers its sets, and holds throughout a live run, in which a smaller N would reduce it.
+    fn evades_lock(&self, before: &Self, key: &str) -> bool {
+        let Some(side) = ["r", "w"].iter().position(|it| *it == key) else { return false };
+        let sizes = |config: &Self| -> Vec<u8> {
+            live_params::phases(config).iter().map(|(_, phase)| [phase.r, phase.w][side]).collect()
+        };
+        let allowed = sizes(before);
+        SetsSetting(side).write(self) != SetsSetting(side).write(before)
+            || sizes(self).iter().any(|size| !allowed.contains(size))
     }
 }
 

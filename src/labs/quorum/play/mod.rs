@@ -15,7 +15,7 @@ use super::controls::rerunning;
 use super::counting::Counting;
 use super::settings::{OpenPanel, QuorumConfig};
 use super::strings::panel_name;
-use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::with_terms;
@@ -23,13 +23,19 @@ use crate::ui::widgets::placeholder;
 
 type QuorumSession = Session<QuorumConfig>;
 
+/// Renders the fields of the sets. `data-key` lets an embed's lock on W or R disable them.
+fn sets_editor(session: &QuorumSession) -> Html {
+    let side = |(size, sets): (&'static str, &str)| html! { <div data-key={size}>{ field(session, sets) }</div> };
+    html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
+}
+
 /// Renders what goes above the sliders, and what goes below them.
 pub fn around_sizes(session: &QuorumSession) -> [Html; 2] {
     let (config, example) = (&session.config, bar::current_example(&session.config));
     let editor = match config.counting {
         Counting::Replicas => placeholder(),
         Counting::Votes(_) => fields(&rerunning(session), "quorum-notation", &["votes"]),
-        Counting::Sets(_) => fields(&rerunning(session), "quorum-notation", &["writes", "reads"]),
+        Counting::Sets(_) => sets_editor(&rerunning(session)),
     };
     let content = match config.open_panel {
         OpenPanel::None => example.map(|example| html! { <p class="say">{ with_terms(example.prompt) }</p> }),

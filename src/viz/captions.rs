@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Event, EventKind, Recording};
 
 use super::names::Names;
-use super::narrated::Narrated;
+use super::narrated::{Narrated, is_timed_out_read};
 use super::strings::display_name;
 
 /// Returns a sentence about an event, without a full stop.
@@ -35,7 +35,7 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
         EventKind::Held(message) => Some(message_that(message, "is held back")),
         EventKind::TooLate(message) => Some(message_that(message, "arrives after the timeout")),
         EventKind::Invoked(op) => operation(op).map(|operation| request_sentence(operation, names)),
-        EventKind::Returned(op) => operation(op).map(result_sentence),
+        EventKind::Returned(op) => operation(op).map(|operation| result_sentence(recording, operation)),
         EventKind::Noted { replica, note } => {
             Narrated::of(recording).and_then(|narrated| narrated.trace.note_sentence(replica, note, names))
         }
@@ -66,7 +66,7 @@ pub fn request_name(Operation { action, key, client, .. }: &Operation) -> String
 }
 
 /// Describes how an operation ended, without a full stop: `Ana’s write of x=3 was acknowledged`.
-pub fn result_sentence(operation: &Operation) -> String {
+pub fn result_sentence(recording: &dyn Recording, operation: &Operation) -> String {
     let Operation { action, outcome, .. } = operation;
     let shortfall = |n_answers: &u8, n_needed: &u8| match n_answers {
         0 => "no replica answered".to_owned(),
@@ -77,7 +77,10 @@ pub fn result_sentence(operation: &Operation) -> String {
         (Command::Withdraw(_), Outcome::Done(_)) => "was paid out".to_owned(),
         (_, Outcome::Done(_)) => "was acknowledged".to_owned(),
         (_, Outcome::Declined(_)) => "was declined: the balance is too low".to_owned(),
-        (_, Outcome::Refused { n_answers, n_needed }) => format!("was refused: {}", shortfall(n_answers, n_needed)),
+        (_, Outcome::Refused { n_answers, n_needed }) => {
+            let ended = if is_timed_out_read(recording, operation) { "timed out" } else { "was refused" };
+            format!("{ended}: {}", shortfall(n_answers, n_needed))
+        }
         (_, Outcome::Failed { n_answers, n_needed }) => format!("failed: {}", shortfall(n_answers, n_needed)),
         (_, Outcome::TimedOut) => "timed out".to_owned(),
         (_, Outcome::Pending) => "has no answer yet".to_owned(),

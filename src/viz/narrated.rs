@@ -5,8 +5,8 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use faultline_model::history::Operation;
-use faultline_model::ids::MessageId;
+use faultline_model::history::{Operation, Outcome};
+use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, MessageRecord, Recording};
@@ -45,6 +45,23 @@ pub trait Narrator: Recording + Any {
 pub struct Narrated {
     pub trace: Rc<dyn Narrator>,
     pub names: Names,
+    /// The reads whose coordinator gave up waiting. The model records them as refused, because they have no effect.
+    pub timed_out_reads: Rc<[OpId]>,
+}
+
+/// Returns whether an operation is one of [`Narrated::timed_out_reads`].
+pub fn is_timed_out_read(recording: &dyn Recording, operation: &Operation) -> bool {
+    Narrated::of(recording).is_some_and(|narrated| narrated.timed_out_reads.contains(&operation.id))
+}
+
+/// Formats an operation's outcome for the page: `7`, `timed out: 1 of 2 answers`.
+pub fn outcome_text(recording: &dyn Recording, operation: &Operation) -> String {
+    match operation.outcome {
+        Outcome::Refused { n_answers, n_needed } if is_timed_out_read(recording, operation) => {
+            format!("timed out: {n_answers} of {n_needed} answers")
+        }
+        _ => operation.outcome.to_string(),
+    }
 }
 
 impl Narrated {
@@ -92,7 +109,11 @@ impl Recording for Narrated {
     }
 
     fn label(&self, message: MessageId) -> String {
-        self.trace.label(message)
+        let record = self.journey(message);
+        let is_response =
+            |read: &&Operation| record.to == Endpoint::Client(read.client) && record.ended == read.returned;
+        let read = self.timed_out_reads.iter().map(|op| &self.operations()[op.0 as usize]).find(is_response);
+        read.map_or_else(|| self.trace.label(message), |read| outcome_text(self, read))
     }
 
     fn sentence(&self, event: &Event) -> String {

@@ -4,11 +4,12 @@ use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::scenario::{BadStep, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Recording};
 
 use super::captions::event_caption;
 use super::fault_state::{ClusterState, ReplicaState};
 use super::names::Names;
+use super::narrated::outcome_text;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
 
@@ -307,10 +308,10 @@ pub fn delivery_status(record: &MessageRecord, names: Names) -> String {
 }
 
 /// Formats a client's result: `done`, or the values read.
-pub fn answer(operation: &Operation) -> String {
+pub fn answer(recording: &dyn Recording, operation: &Operation) -> String {
     match &operation.outcome {
         Outcome::Done(_) if operation.action.is_write() => "done".into(),
-        outcome => outcome.to_string(),
+        _ => outcome_text(recording, operation),
     }
 }
 

@@ -103,7 +103,8 @@ impl Experiment {
         let replicas = finished.stored_values(protocol);
         let (origins, awaited) = (finished.origins(protocol), protocol.awaited(&finished.replicas));
         let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
-        let recording: Rc<dyn Recording> = Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS });
+        let recording: Rc<dyn Recording> =
+            Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS, timed_out_reads: Rc::default() });
         Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
     }
 
@@ -117,6 +118,12 @@ impl Experiment {
     pub fn with_server_names(self, names: &'static [&'static str]) -> Experiment {
         let Some(narrated) = Narrated::of(&*self.recording).cloned() else { return self };
         Experiment { recording: Rc::new(Narrated { names: Names(names), ..narrated }), ..self }
+    }
+
+    /// Has the page say that these reads timed out. Reports keep the model's word, "refused".
+    pub fn with_timed_out_reads(self, timed_out_reads: Rc<[OpId]>) -> Experiment {
+        let Some(narrated) = Narrated::of(&*self.recording).cloned() else { return self };
+        Experiment { recording: Rc::new(Narrated { timed_out_reads, ..narrated }), ..self }
     }
 
     /// Sets whether the protocol merges concurrent writes.

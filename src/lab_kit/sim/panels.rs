@@ -49,7 +49,7 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property
         Some(first) => {
             let others = strings::and_others(verdict.violations.len() - 1);
             let recording = &*experiment.recording;
-            format!("{}{others}.", violation_sentence(first, recording.operations(), Names::of(recording)))
+            format!("{}{others}.", violation_sentence(first, recording, Names::of(recording)))
         }
         None if status == VerdictStatus::NotTested => strings::untested(verdict.property).to_owned(),
         None => strings::guarantee(verdict.property).to_owned(),

@@ -5,10 +5,8 @@ use std::rc::Rc;
 use faultline_model::network::Sites;
 use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
 
-use crate::lab_kit::sim::narration::NarratedProtocol;
-use crate::lab_kit::sim::{self, Experiment, stored_at};
+use crate::lab_kit::sim::{self, Experiment};
 use crate::viz::message_style::MessageStyle;
 use crate::viz::playback::trace_index::TraceIndex;
 
@@ -32,18 +30,6 @@ pub struct System {
 }
 
 impl System {
-    /// Runs a scenario under a protocol. The first `n_homes` replicas store every key.
-    pub fn simulate<P: NarratedProtocol>(
-        name: &'static str,
-        protocol: P,
-        setup: Setup,
-        n_homes: u8,
-        styles: &'static [MessageStyle],
-    ) -> System {
-        let experiment = Experiment::simulate(&protocol, &setup, n_homes);
-        System::new(name, experiment, styles, Rc::new(move |at| stored_at(&protocol, &setup, at)))
-    }
-
     /// Wraps a finished run.
     pub fn new(
         name: &'static str,

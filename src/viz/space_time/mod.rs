@@ -289,7 +289,7 @@ fn operation(bar: &Bar, index: &TraceIndex) -> Html {
         true => ("bar", ""),
         false => ("bar failed", "✗ "),
     };
-    let text = format!("{sign}{request} → {}", strings::answer(operation));
+    let text = format!("{sign}{request} → {}", strings::answer(index.recording(), operation));
     let n_max = usize::try_from((bar.label_width - 60) / CHAR_WIDTH).unwrap_or_default();
     let label_text = if n_max < 3 { String::new() } else { shorten(&text, n_max) };
     html! {

@@ -3,12 +3,15 @@
 use faultline_model::checks::{Reason, Violation, ViolationKind};
 use faultline_model::history::{Operation, Value};
 use faultline_model::scenario::ms;
+use faultline_model::trace::Recording;
 
 use crate::viz::captions::request_name;
 use crate::viz::names::Names;
+use crate::viz::narrated::outcome_text;
 
-/// Describes a violation, without a full stop. `operations` must be the history that was checked.
-pub fn violation_sentence(violation: &Violation, operations: &[Operation], names: Names) -> String {
+/// Describes a violation, without a full stop. `recording` must be the run that was checked.
+pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, names: Names) -> String {
+    let operations = recording.operations();
     let witness = |nth: usize, describe: fn(&Operation) -> String| {
         violation.operations.get(nth).and_then(|op| operations.get(op.0 as usize)).map(describe).unwrap_or_default()
     };
@@ -29,7 +32,8 @@ pub fn violation_sentence(violation: &Violation, operations: &[Operation], names
             format!("{key} is {} at {one}, and {} at {other}", all_of(&left.values), all_of(&right.values))
         }
         ViolationKind::Unanswered => {
-            let outcome = witness(0, |request| request.outcome.to_string());
+            let request = violation.operations.first().and_then(|op| operations.get(op.0 as usize));
+            let outcome = request.map(|request| outcome_text(recording, request)).unwrap_or_default();
             format!("{first} reached a replica that stayed up, and was not answered: {outcome}")
         }
         ViolationKind::ConsistentPrefix => {
@@ -103,7 +107,7 @@ mod tests {
         );
         let sentence = |property| {
             let violation = &experiment.verdict(property).expect("a verdict").violations[0];
-            violation_sentence(violation, experiment.recording.operations(), Names(&["S1", "S2"]))
+            violation_sentence(violation, &*experiment.recording, Names(&["S1", "S2"]))
         };
         let expected = "Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms";
         assert_eq!(sentence(Property::NoStaleRead), expected);

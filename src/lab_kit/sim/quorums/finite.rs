@@ -1,26 +1,29 @@
 //! A finite leaderless run with the badges, labels and sentences of a live one.
 
+use std::rc::Rc;
+
 use faultline_model::checks::{Reason, ViolationKind};
 use faultline_model::history::{Operation, Value};
 use faultline_model::ids::OpId;
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
 use faultline_model::world::{Setup, World};
 
 use super::{Coordinator, QuorumTrace, Round, marks};
-use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::system::System;
+use crate::lab_kit::sim::{Experiment, stored_at};
 use crate::viz::captions::result_sentence;
 use crate::viz::narrated::Narrated;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
 pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_narrow: bool) -> FiniteRun {
-    let system = System::simulate(name, protocol.clone(), setup.clone(), protocol.inner.n, LEADERLESS);
-    let recording = &*system.experiment.recording;
+    let experiment = Experiment::simulate(protocol, setup, protocol.inner.n);
+    let recording = &*experiment.recording;
     let rounds = QuorumTrace {
         trace: Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run"),
         coordinator: Coordinator::Server {
@@ -28,10 +31,14 @@ pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_
             own: &own_values(protocol, setup, recording.operations()),
         },
         phases: &[(Tick::ZERO, protocol)],
-        missed: &missed_writes(&system.experiment),
+        missed: &missed_writes(&experiment),
     }
     .rounds();
-    let explanations = rounds.iter().map(explanation).collect();
+    let explanations = rounds.iter().map(|round| explanation(recording, round)).collect();
+    let timed_out = rounds.iter().filter(|round| round.is_timed_out_read()).map(|round| round.operation.id).collect();
+    let (protocol, setup) = (protocol.clone(), setup.clone());
+    let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
+    let system = System::new(name, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
     let mut finite = FiniteRun::new(vec![System { explanations, ..system }], is_narrow);
     let panel = finite.panel_mut(0);
     (panel.quorums, panel.labels) = marks(&rounds);
@@ -39,10 +46,10 @@ pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_
 }
 
 /// Explains a result. Any client may write or read here, so a success first says whose it is.
-fn explanation(round: &Round) -> Option<String> {
+fn explanation(recording: &dyn Recording, round: &Round) -> Option<String> {
     let sentence = round.sentence()?;
     Some(if round.operation.outcome.is_done() {
-        format!("{}. {sentence}", result_sentence(&round.operation))
+        format!("{}. {sentence}", result_sentence(recording, &round.operation))
     } else {
         sentence
     })
@@ -116,5 +123,26 @@ mod tests {
             text.contains("C replied first, but had missed the 2 because its link to A was cut. That is a"),
             "{text}"
         );
+    }
+
+    #[test]
+    fn a_read_is_refused_only_if_its_coordinator_does_not_try() {
+        for (detects_failures, said, unsaid) in [(false, "timed out", "refused"), (true, "refused", "timed out")] {
+            let mut protocol = WithOptions::from(Leaderless::new(3, 2, 2));
+            protocol.options.detects_failures = detects_failures;
+            let steps = parse_steps("0 partition r0 | r1 r2;1 read c0 r0 x").0;
+            let finite = finite_run("", &protocol, &Setup { steps, ..Setup::default() }, false);
+            let (model, end) = (&finite.run.model, finite.timeline.end());
+            let recording = finite.systems[0].index.recording();
+            let replay = model.panels[0].replay.as_ref().expect("a finite run");
+            let bubble = replay.0(&model.panels[0], &finite.layouts[0], end).utterances[0].speech.text.to_lowercase();
+            let events = recording.events().iter().map(|event| crate::viz::captions::event_caption(recording, event));
+            let labels =
+                (0..recording.journeys().len() as u32).map(|id| recording.label(faultline_model::ids::MessageId(id)));
+            let [events, labels] = [events.collect::<String>(), labels.collect()];
+            for text in [bubble, model.results[0].caption.clone(), model.explain_at(0, end), events, labels] {
+                assert!(text.contains(said) && !text.contains(unsaid), "{text}");
+            }
+        }
     }
 }

@@ -218,6 +218,11 @@ impl Round {
             && repliers(&self.replies) & repliers(&other.replies) == 0
     }
 
+    /// Returns whether this is a read whose coordinator asked the replicas, and gave up waiting for them.
+    fn is_timed_out_read(&self) -> bool {
+        self.is_read() && !self.is_refused && matches!(self.operation.outcome, Outcome::Refused { .. })
+    }
+
     /// Returns whether the coordinator refused the request without asking any replica.
     pub fn is_refused(&self) -> bool {
         self.is_refused

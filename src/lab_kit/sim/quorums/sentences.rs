@@ -44,7 +44,8 @@ impl Round {
     }
 
     fn failure(&self) -> String {
-        let (client, failed) = (self.client(), if self.coordinator.is_some() { "failed" } else { "timed out" });
+        let (client, failed) =
+            (self.client(), if self.coordinator.is_some() && !self.is_read() { "failed" } else { "timed out" });
         if self.is_read() && self.replies.len() >= self.n_needed {
             return format!("Too few replicas confirmed the write-back, so {client}’s read {failed}.");
         }

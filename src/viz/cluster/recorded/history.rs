@@ -33,7 +33,8 @@ impl RecordedCluster {
                 Some(_) if !is_plain_write => OpStatus::Anomaly,
                 _ => OpStatus::Ok,
             };
-            let caption = result_sentence(operation) + if lost_at.is_some() { THEN_LOST } else { "" };
+            let caption =
+                result_sentence(self.index.recording(), operation) + if lost_at.is_some() { THEN_LOST } else { "" };
             let account = if lost_at.is_some() { format!("{caption}.") } else { self.account(operation) };
             let explanation = account + &self.naming(operation);
             let result = ClientResult {
@@ -113,7 +114,7 @@ impl RecordedCluster {
     /// Says how an operation ended, and why if the protocol can tell.
     fn account(&self, operation: &Operation) -> String {
         let own = self.explanations.get(operation.id.0 as usize).cloned().flatten();
-        own.unwrap_or_else(|| result_sentence(operation) + ".")
+        own.unwrap_or_else(|| result_sentence(self.index.recording(), operation) + ".")
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.

@@ -8,6 +8,7 @@ use crate::viz::cluster::draw::Utterance;
 use crate::viz::cluster::labels;
 use crate::viz::cluster::view_model::{Expression, Speech, ValueStyle};
 use crate::viz::fault_state::ClusterState;
+use crate::viz::narrated::is_timed_out_read;
 
 /// Returns a client's speech bubble at `at`.
 pub fn utterance(
@@ -34,7 +35,7 @@ pub fn utterance(
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
         (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
-        (Outcome::TimedOut, _) => (Expression::Failed, Some(&labels::TIMEOUT)),
+        _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
         (outcome, _) if outcome.is_answer() => (Expression::Good, None),
         _ => (Expression::Failed, None),
     };
@@ -43,6 +44,10 @@ pub fn utterance(
         speech: Speech { term, ..Speech::from_text(text, expression) },
         value: value.map(|value| (value, style)),
     }
+}
+
+fn has_timed_out(cluster: &RecordedCluster, operation: &Operation) -> bool {
+    operation.outcome == Outcome::TimedOut || is_timed_out_read(cluster.index.recording(), operation)
 }
 
 fn request(cluster: &RecordedCluster, Operation { action, key, .. }: &Operation) -> (&'static str, Option<String>) {
@@ -69,6 +74,7 @@ fn response(cluster: &RecordedCluster, operation: &Operation) -> (&'static str, 
         (_, Outcome::Done(_)) => ("Added", request(cluster, operation).1),
         (_, Outcome::TimedOut | Outcome::Pending) => ("Timed out", None),
         (_, Outcome::Declined(_)) => ("Declined", None),
+        (_, Outcome::Refused { .. }) if has_timed_out(cluster, operation) => ("Timed out", None),
         (_, Outcome::Refused { .. }) => ("Refused", None),
         (_, Outcome::Failed { .. }) => ("Failed", None),
     }

@@ -167,7 +167,7 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
         anomaly.term = ANOMALY_TERMS.into_iter().find(|(property, _)| is_violated(*property)).map(|(_, term)| term);
     }
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, explanations, sites, first_spare, ..cluster }
+    RecordedCluster { styles, explanations, sites, first_spare, split: experiment.split, ..cluster }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

@@ -48,6 +48,8 @@ pub struct Experiment {
     /// Whether concurrent writes to a key merge into one value where possible. Otherwise they are siblings, even if
     /// their values are equal.
     pub merges: bool,
+    /// If set, the picture has two sides instead of a ring, with this many servers on the first.
+    pub split: Option<u8>,
 }
 
 /// Protocol-specific facts about the final state, which the checkers need.
@@ -105,13 +107,27 @@ impl Experiment {
         let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
         let recording: Rc<dyn Recording> =
             Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS, timed_out_reads: Rc::default() });
-        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
+        Experiment {
+            recording,
+            replicas: replicas.into(),
+            check_inputs,
+            verdicts: Rc::default(),
+            merges: false,
+            split: None,
+        }
     }
 
     /// Wraps a run that was recorded elsewhere, given each replica's final values and whether it is up.
     pub fn from_recording(recording: Rc<dyn Recording>, replicas: Vec<(Vec<StoredValue>, bool)>) -> Experiment {
         let check_inputs = Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: replicas.len() });
-        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
+        Experiment {
+            recording,
+            replicas: replicas.into(),
+            check_inputs,
+            verdicts: Rc::default(),
+            merges: false,
+            split: None,
+        }
     }
 
     /// Gives the servers of a simulated run a lab's own names on the page. Reports keep their ids.

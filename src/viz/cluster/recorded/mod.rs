@@ -9,6 +9,7 @@ pub mod layout;
 mod messages;
 mod routing;
 mod speech;
+mod two_sides;
 pub mod view;
 
 use std::cell::RefCell;
@@ -70,6 +71,8 @@ pub struct RecordedCluster {
     pub sites: Option<Sites>,
     /// Servers from this one on are spares, which store only hints.
     pub first_spare: Option<u8>,
+    /// See [`Census::split`].
+    pub split: Option<u8>,
 }
 
 impl RecordedCluster {
@@ -84,6 +87,7 @@ impl RecordedCluster {
             explanations: Rc::default(),
             sites: None,
             first_spare: None,
+            split: None,
         }
     }
 
@@ -96,8 +100,12 @@ impl RecordedCluster {
 
     /// Returns the general layout for this cluster.
     pub fn layout(&self, format: Format) -> ClusterLayout {
-        let census =
-            Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients(), sites: self.sites };
+        let census = Census {
+            n_servers: self.index.recording().n_replicas(),
+            n_clients: self.n_clients(),
+            sites: self.sites,
+            split: self.split,
+        };
         let is_linked = |a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b));
         let server_names = Names::of(self.index.recording()).0;
         ClusterLayout { server_names, ..layout::general_layout(census, format, &is_linked) }

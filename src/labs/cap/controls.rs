@@ -3,7 +3,7 @@
 use faultline_model::scenario::Action;
 use yew::prelude::*;
 
-use super::settings::{CapConfig, Show, Side, Workload};
+use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use super::verdict::{has_cut_link, is_partitioned};
 use crate::lab_kit::controls::{basic_fields, wrapper_classes};
 use crate::lab_kit::live::UserActionKind;
@@ -15,7 +15,7 @@ use crate::viz::cluster::view_model::NEVER;
 pub fn controls(session: &Session<CapConfig>) -> Html {
     let (config, actions) = (&session.config, session.actions_so_far());
     let is_live = config.scenario.live.until.is_some();
-    let n_servers = if is_live { 3 } else { config.nodes };
+    let n_servers = if is_live { LIVE_NODES } else { config.nodes };
     let is_split = is_partitioned(actions, NEVER, n_servers);
     let is_healthy = !has_cut_link(actions, NEVER, n_servers);
     let sides = if is_live { config.show.live_sides() } else { config.show.sides() };

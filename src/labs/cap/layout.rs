@@ -8,7 +8,7 @@ use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::Point;
 
 /// The servers of a live run are numbered, so that A and C mean only availability and consistency.
-pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5"];
+pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5", "S6", "S7"];
 
 /// Where the C/A/P diagram is, relative to its cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use faultline_model::trace::Trace;
 use yew::{Html, html};
 
 use super::layout::cluster_layout;
-use super::settings::{CapConfig, Show, Side, Workload};
+use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use super::verdict::{has_cut_link, is_partitioned};
 use super::{bank, register, rule, staging, strings, triangle};
 use crate::content::Exercise;
@@ -69,6 +69,7 @@ impl LiveLab for CapConfig {
 
     fn strings(&self) -> &'static LiveStrings {
         match (self.workload, self.show.live_sides()) {
+            _ if self.scenario.live.until.is_none() => &LiveStrings { label: "The servers and their clients", ..BANK },
             (Workload::Value, [Side::Cp]) => &LiveStrings { rows: &["Ana wrote", "CP answered", "You"], ..REGISTER },
             (Workload::Value, [_]) => &LiveStrings { rows: &["Ana wrote", "AP answered", "You"], ..REGISTER },
             (Workload::Value, _) => &REGISTER,
@@ -80,7 +81,7 @@ impl LiveLab for CapConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         // A live run has three servers, whatever `nodes` says for finite ones.
-        let phase = |(from, config): &(Tick, Self)| (*from, CapConfig { nodes: config.nodes.min(3), ..config.clone() });
+        let phase = |(from, config): &(Tick, Self)| (*from, CapConfig { nodes: LIVE_NODES, ..config.clone() });
         let phases: Vec<(Tick, Self)> = phases.iter().map(phase).collect();
         match phases[0].1.workload {
             Workload::Value => register::simulate(&phases[0].1, until),
@@ -188,6 +189,7 @@ mod tests {
     use crate::lab_kit::live::user_actions;
     use crate::lab_kit::page_state::scene;
     use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::scenario::SimConfig;
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
@@ -238,5 +240,15 @@ mod tests {
         for query in ["live=on", "live=300ms", "live=300ms&story=register&side=cp"] {
             assert_eq!(CapConfig::from_query(query).0.workload, Workload::Bank, "{query}");
         }
+    }
+
+    #[test]
+    fn a_live_run_has_three_servers_whatever_nodes_says() {
+        let fingerprint = |nodes: u8| {
+            let config: CapConfig = scene::parse(&format!("live=1s&nodes={nodes}&workload=value&do=47 crash r2"));
+            assert!(config.n_replicas() >= LIVE_NODES);
+            CapConfig::hash_traces(&CapConfig::simulate(&[(Tick::ZERO, config)], Tick(200_000)).traces)
+        };
+        assert_eq!([fingerprint(2), fingerprint(7)], [fingerprint(3), fingerprint(3)]);
     }
 }

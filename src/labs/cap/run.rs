@@ -3,15 +3,16 @@
 use faultline_model::checks::{Finding, Property};
 use faultline_model::counterexample::SearchSpec;
 use faultline_model::history::{Command, Operation};
+use faultline_model::ids::Endpoint;
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::leaderless::Conflicts;
-use faultline_model::scenario::Action;
+use faultline_model::scenario::{Action, Links};
 use faultline_model::tick::Tick;
 use faultline_model::trace::DeliveryStatus;
 
 use super::layout::SERVER_NAMES;
-use super::settings::{CapConfig, Side};
+use super::settings::{CapConfig, RING_NODES_MAX, Side, first_side_size};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::{fingerprint, stored_at};
@@ -104,6 +105,19 @@ pub fn exact_latency(config: &CapConfig) -> Option<(Tick, Tick)> {
     }
 }
 
+/// Returns how many servers the picture puts on Ana's side. It follows the first partition that separates the first
+/// few servers from all the others, or else the default one.
+fn drawn_split(config: &CapConfig) -> u8 {
+    let split = config.scenario.steps.iter().find_map(|step| {
+        let Action::Partition(Links::Between(groups)) = &step.deed else { return None };
+        let group_of = |server: u8| groups.iter().position(|group| group.contains(&Endpoint::Replica(server)));
+        let split = (1..config.nodes).find(|server| group_of(*server) != group_of(0))?;
+        let is_apart = |server: u8| group_of(server).is_some() && group_of(server) != group_of(0);
+        (group_of(0).is_some() && (split..config.nodes).all(is_apart)).then_some(split)
+    });
+    split.unwrap_or(first_side_size(config.nodes))
+}
+
 impl SideRun {
     /// Runs one system.
     pub fn new(config: &CapConfig, side: Side) -> SideRun {
@@ -117,6 +131,7 @@ impl SideRun {
         let mut stats =
             ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
         stats.experiment = stats.experiment.with_server_names(SERVER_NAMES);
+        stats.experiment.split = (config.nodes > RING_NODES_MAX).then(|| drawn_split(config));
         SideRun { side, stats }
     }
 
@@ -320,6 +335,30 @@ mod tests {
             let n_done = run.stats.operations().iter().filter(|operation| operation.outcome.is_done()).count();
             assert!(n_done > 3, "seed {seed}: {n_done} done");
             assert_eq!(run.stats.conflicts.as_ref(), [], "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn the_picture_follows_the_first_partition_into_two_sides() {
+        for (steps, expected) in [
+            ("", 4),
+            ("5 partition r0 r1 c0 | r2 r3 r4 r5 r6 c1", 2),
+            ("5 partition r6 | r0 r1 r2 r3 r4 r5", 6),
+            ("5 partition r0 | r1;9 partition r0 r1 r2 | r3 r4 r5 r6", 3),
+            ("5 partition r0 r2 | r1 r3 r4 r5 r6", 4),
+        ] {
+            assert_eq!(drawn_split(&config(&format!("nodes=7&do={steps}"))), expected, "{steps}");
+        }
+    }
+
+    #[test]
+    fn every_story_costs_cp_availability_and_ap_consistency_at_every_size() {
+        for (nodes, story) in (2..=7).flat_map(|nodes| ["register", "bank", "cart"].map(|story| (nodes, story))) {
+            let config = config(&format!("nodes={nodes}&story={story}"));
+            let [cp, ap] = [Side::Cp, Side::Ap].map(|side| SideRun::new(&config, side).properties());
+            assert_eq!(config.nodes, nodes);
+            assert_eq!((cp.is_consistent, cp.is_available), (Finding::Holds, false), "{nodes} {story}");
+            assert_eq!((ap.is_consistent, ap.is_available), (Finding::Violated, true), "{nodes} {story}");
         }
     }
 }

@@ -18,9 +18,12 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, scenario_field};
 use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
-/// Minimum number of replicas. With two, a majority would be both.
-const NODES_MIN: u8 = 3;
-const NODES_MAX: u8 = 5;
+const NODES_MIN: u8 = 2;
+const NODES_MAX: u8 = 7;
+/// The number of servers in a live run, and the default in a finite scenario.
+pub const LIVE_NODES: u8 = 3;
+/// With more servers than this, the picture has a row for each side of the partition, and the stories have two clients.
+pub const RING_NODES_MAX: u8 = 5;
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
 /// The live bank, which released links select with `live=on`.
 const BANK_QUERY: &str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
@@ -132,28 +135,34 @@ impl Show {
     }
 }
 
+/// Returns how many servers the default partition leaves on Ana's side: a bare majority, or one of two.
+pub fn first_side_size(nodes: u8) -> u8 {
+    (nodes / 2 + 1).min(nodes - 1)
+}
+
 impl Story {
-    /// Returns a story's default steps as text: an initial write, a partition that isolates a minority with its
-    /// clients, requests on both sides, the heal, and a read on each side.
+    /// Returns a story's default steps as text: an initial write, a partition that cuts off some servers, requests on
+    /// both sides, the heal, and a read on each side.
     pub fn steps(self, nodes: u8) -> String {
-        let majority = nodes / 2 + 1;
+        let (split, has_client_each) = (first_side_size(nodes), nodes <= RING_NODES_MAX);
         let group = |ends: std::ops::Range<u8>| {
-            let names = ends.clone().map(|end| format!("r{end}")).chain(ends.map(|end| format!("c{end}")));
-            names.collect::<Vec<_>>().join(" ")
+            let clients = ends.clone().filter(|_| has_client_each).map(|end| format!("c{end}"));
+            ends.map(|end| format!("r{end}")).chain(clients).collect::<Vec<_>>().join(" ")
         };
-        let partition = format!("partition {} | {}", group(0..majority), group(majority..nodes));
+        let partition = format!("partition {} | {}", group(0..split), group(split..nodes));
+        let cut_off = if has_client_each { format!("c{split}") } else { format!("c1 r{}", nodes - 1) };
         match self {
             Story::Register => format!(
-                "0 write c0 x=1;40 {partition};50 write c0 x=2;60 read c{majority} x;120 write c0 x=3;\
-                 120 write c{majority} x=4;240 heal;330 read c0 x;380 read c{majority} x"
+                "0 write c0 x=1;40 {partition};50 write c0 x=2;60 read {cut_off} x;120 write c0 x=3;\
+                 120 write {cut_off} x=4;240 heal;330 read c0 x;380 read {cut_off} x"
             ),
             Story::Bank => format!(
-                "0 write c0 balance=100;40 {partition};50 withdraw c0 balance=80;60 withdraw c{majority} balance=80;\
-                 180 heal;270 read c0 balance;320 read c{majority} balance"
+                "0 write c0 balance=100;40 {partition};50 withdraw c0 balance=80;60 withdraw {cut_off} balance=80;\
+                 180 heal;270 read c0 balance;320 read {cut_off} balance"
             ),
             Story::Cart => format!(
-                "0 add c0 cart=milk;40 {partition};50 add c0 cart=bread;60 add c{majority} cart=eggs;180 heal;\
-                 270 read c0 cart;320 read c{majority} cart"
+                "0 add c0 cart=milk;40 {partition};50 add c0 cart=bread;60 add {cut_off} cart=eggs;180 heal;\
+                 270 read c0 cart;320 read {cut_off} cart"
             ),
         }
     }
@@ -161,7 +170,7 @@ impl Story {
 
 impl Default for CapConfig {
     fn default() -> Self {
-        let (nodes, story) = (NODES_MIN, Story::Register);
+        let (nodes, story) = (LIVE_NODES, Story::Register);
         CapConfig {
             show: Show::Both,
             nodes,
@@ -209,7 +218,7 @@ impl CapConfig {
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(3 * self.timeout.0);
         Setup {
             seed: self.scenario.seed,
-            n_replicas: self.n_replicas(),
+            n_replicas: self.nodes,
             n_clients: n_clients(&self.scenario.steps, self.nodes),
             network,
             patience: client_timeout,
@@ -240,11 +249,11 @@ impl CapConfig {
     /// Returns the links that "Partition the network" cuts.
     pub fn partition(&self) -> Links {
         use Endpoint::{Client, Replica};
-        let majority = self.nodes / 2 + 1;
+        let split = first_side_size(self.nodes);
         Links::Between(match (self.scenario.live.until, self.workload) {
             (Some(_), Workload::Bank) => vec![vec![Replica(0), Client(0)], vec![Replica(1), Replica(2), Client(1)]],
             (Some(_), Workload::Value) => vec![vec![Replica(0), Replica(1)], vec![Replica(2)]],
-            (None, _) => [0..majority, majority..self.nodes].map(|side| side.map(Replica).collect()).into(),
+            (None, _) => [0..split, split..self.nodes].map(|side| side.map(Replica).collect()).into(),
         })
     }
 
@@ -270,7 +279,7 @@ impl SimConfig for CapConfig {
     scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
-        self.nodes
+        if self.scenario.live.until.is_some() { self.nodes.max(LIVE_NODES) } else { self.nodes }
     }
 
     /// Just before the partition heals, which is the interesting part, or the end if it never does.
@@ -314,9 +323,8 @@ impl SettingValue<CapConfig> for NodesValue {
         config.nodes.to_string()
     }
 
-    /// A drop-down, because three values are too few for a slider.
     fn control(&self, _: &CapConfig) -> Control {
-        Control::Choice(["3", "4", "5"].map(|nodes| (nodes, nodes)).to_vec())
+        Control::Choice(["2", "3", "4", "5", "6", "7"].map(|nodes| (nodes, nodes)).to_vec())
     }
 }
 
@@ -399,7 +407,7 @@ mod tests {
             expect![[r#"
                 do=
                 side: expected both, cp, ap, ca, levels, not `ac`; used both instead
-                nodes: expected a number from 3 to 5, not `9`; used 3 instead
+                nodes: expected a number from 2 to 7, not `9`; used 3 instead
                 lat: expected a latency such as `5ms`, `2ms..8ms` or `exp 5ms`, or one of `lnkd-ssd`, `lnkd-disk`, `ymmr` or `wan`, not `fast`; used 5ms instead
                 story: expected register, bank, cart, not `x`; used register instead
                 merge: expected lww, siblings, merge, not `no`; used lww instead

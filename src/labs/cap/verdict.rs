@@ -415,4 +415,24 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn cp_refuses_on_each_side_without_a_majority_for_every_size_and_split() {
+        for (n, k) in (2..=7_u8).flat_map(|n| (1..n).map(move |k| (n, k))) {
+            let side = |servers: std::ops::Range<u8>| servers.map(|it| format!("r{it} ")).collect::<String>();
+            let partition = format!("partition {}c0 | {}c1", side(0..k), side(k..n));
+            let query =
+                format!("nodes={n}&do=0 write c0 r0 x=10;40 {partition};50 write c0 r0 x=20;300 read c1 r{} x", n - 1);
+            let run = super::super::view::finite_run(&(scene::parse(&query), false)).run;
+            let at = |ms: u64, system: usize| {
+                let verdict = Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[system], n);
+                verdict.map(|it| (it.network, it.consistency, it.availability)).expect("it has responses")
+            };
+            let after_write = if 2 * k > n { AtRisk } else { Lost(0, Reply::Refused) };
+            let after_read = if 2 * (n - k) > n { after_write } else { Lost(1, Reply::Refused) };
+            assert_eq!(at(200, 0), (Network::Partitioned, Untested, after_write), "{query}");
+            assert_eq!(at(400, 0), (Network::Partitioned, Kept, after_read), "{query}");
+            assert_eq!(at(400, 1), (Network::Partitioned, Lost(1, Reply::Stale), Kept), "{query}");
+        }
+    }
 }

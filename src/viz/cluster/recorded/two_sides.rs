@@ -29,7 +29,7 @@ impl TwoSides {
             Format::Upright(width) => {
                 let pitch = ((width - 8.0) / longest).min(104.0).floor();
                 // A narrow box has no room for the name beside the value, so it is taller and has the name above.
-                (pitch, if pitch < 92.0 { ((pitch - 8.0).min(66.0), 56.0) } else { (86.0, 44.0) })
+                (pitch, if pitch < 92.0 { ((pitch - 8.0).min(66.0), 64.0) } else { (86.0, 44.0) })
             }
         };
         TwoSides { n_servers, split, is_wide: format == Format::Wide, pitch, box_size }

@@ -4,9 +4,10 @@
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
 pub(crate) mod dispatch;
+pub(crate) mod history_strip;
 mod live_sections;
 mod spec;
-mod stage;
+pub(crate) mod stage;
 mod tabs;
 mod timeline;
 
@@ -18,9 +19,10 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::dispatch::{Moment, live_actions, next_tenth, suggestion};
+use self::history_strip::StripProps;
 pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
-use self::stage::{Rewind, Stage, StageSlots, legend, server_menu};
+use self::stage::{MenuProps, Rewind, Stage, StageSlots, legend};
 use self::timeline::LiveTimeline;
 use super::autoplay::use_autoplay;
 use super::controls::field;
@@ -32,7 +34,7 @@ use super::sim::finite::FiniteRun;
 use super::sim::live_params::{CHANGES_MAX, config_at};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
 use crate::platform::{browser, embed};
-use crate::ui::lazy::{use_lazy_fn, use_lazy_idle};
+use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::{Memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{hint, placeholder, select, tool_button};
@@ -80,13 +82,15 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     use_pause_at_goal(&session, &playhead);
     let (selection, shows_routine) = (use_state_eq(ControlsState::default), use_state(|| false));
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
-    let page = Page { session, layout, playhead, rewind, selection };
+    let server_menu = use_lazy_idle(spec.server_menu);
+    let lazy_history = use_lazy_fn(spec.history, spec.first_history.is_none() && !layout.mode.is_scripted());
+    let page = Page { session, layout, playhead, rewind, selection, history: spec.first_history.or(lazy_history.ok()) };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
     let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());
     let hash = use_lazy_fn(spec.fingerprint, linked.is_some()).ok();
     let live_fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
-    let Page { session, layout, playhead, rewind, selection } = &page;
+    let Page { session, layout, playhead, rewind, selection, .. } = &page;
     let current = match live {
         Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::SETTING_KEYS, on_set),
         None => session.clone(),
@@ -114,12 +118,12 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         (Some(run), _) => {
             let steps = &session.config.scenario().steps;
             let menu = match selection.selected {
-                Some(Selection::Replica(server)) => server_menu(
+                Some(Selection::Replica(server)) => server_menu.render(&MenuProps {
                     server,
-                    Names(run.model.server_names()),
-                    current.config.menu_actions(server, steps),
-                    &on_press,
-                ),
+                    names: Names(run.model.server_names()),
+                    actions: current.config.menu_actions(server, steps),
+                    on_press: on_press.clone(),
+                }),
                 _ => placeholder(),
             };
             with_rule(
@@ -239,6 +243,7 @@ struct Page<C: LiveLab> {
     playhead: Playhead,
     rewind: Rc<Cell<Rewind>>,
     selection: UseStateHandle<ControlsState>,
+    history: Option<RenderFn<StripProps>>,
 }
 
 impl<C: LiveLab> Page<C> {
@@ -361,6 +366,7 @@ impl<C: LiveLab> Page<C> {
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
             on_advance: self.handler(|page, ()| page.leave_finished_step()),
+            history: self.history,
         }
     }
 
@@ -378,6 +384,7 @@ impl<C: LiveLab> Page<C> {
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
             on_advance: Callback::noop(),
+            history: self.history,
         }
     }
 }

@@ -2,11 +2,13 @@
 
 use yew::Html;
 
+use super::history_strip::StripProps;
+use super::stage::MenuProps;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
-use crate::ui::lazy::LazyView;
+use crate::ui::lazy::{LazyView, RenderFn};
 
 /// What a lab supplies to its page, besides its [`LiveLab`] implementation.
 pub struct ClusterSpec<C: LiveLab> {
@@ -14,6 +16,11 @@ pub struct ClusterSpec<C: LiveLab> {
     pub class: &'static str,
     /// Renders the controls beside the picture.
     pub controls: fn(&Session<C>) -> Html,
+    /// The history chart, if the story's first screen has one. Otherwise it loads with the tabs, as `history`.
+    pub first_history: Option<RenderFn<StripProps>>,
+    pub history: &'static LazyView<StripProps>,
+    /// The menu of a server in a live run.
+    pub server_menu: &'static LazyView<MenuProps>,
     /// Runs a finite scenario. The flag selects the narrow layout.
     pub finite: &'static LazyView<(C, bool), FiniteRun>,
     /// Computes the fingerprint of a live run.
@@ -28,16 +35,21 @@ macro_rules! cluster_spec {
     (pub static $spec:ident: $config:ty = {
         class: $class:literal,
         controls: $controls:path,
+        story_shows_history: $shows_history:literal,
         lazy_chunk: $chunk:ident,
         finite: $finite:path,
         action_menu: $action_menu:path,
         tabs: $tabs:path,
     }) => {
         pub static $spec: $crate::lab_kit::cluster_page::ClusterSpec<$config> = {
+            use $crate::lab_kit::cluster_page::history_strip::{StripProps, history_strip};
+            use $crate::lab_kit::cluster_page::stage::{MenuProps, server_menu};
             use $crate::lab_kit::live::fingerprint;
             use $crate::lab_kit::sim::{finite::FiniteRun, page::SimPage};
             use $crate::ui::lazy::lazy_view;
 
+            lazy_view! { static HISTORY: StripProps = $chunk::load_history(history_strip); }
+            lazy_view! { static SERVER_MENU: MenuProps = $chunk::load_server_menu(server_menu); }
             lazy_view! { static FINITE: ($config, bool) => FiniteRun = $chunk::load_finite($finite); }
             lazy_view! { static FINGERPRINT: $config => String = $chunk::load_fingerprint(fingerprint); }
             lazy_view! { static ACTION_MENU: SimPage<$config> = $chunk::load_action_menu($action_menu); }
@@ -45,6 +57,9 @@ macro_rules! cluster_spec {
             $crate::lab_kit::cluster_page::ClusterSpec {
                 class: $class,
                 controls: $controls,
+                first_history: if $shows_history { Some(history_strip) } else { None },
+                history: &HISTORY,
+                server_menu: &SERVER_MENU,
                 finite: &FINITE,
                 fingerprint: &FINGERPRINT,
                 action_menu: &ACTION_MENU,

@@ -7,22 +7,22 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::history_strip::StripProps;
 use crate::platform::browser;
 use crate::ui::icon::{self, icon};
+use crate::ui::lazy::RenderFn;
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
-use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
+use crate::viz::cluster::history_chart::action_icon;
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::names::Names;
-use crate::viz::playback::{PlaySegment, Playhead, animated};
+use crate::viz::playback::{Playhead, animated};
 
 const NOW: &str = "Back to now";
-/// The longest interval before a response that is replayed when its mark is selected, for a time scale of 1.
-const REPLAY_MAX_US: f64 = 16_000.0;
 /// The playback speeds in the order in which the button offers them: quarters of the normal speed, and their label.
 const SPEEDS: [(u64, &str); 5] = [(4, "1×"), (8, "2×"), (16, "4×"), (1, "¼×"), (2, "½×")];
 
@@ -50,6 +50,8 @@ pub struct Stage {
     pub summarise: Summarise,
     /// Called before the user plays or steps the run by hand.
     pub on_advance: Callback<()>,
+    /// Renders the history chart, once its code has loaded.
+    pub history: Option<RenderFn<StripProps>>,
 }
 
 /// The parts of the stage that differ between a live run and a finite scenario.
@@ -65,9 +67,11 @@ pub struct StageSlots {
 impl Stage {
     pub fn view(self, slots: StageSlots) -> Html {
         let (transport, playhead) = (self.transport(slots.scrubber, slots.tools), self.playhead.clone());
+        let stage = Rc::new(self);
         let sheet = animated(&playhead, move |at| {
-            let class = classes!("playing-area", (at < self.rewind.get().from).then_some("past"));
-            html! { <div {class}>{ self.canvas.view(at) }{ self.caption(at) }{ self.history(at) }</div> }
+            let class = classes!("playing-area", (at < stage.rewind.get().from).then_some("past"));
+            let history = stage.history.map(|render| render(&(stage.clone(), at)));
+            html! { <div {class}>{ stage.canvas.view(at) }{ stage.caption(at) }<div class="strip">{ for history }</div></div> }
         });
         html! { <div class="living">{ sheet }{ slots.menu }{ transport }</div> }
     }
@@ -101,37 +105,6 @@ impl Stage {
                 </div>
             }
         })
-    }
-
-    fn history(&self, at: Tick) -> Html {
-        let (run, Rewind { from, selected }) = (&self.canvas.run, self.rewind.get());
-        let (playhead, rewind, model) = (self.playhead.clone(), self.rewind.clone(), run.model.clone());
-        let replay_max = (REPLAY_MAX_US * self.time_scale) as u64;
-        let on_select = Callback::from(move |index: usize| {
-            let Some(result) = model.results.get(index) else { return };
-            let now = rewind.get().from.max(playhead.now());
-            // A lost write is replayed from its acknowledgement to its loss.
-            let (from, until) = match result.lost_at.filter(|lost_at| *lost_at <= now) {
-                Some(lost_at) => (result.returned, lost_at),
-                None => (result.invoked.max(Tick(result.returned.0.saturating_sub(replay_max))), result.returned),
-            };
-            rewind.set(Rewind { from: now, selected: Some(index) });
-            playhead.request_segment(PlaySegment { from: Some(from), until: Some(until), lasts_ms: None });
-        });
-        let chart = HistoryChart {
-            model: &run.model,
-            actions: &run.actions,
-            rows: &self.rows,
-            describe_change: self.describe_change,
-            is_narrow: self.is_narrow,
-            has_wide_marks: self.has_wide_marks,
-            time_scale: self.time_scale,
-            now: from.max(at),
-            at,
-            is_past: at < from,
-            selected: selected.filter(|_| at < from),
-        };
-        html! { <div class="strip">{ chart.view(&on_select) }</div> }
     }
 
     fn transport(&self, scrubber: Option<Html>, tools: Html) -> Html {
@@ -179,8 +152,17 @@ impl Stage {
     }
 }
 
-/// Renders the rarer faults for a server of a live run. `on_press` closes the menu if it receives the same server.
-pub fn server_menu(server: u8, names: Names, actions: Vec<(&'static str, Action)>, on_press: &Callback<Press>) -> Html {
+/// Inputs of a server's menu.
+pub struct MenuProps {
+    pub server: u8,
+    pub names: Names,
+    pub actions: Vec<(&'static str, Action)>,
+    /// Closes the menu if it receives the same server.
+    pub on_press: Callback<Press>,
+}
+
+/// Renders the rarer faults for a server of a live run.
+pub fn server_menu(&MenuProps { server, names, ref actions, ref on_press }: &MenuProps) -> Html {
     let button = |(name, action): (&'static str, Action)| {
         let path = action_icon(&action);
         let onclick = on_press.reform(move |_: MouseEvent| Press::Act(action.clone()));
@@ -192,7 +174,7 @@ pub fn server_menu(server: u8, names: Names, actions: Vec<(&'static str, Action)
     html! {
         <div class="server-menu" role="group" aria-label={title.clone()} onkeydown={move |event| { onkeydown.emit(event); }}>
             <p>{ title }</p>
-            { for actions.into_iter().map(button) }
+            { for actions.iter().cloned().map(button) }
             <button type="button" class="plain" onclick={close.reform(|_| ())}>{ "Close" }</button>
         </div>
     }

@@ -24,6 +24,7 @@ cluster_spec! {
     pub static PAGE: MultiConfig = {
         class: "simulated leaders",
         controls: main_controls,
+        story_shows_history: true,
         lazy_chunk: multi_leader_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

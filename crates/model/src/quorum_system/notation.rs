@@ -1,8 +1,8 @@
 //! The notation for quorums as sets, which has the operators of a block diagram.
 //!
 //! ```text
-//! A > B    AB          both
-//! A | B    A, B        either; binds less tightly
+//! A > B    AB    A and B    {A, B}    both
+//! A | B    A, B  A or B               either; binds less tightly
 //! 2 of (A | B | CD)    at least two of the three
 //! ```
 
@@ -82,15 +82,24 @@ impl Parser {
         is_next
     }
 
+    /// Consumes a word, in either case, if it is next.
+    fn eat_word(&mut self, word: &str) -> bool {
+        self.peek();
+        let next: String = self.chars[self.at..].iter().take_while(|c| c.is_alphabetic()).collect();
+        let is_next = next.eq_ignore_ascii_case(word);
+        self.at += if is_next { word.len() } else { 0 };
+        is_next
+    }
+
     fn error(&self, expected: impl Into<String>) -> NotationError {
         NotationError { at: self.at, expected: expected.into(), found: self.current() }
     }
 
     fn alternatives(&mut self) -> Result<Vec<Quorum>, NotationError> {
         let mut all = Vec::new();
-        while all.is_empty() || self.eat("|,") {
+        while all.is_empty() || self.eat("|,") || self.eat_word("or") {
             let mut parts = vec![self.part()?];
-            while self.eat(">") {
+            while self.eat(">") || self.eat_word("and") {
                 parts.push(self.part()?);
             }
             all.push(Quorum::from_parts(parts.len() as u32, parts));
@@ -101,6 +110,7 @@ impl Parser {
     fn part(&mut self) -> Result<Quorum, NotationError> {
         match self.peek() {
             Some('(') => Ok(Quorum::from_parts(1, self.bracket()?)),
+            Some('{') => self.braces(),
             Some('0'..='9') => self.threshold(),
             _ => self.word(),
         }
@@ -112,6 +122,18 @@ impl Parser {
         }
         let alternatives = self.alternatives()?;
         if self.eat(")") { Ok(alternatives) } else { Err(self.error("`>` (and), `|` (or) or `)`")) }
+    }
+
+    /// Parses a set as textbooks write it, `{A, B}`, or a set of such sets, any one of which is enough.
+    fn braces(&mut self) -> Result<Quorum, NotationError> {
+        self.eat("{");
+        let is_family = self.peek() == Some('{');
+        let mut parts = vec![self.part()?];
+        while self.eat(",") {
+            parts.push(self.part()?);
+        }
+        let needed = if is_family { 1 } else { parts.len() as u32 };
+        if self.eat("}") { Ok(Quorum::from_parts(needed, parts)) } else { Err(self.error("`,` or `}`")) }
     }
 
     fn threshold(&mut self) -> Result<Quorum, NotationError> {

@@ -136,3 +136,12 @@ fn an_error_gives_the_place_and_the_fix() {
         assert_eq!(text.parse::<Quorum>().expect_err(text).to_string(), message);
     }
 }
+
+#[test]
+fn sets_may_be_written_as_in_a_textbook() {
+    let family = |text: &str| Family::new(&text.parse().expect(text), 3);
+    for text in ["{A,B},{A,C}", "{{A, B}, {a, c}}", "A and B or A AND C", "A and (B or C)"] {
+        assert_eq!(family(text), family("AB | AC"), "{text}");
+    }
+    assert!("{A, B".parse::<Quorum>().is_err());
+}

@@ -80,6 +80,7 @@ enum Withdrawal {
     Declined(Tick, i64),
     /// Refused for lack of a majority.
     Refused(Tick),
+    /// The client or its server gave up, and the account may still be debited.
     TimedOut(Tick),
 }
 
@@ -173,7 +174,7 @@ fn withdrawal(operation: &Operation) -> Withdrawal {
     match &operation.outcome {
         Outcome::Done(_) => Withdrawal::Paid(at),
         Outcome::Declined(seen) => Withdrawal::Declined(at, Value::number(seen.first().map(|seen| &seen.value))),
-        Outcome::Refused { .. } | Outcome::Failed { .. } => Withdrawal::Refused(at),
+        Outcome::Refused { .. } => Withdrawal::Refused(at),
         _ => Withdrawal::TimedOut(at),
     }
 }

@@ -206,19 +206,20 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_after_a_partition_has_healed_does_not_blame_the_network() {
-        let refusals = |timeout: u64| {
+    fn a_failure_after_a_partition_has_healed_does_not_blame_the_network() {
+        let failures = |timeout: u64| {
             let config: CapConfig = scene::parse(&format!(
                 "live=1s&side=cp&workload=value&lat=3ms&timeout={timeout}ms&do=69 partition r0 r1 | r2;140 heal"
             ));
             let model = CapConfig::simulate(&[(Tick::ZERO, config)], Tick(600_000));
             let results = model.results.iter().enumerate();
-            let late = results.filter(|(_, result)| result.has_refusal && result.invoked > Tick(140_000));
+            let late =
+                results.filter(|(_, result)| result.status == OpStatus::Failed && result.invoked > Tick(140_000));
             late.map(|(nth, _)| (model.explain)(nth)).collect::<Vec<_>>()
         };
-        let hurried = refusals(14);
+        let hurried = failures(14);
         assert!(!hurried.is_empty() && hurried.iter().all(|it| it.contains("had fallen behind")), "{hurried:?}");
-        assert_eq!(refusals(24), [""; 0]);
+        assert_eq!(failures(24), [""; 0]);
     }
 
     #[test]

@@ -94,8 +94,12 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
     let history = client_history(&trace.operations, 2, |client| client, &|_| None);
     let mut ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
     for (op, result) in &mut ops {
-        result.has_refusal =
-            matches!(trace.operations[op.op].outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
+        // A write whose server gave up after sending it may still take effect, so it has timed out.
+        result.has_refusal = match trace.operations[op.op].outcome {
+            Outcome::Refused { .. } => true,
+            Outcome::Failed { .. } => op.is_read,
+            _ => false,
+        };
     }
     let speech: Vec<_> = history.speech.iter().map(|speech| with_refusals(speech, &ops)).collect();
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
@@ -179,7 +183,8 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
     let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
     match op.status {
         OpStatus::Failed if result.has_refusal => format!("refused {who}"),
-        OpStatus::Failed => format!("did not answer {who}"),
+        OpStatus::Failed if op.is_read => format!("did not answer {who}"),
+        OpStatus::Failed => format!("did not confirm {who}’s write"),
         OpStatus::Anomaly if value == 0 => format!("gave {who} no value instead of {}", op.newest),
         OpStatus::Anomaly => format!("gave {who} the old {value} instead of {}", op.newest),
         OpStatus::Ok if op.is_read => format!("gave {who} the latest value, {value}"),
@@ -207,8 +212,9 @@ fn cause(
     };
     match op.status {
         OpStatus::Ok => String::new(),
-        OpStatus::Failed if result.has_refusal && nacks.iter().any(is_preempting) => {
-            format!(", because {server} had fallen behind, had to ask the others again and ran out of time")
+        OpStatus::Failed if nacks.iter().any(is_preempting) => {
+            let doubt = if result.has_refusal || op.is_read { "" } else { ". The write may still take effect" };
+            format!(", because {server} had fallen behind, had to ask the others again and ran out of time{doubt}")
         }
         OpStatus::Failed if result.has_refusal => {
             format!(", because {server} could not reach a [majority](term:majority) in time")
@@ -221,10 +227,27 @@ fn cause(
         {
             format!(", because the link to {server} was cut")
         }
-        OpStatus::Failed => ": no reply arrived in time".to_owned(),
+        OpStatus::Failed if op.is_read => ": no reply arrived in time".to_owned(),
+        OpStatus::Failed => ". It timed out, but may still take effect".to_owned(),
         OpStatus::Anomaly if is_link_down(actions, result.invoked, writer, reader) => {
             format!(", because a cut link kept the write from reaching {server}")
         }
         OpStatus::Anomaly => format!(", because the write had not reached {server} yet"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn a_write_that_takes_effect_is_not_said_to_be_refused() {
+        let query =
+            "live=95ms&side=cp&workload=value&lat=3ms&timeout=14ms&do=55.2 partition r0 | r1;64.4 partition r0 | r2";
+        let report = live_report(&scene::parse::<CapConfig>(query)).expect("a live run");
+        assert!(report.contains("may still take effect") && report.contains("value, 2"), "{report}");
+        assert!(!report.contains("refused Ana"), "{report}");
     }
 }

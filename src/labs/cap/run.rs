@@ -7,12 +7,12 @@ use faultline_model::ids::Endpoint;
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::leaderless::Conflicts;
-use faultline_model::scenario::{Action, Links};
+use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::DeliveryStatus;
 
 use super::layout::SERVER_NAMES;
-use super::settings::{CapConfig, RING_NODES_MAX, Side, first_side_size};
+use super::settings::{CapConfig, LIVE_NODES, RING_NODES_MAX, Side, first_side_size};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::{fingerprint, stored_at};
@@ -105,6 +105,13 @@ pub fn exact_latency(config: &CapConfig) -> Option<(Tick, Tick)> {
     }
 }
 
+/// Returns whether the servers are drawn as two sides instead of a ring. Four or five are, if only Ana and Ben use them.
+fn has_two_sides(config: &CapConfig) -> bool {
+    let is_other =
+        |step: &Step| matches!(&step.deed, Action::Ask(request) if request.client > 1 || request.replica.is_none());
+    config.nodes > RING_NODES_MAX || config.nodes > LIVE_NODES && !config.scenario.steps.iter().any(is_other)
+}
+
 /// Returns how many servers the picture puts on Ana's side. It follows the first partition that separates the first
 /// few servers from all the others, or else the default one.
 fn drawn_split(config: &CapConfig) -> u8 {
@@ -131,7 +138,7 @@ impl SideRun {
         let mut stats =
             ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
         stats.experiment = stats.experiment.with_server_names(SERVER_NAMES);
-        stats.experiment.split = (config.nodes > RING_NODES_MAX).then(|| drawn_split(config));
+        stats.experiment.split = has_two_sides(config).then(|| drawn_split(config));
         SideRun { side, stats }
     }
 

@@ -22,7 +22,7 @@ const NODES_MIN: u8 = 2;
 const NODES_MAX: u8 = 7;
 /// The number of servers in a live run, and the default in a finite scenario.
 pub const LIVE_NODES: u8 = 3;
-/// With more servers than this, the picture has a row for each side of the partition, and the stories have two clients.
+/// With more servers than this, the picture always has a row for each side of the partition, and the stories have two clients.
 pub const RING_NODES_MAX: u8 = 5;
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
 /// The live bank, which released links select with `live=on`.

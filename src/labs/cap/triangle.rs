@@ -171,12 +171,12 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
                 Network::Healed => "the repair",
                 Network::Connected => "the last change",
             };
-            let asked_early =
-                |client| [format!("{} asked before", participant_name(Participant::Client(client))), change.to_owned()];
-            let untested = || {
-                owned(if network == Network::Connected { ["not tested yet", ""] } else { ["not tested since", change] })
+            let awaited = |client| {
+                [format!("waiting for {}’s", participant_name(Participant::Client(client))), "next request".to_owned()]
             };
-            return ("open", early_client.map_or_else(untested, asked_early));
+            let is_new = network == Network::Connected && !verdict.has_changed;
+            let untested = || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", change] });
+            return ("open", early_client.map_or_else(untested, awaited));
         }
         Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
         Corner::Kept => return ("kept", owned(kept)),
@@ -193,4 +193,33 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let is_new = verdict.is_lost_after_healing && corner == verdict.consistency;
     let when = if network == Network::Healed && !is_new { "earlier" } else { "lost" };
     ("broken", [format!("{when}: {client}{ending}"), second.to_owned()])
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use faultline_model::tick::Tick;
+
+    use super::super::settings::CapConfig;
+    use super::*;
+    use crate::lab_kit::live::{LiveLab, user_actions};
+    use crate::lab_kit::page_state::scene;
+    use crate::viz::cluster::instant::RunKind;
+    use crate::viz::cluster::view_model::{ClusterRun, NEVER};
+
+    #[test]
+    fn a_corner_that_was_lost_before_a_repair_is_not_called_untested_so_far() {
+        let config: CapConfig =
+            scene::parse("live=1s&workload=value&lat=3ms&timeout=24ms&do=72.9 partition r0 r1 | r2;161.2 heal");
+        let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(200_000)));
+        let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
+        let run = ClusterRun { model, actions, stale_from: NEVER, kind };
+        let text = |us| {
+            let verdict =
+                Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[0], 3).expect("it has responses");
+            corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
+        };
+        assert_eq!([0, 161_300].map(text), ["not tested yet ", "not tested since the last change"]);
+    }
 }

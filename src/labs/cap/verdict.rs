@@ -107,6 +107,8 @@ pub struct Verdict {
     pub availability: Corner,
     /// A client whose latest answer does not count, because its request began before the last fault or repair.
     pub early_client: Option<u8>,
+    /// Whether a fault or a repair has set earlier results aside.
+    pub has_changed: bool,
     /// Whether consistency was lost by a request that began after the partition had healed.
     pub is_lost_after_healing: bool,
 }
@@ -167,6 +169,7 @@ impl Verdict {
         let is_early =
             |it: &&Response| !looks_back && it.reply == Reply::Correct && instant.has_changed_since(it.invoked);
         Some(Verdict {
+            has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
             is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
             early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
             network: match is_healed {
@@ -205,13 +208,27 @@ pub fn has_cut_link(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
 
 /// Returns whether some running servers cannot reach each other by any route at `at`.
 pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
-    let mut unreached: Vec<u8> = (0..n_servers).filter(|server| is_up(actions, at, *server)).collect();
-    let mut frontier: Vec<u8> = unreached.pop().into_iter().collect();
-    while let Some(from) = frontier.pop() {
-        let is_linked = |to: &mut u8| !is_link_down(actions, at, Participant::Server(from), Participant::Server(*to));
-        frontier.extend(unreached.extract_if(.., is_linked));
+    groups_of((0..n_servers).filter(|server| is_up(actions, at, *server)).collect(), actions, at).len() > 1
+}
+
+/// Returns the sets of servers that the links connect at `at`, whether they are up or not. S1 is in the first.
+pub fn connected_groups(actions: &[UserAction], at: Tick, n_servers: u8) -> Vec<u32> {
+    groups_of((0..n_servers).collect(), actions, at)
+}
+
+fn groups_of(mut unreached: Vec<u8>, actions: &[UserAction], at: Tick) -> Vec<u32> {
+    let mut groups = Vec::new();
+    while !unreached.is_empty() {
+        let (mut group, mut frontier) = (0, vec![unreached.remove(0)]);
+        while let Some(from) = frontier.pop() {
+            let is_linked =
+                |to: &mut u8| !is_link_down(actions, at, Participant::Server(from), Participant::Server(*to));
+            frontier.extend(unreached.extract_if(.., is_linked));
+            group |= 1 << from;
+        }
+        groups.push(group);
     }
-    !unreached.is_empty()
+    groups
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The overlap diagram beside the sliders. Writes fill from the left and reads from the right, which is the worst case.
 
+use faultline_model::quorum_system::letters;
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
@@ -15,17 +16,17 @@ pub fn overlap(config: &QuorumConfig) -> Html {
     let gap = (step / 6.0).min(6.0);
     let x = |replica: u8| 70.0 + (f64::from(replica) - f64::from(n) / 2.0) * step;
     let column = |replica: u8| {
-        let cell = |y: f64, (class, letter): (&'static str, &'static str)| {
+        let cell = |y: f64, (class, letter): (&'static str, &str)| {
             html! {
                 <g {class}>
                     <rect x={coord(x(replica) + gap / 2.0)} y={coord(y)} width={coord(step - gap)} height="28" rx="2" />
-                    <text x={coord(x(replica) + step / 2.0)} y={coord(y + 19.0)}>{ if n <= 6 { letter } else { "" } }</text>
+                    <text x={coord(x(replica) + step / 2.0)} y={coord(y + 19.0)}>{ if n <= 8 { letter.to_owned() } else { String::new() } }</text>
                 </g>
             }
         };
         let write = if replica < w { ("written", "W") } else { ("unused", "") };
         let read = if replica >= n - r { ("read", "R") } else { ("unused", "") };
-        html! { <g key={replica}>{ cell(ROWS[0], ("replica", "")) }{ cell(ROWS[1], write) }{ cell(ROWS[2], read) }</g> }
+        html! { <g key={replica}>{ cell(ROWS[0], ("replica", &letters(1 << replica))) }{ cell(ROWS[1], write) }{ cell(ROWS[2], read) }</g> }
     };
     let n_shared = (w + r).saturating_sub(n);
     let label = match n_shared {

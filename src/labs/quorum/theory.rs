@@ -5,7 +5,7 @@ use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
 use super::settings::{N_MAX, QuorumConfig};
-use super::strings;
+use super::{run, strings};
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
@@ -14,14 +14,15 @@ use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::Tab;
 use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
-use crate::ui::format::{fixed, format_thousands, percent, pluralise};
+use crate::ui::format::{format_thousands, latency, percent, pluralise};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw::{card, coord};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
 
-const N_TRIALS: u32 = 20_000;
+/// The number of trials and their seed, unless the lab samples the same latencies itself.
+const OWN_SAMPLE: (u32, u64) = (20_000, 1);
 /// The end of the curve's time axis, in milliseconds.
 const CURVE_MS: f64 = 20.0;
 
@@ -33,15 +34,20 @@ struct Trials {
 }
 
 thread_local! {
-    static TRIALS: LastResult<u8, Trials> = const { LastResult::new() };
+    static TRIALS: LastResult<(u8, (u32, u64)), Trials> = const { LastResult::new() };
 }
 
 impl Trials {
-    fn new(n: &u8) -> Trials {
-        let mut samples = Samples::new(Latency::LnkdDisk, 1);
-        samples.grow(*n, N_TRIALS, u32::MAX);
+    fn new((n, (n_trials, seed)): &(u8, (u32, u64))) -> Trials {
+        let mut samples = Samples::new(Latency::LnkdDisk, *seed);
+        samples.grow(*n, *n_trials, u32::MAX);
         Trials { equal_quorums: (1..=*n).filter_map(|size| samples.evaluate(*n, size, size)).collect(), samples }
     }
+}
+
+/// Returns the number of trials and their seed. With the lab's own, the chapters agree with its tables and goals.
+fn sample(config: &QuorumConfig) -> (u32, u64) {
+    if config.latency == Latency::LnkdDisk { (run::N_TRIALS, config.scenario.seed) } else { OWN_SAMPLE }
 }
 
 /// Renders the chapters. Sampling takes a few frames, so a closed tab has none.
@@ -50,7 +56,7 @@ pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
         return placeholder();
     }
     let (config, is_narrow) = (page.config(), page.layout.viewport.is_narrow);
-    let trials = TRIALS.with(|cache| cache.get_or_compute(&config.n, Trials::new));
+    let trials = TRIALS.with(|cache| cache.get_or_compute(&(config.n, sample(config)), Trials::new));
     let Some(own) = trials.samples.evaluate(config.n, config.r, config.w) else { return placeholder() };
     let all = [
         overlap(config, is_narrow),
@@ -115,7 +121,7 @@ fn set_size(session: &Session<QuorumConfig>, key: &'static str, size: u8) {
 fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
     let QuorumConfig { n, w, r, .. } = *config;
     let missed = if n > w { format!("at most {}", n - w) } else { "none".to_owned() };
-    let replicas = pluralise(n.into(), "replica");
+    let holders = if n == 1 { "your only replica".to_owned() } else { format!("at least {w} of your {n} replicas") };
     let worst_case = match r + w > n {
         true => format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The"),
         false => format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1),
@@ -125,7 +131,7 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
         title: "Why R + W > N works",
         paragraphs: vec![
             format!(
-                "A saved write is on at least {w} of your {replicas}, so {missed} can have missed it. \
+                "A saved write is on {holders}, so {missed} can have missed it. \
                  Ben must hear from more replicas than can have missed it: R\u{a0}>\u{a0}N\u{a0}−\u{a0}W."
             ),
             format!("{worst_case} [quorums overlap](term:quorum-overlap)."),
@@ -205,9 +211,10 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
         paragraphs: paragraphs.into(),
         figure: staleness_figure(config, own, fastest, figure_width(is_narrow)),
         note: dynamic_text(format!(
-            "{} simulated requests with no faults. Unlike the picture above, they have the latencies of LinkedIn’s \
+            "{} simulated requests with no faults. {} the picture above, they have the latencies of LinkedIn’s \
              hard-disk servers (Bailis et al., 2012).",
-            format_thousands(N_TRIALS.into())
+            format_thousands(sample(config).0.into()),
+            if config.latency == Latency::LnkdDisk { "Like" } else { "Unlike" }
         )),
     }
 }
@@ -269,10 +276,9 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
     let writes: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(990).value_ms).collect();
     let reads: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(990).value_ms).collect();
     let longest = writes.iter().chain(&reads).copied().fold(0.0, f64::max);
-    let in_ms = |ms: f64| format!("{}\u{a0}ms", fixed(ms, 1));
     let bars = |title: &'static str, letter: &'static str, times: &[f64], own: u8| {
         let row = |(size, ms): (u8, &f64)| {
-            let value = in_ms(*ms) + if size == own { " (yours)" } else { "" };
+            let value = latency(*ms) + if size == own { " (yours)" } else { "" };
             html! {
                 <li class={classes!((size == own).then_some("own"))}>
                     <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest, value) }
@@ -288,8 +294,8 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
             format!(
                 "A request waits for the slowest member of its quorum. 99\u{a0}% of your writes finish within *{}*, \
                  and 99\u{a0}% of your reads within *{}*.",
-                in_ms(writes[usize::from(w - 1)]),
-                in_ms(reads[usize::from(r - 1)])
+                latency(writes[usize::from(w - 1)]),
+                latency(reads[usize::from(r - 1)])
             ),
             format!(
                 "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
@@ -313,8 +319,17 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_scene_with_hard_disks_has_the_same_percentiles_as_its_goal() {
+        let config: QuorumConfig = crate::lab_kit::page_state::scene::parse("n=5&r=2&w=3&lat=lnkd-disk");
+        run::sample_more(&config, u32::MAX);
+        let (goal, trials) = (run::sampled(&config).expect("sampled"), Trials::new(&(5, sample(&config))));
+        assert_eq!(trials.equal_quorums[2].write_ms(990).value_ms, goal.write_ms(990).value_ms);
+        assert_eq!(trials.equal_quorums[1].read_ms(990).value_ms, goal.read_ms(990).value_ms);
+    }
+
+    #[test]
     fn the_curve_starts_at_the_published_share_and_is_zero_only_with_overlap() {
-        let trials = Trials::new(&3);
+        let trials = Trials::new(&(3, OWN_SAMPLE));
         // Bailis et al. give 43.9 % fresh reads for N = 3 and W = R = 1.
         assert!((stale_share(&trials.equal_quorums[0], 0.0) - 0.561).abs() < 0.01);
         for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {

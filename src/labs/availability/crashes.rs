@@ -73,7 +73,17 @@ pub fn is_single_point_of_failure(diagram: &Diagram, name: &Name) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::page_state::scene;
     use crate::platform::query_values::parse_builtin;
+
+    #[test]
+    fn a_spare_takes_over_only_from_a_unit_that_was_running() {
+        let caption = |down: &str| {
+            super::super::strings::caption(&scene::parse(&format!("d=standby 3 u mttf 9h&down={down}")), None, None)
+        };
+        assert!(caption("u#2,u#3").ends_with("the active unit, “u #1”, carries on."));
+        assert!(caption("u#1,u#3").contains("“u #2” leaves"));
+    }
 
     #[test]
     fn every_set_of_crashes_agrees_with_the_model() {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::crashes::{crash_or_restart, n_crashed};
-use super::draw::{block_shape, key};
+use super::draw::{block_shape, key, replica_id};
 use super::settings::{AvailabilityConfig, Panel};
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
@@ -44,15 +44,24 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
             }
         })
     };
-    let item = |block: &BlockBox| {
+    let pressable = |block: &BlockBox| {
         let is_selected = context.selection.as_ref() == Some(&block.path);
         let next_selection = (!is_selected).then(|| block.path.clone());
         let select = || context.on_select.reform(move |_: MouseEvent| next_selection.clone());
-        let onclick = panel_press(context, &block.path).unwrap_or_else(select);
+        let class = classes!("block", is_selected.then_some("selected"), is_lit(context, block).then_some("lit"));
+        (is_selected, class, panel_press(context, block).unwrap_or_else(select))
+    };
+    // The first replica stands for the others in the tree.
+    let copy = |block: &BlockBox| {
+        let (_, class, onclick) = pressable(block);
+        html! { <g {class} {onclick}>{ block_shape(block, vm, config) }</g> }
+    };
+    let item = |block: &BlockBox| {
+        let (is_selected, class, onclick) = pressable(block);
         let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
         let name = config.diagram.block(&block.path).map(|it| block_name(config, it, block.path.depth() == 0));
         html! {
-            <g key={key(&block.path)} role="treeitem" class={classes!("block", is_selected.then_some("selected"), is_lit(context, &block.path).then_some("lit"))}
+            <g key={key(&block.path)} role="treeitem" {class}
                 tabindex={if block.path == tab_stop { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
                 aria-level={level.to_string()} aria-posinset={block.position.to_string()}
                 aria-setsize={block.n_siblings.to_string()} aria-label={name} {onclick}>
@@ -60,29 +69,38 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
             </g>
         }
     };
-    html! { <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for vm.blocks.iter().map(item) }</g> }
+    html! {
+        <>
+            <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for vm.blocks.iter().map(item) }</g>
+            <g aria-hidden="true">{ for vm.copies.iter().map(copy) }</g>
+        </>
+    }
 }
 
 /// Returns what a press on a component does in place of selecting it, while the cut sets or Solve are open.
-fn panel_press(context: &EditorContext, path: &BlockPath) -> Option<Callback<MouseEvent>> {
+fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<MouseEvent>> {
     let panel = context.panel().filter(|panel| *panel != Panel::Working)?;
-    let Block::Component(name) = context.session.config.diagram.block(path)?.clone() else { return None };
-    let context = context.clone();
+    let Block::Component(name) = context.session.config.diagram.block(&block.path)?.clone() else { return None };
+    let (context, replica) = (context.clone(), replica_id(block, &context.session.config));
     Some(Callback::from(move |_| {
-        let name = name.clone();
-        context.change(false, move |config| match panel {
-            Panel::Solve => config.solve = Some(name),
-            _ => crash_or_restart(config, &name),
+        let (name, replica) = (name.clone(), replica.clone());
+        context.change(false, move |config| match (panel, replica) {
+            (Panel::Solve, _) => config.solve = Some(name),
+            (_, Some(id)) if config.crashed.contains(&id) => config.crashed.retain(|other| *other != id),
+            (_, Some(id)) => config.crashed.push(id),
+            (_, None) => crash_or_restart(config, &name),
         });
     }))
 }
 
 /// Returns whether a block is highlighted, or is being solved for.
-fn is_lit(context: &EditorContext, path: &BlockPath) -> bool {
-    let (config, highlight) = (&context.session.config, context.highlights.current());
+fn is_lit(context: &EditorContext, block: &BlockBox) -> bool {
+    let (config, highlight, path) = (&context.session.config, context.highlights.current(), &block.path);
+    let is_left_out =
+        |ids: &[String]| replica_id(block, config).is_some_and(|id| !ids.is_empty() && !ids.contains(&id));
     match config.diagram.block(path) {
         Some(Block::Component(name)) if context.panel() == Some(Panel::Solve) => *name == config.solved_component(),
-        Some(Block::Component(name)) => highlight.is_some_and(|it| {
+        Some(Block::Component(name)) => highlight.filter(|it| !is_left_out(&it.instances)).is_some_and(|it| {
             it.components.contains(name) || it.group.as_ref().is_some_and(|group| path.0.starts_with(&group.0))
         }),
         _ => false,

@@ -24,11 +24,41 @@ pub fn path(class: &'static str, d: String) -> Html {
     html! { <path {class} {d} /> }
 }
 
+/// The state of an unfolded replica.
+#[derive(PartialEq)]
+enum ReplicaState {
+    Running,
+    /// Switched off, in cold standby.
+    Spare,
+    Down,
+}
+
+/// Returns the id of the instance that a box stands for, if it is an unfolded replica.
+pub fn replica_id(block: &BlockBox, config: &AvailabilityConfig) -> Option<String> {
+    let Block::Component(name) = config.diagram.block(&block.path)? else { return None };
+    block.replica_wires.as_ref().map(|_| format!("{name}#{}", block.position))
+}
+
+fn replica_state(block: &BlockBox, config: &AvailabilityConfig) -> Option<ReplicaState> {
+    let Block::Component(name) = config.diagram.block(&block.path)? else { return None };
+    let is_down = |position: usize| config.crashed.contains(&format!("{name}#{position}"));
+    block.replica_wires.as_ref().map(|_| match config.diagram.standby_units(name) {
+        _ if is_down(block.position) => ReplicaState::Down,
+        Some(_) if !(1..block.position).all(is_down) => ReplicaState::Spare,
+        _ => ReplicaState::Running,
+    })
+}
+
 /// Renders the wires and the two terminals. Wires that carry no requests are drawn dashed.
 pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
     let mut data = [String::new(), String::new()];
     for (owner, wire) in &vm.wires {
         data[usize::from(carries_requests(config, owner))] += wire;
+    }
+    for block in vm.blocks.iter().chain(&vm.copies) {
+        let is_live =
+            carries_requests(config, &block.path) && replica_state(block, config) == Some(ReplicaState::Running);
+        data[usize::from(is_live)] += block.replica_wires.as_deref().unwrap_or_default();
     }
     let [idle, live] = data;
     let terminals = vm.ends.map(|(x, y)| format!("M{} {y}a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0", x - 4)).concat();
@@ -42,12 +72,17 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
     let inside = match config.diagram.block(&block.path) {
         Some(Block::Component(name)) => {
             let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
-            let (n_down, n) = n_crashed(config, name);
+            let state = replica_state(block, config);
+            let (n_down, n) = state
+                .as_ref()
+                .map_or_else(|| n_crashed(config, name), |it| (usize::from(*it == ReplicaState::Down), 1));
             let value = match n_down {
+                0 if state == Some(ReplicaState::Spare) => "cold spare".to_owned(),
                 0 => strings::box_value(config, name),
                 _ => strings::n_down(n_down, n),
             };
-            let label = strings::shorten(&strings::component_label(name), 16);
+            let number = state.map(|_| format!(" #{}", block.position)).unwrap_or_default();
+            let label = strings::shorten(&strings::component_label(name), 16 - number.len()) + &number;
             let fitted = |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
             html! {
                 <g class={classes!((n_down == n).then_some("crashed"))}>
@@ -62,7 +97,7 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
                 </g>
             }
         }
-        Some(Block::Replicas { .. }) => {
+        Some(group) if vm.is_stack(group) => {
             let (top, height) = (y + vm.metrics.header, height - vm.metrics.header);
             let copies = [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
             copies.into_iter().map(|copy| path("copy", copy)).collect()

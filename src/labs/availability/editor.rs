@@ -8,10 +8,11 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::input_mode::InputMode;
-use super::notation::{missing_unit, normalise};
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, apply, new_component};
+use crate::lab_kit::controls::field;
+use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_count};
 use crate::ui::icon::{self, icon};
@@ -37,10 +38,16 @@ pub fn block_editor(context: &EditorContext) -> Html {
         Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), false),
         Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), true),
     };
+    let shows_fields = context.shows_fields.setter();
+    let on_close = Callback::from(move |_| {
+        browser::focus(".toolbar .more");
+        shows_fields.set(false);
+    });
     html! {
         <section class="block-editor block-fields" aria-label={strings::SELECTED}>
             { fields }
             { rarer_tools(context, path, block) }
+            <button type="button" class="close" aria-label="Close the fields" onclick={on_close}>{ icon(icon::CROSS) }</button>
         </section>
     }
 }
@@ -197,6 +204,7 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
             { name_field(context, name) }
             { select(strings::INPUT_MODE, modes, mode.id(), on_mode) }
             { value_field(context, name, rating) }
+            { if mode == InputMode::Downtime { field(&context.session, "month") } else { placeholder() } }
             { same_component(context, diagram, path, name) }
             { hint(strings::same_as(&context.session.config, name, spec)) }
         </div>
@@ -236,15 +244,14 @@ fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {
 
 /// Renders the field for the availability or the lifetime.
 fn value_field(context: &EditorContext, name: &Name, rating: &Rating) -> Html {
-    let validate: Validator = Rc::new(|text| {
-        let plain = missing_unit(text).map_or_else(|| normalise(text), Err).map_err(error_sentence)?;
-        plain.parse::<Rating>().map(|rating| rating.to_string()).map_err(error_sentence)
-    });
+    let mode = InputMode::from_rating(rating);
+    let validate: Validator =
+        Rc::new(move |text| mode.parse(text).map(|rating| rating.to_string()).map_err(error_sentence));
     let on_input = {
         let (context, name) = (context.clone(), name.clone());
         Callback::from(move |input| set_rating(&context, &name, input))
     };
-    let hint = strings::input_mode_hint(InputMode::from_rating(rating));
+    let hint = strings::input_mode_hint(mode);
     html! {
         <TextField id="block-value" label={strings::VALUE} {hint} value={rating.to_string()} {validate} {on_input} is_live=true
             quantity={Quantity::Custom} />

@@ -7,7 +7,7 @@ use crate::lab_kit::page_state::scene;
 pub struct Example {
     pub title: &'static str,
     /// The scene, not URL-encoded.
-    query: &'static str,
+    pub query: &'static str,
     /// Replaces the text of Play mode while the diagram is unchanged.
     pub text: &'static str,
 }
@@ -21,7 +21,7 @@ pub static EXAMPLES: [Example; 7] = [
     Example {
         title: "Two regions",
         query: "d=router 99.99% > (app1 99.9% > db1 99.5% | app2 99.9% > db2 99.5%)&month=30d",
-        text: "Either region can serve Ana, but every request passes through one router. Which matters more now?",
+        text: "Either region can serve Ana, but every request passes through one router. It now causes most of the downtime.",
     },
     Example {
         title: "Failure rates in series",

@@ -8,11 +8,12 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Period;
 
 use super::digits::{in_hours, precise, six_digits, to_digits};
-use super::highlight::{Equation, Highlight};
+use super::highlight::Highlight;
 use super::run::{AvailabilityRun, MissionRun};
 use super::settings::AvailabilityConfig;
 use super::strings::component_label;
 use super::working::{formula, has_common_cause, k_of_n};
+use crate::lab_kit::equation::Equation;
 use crate::ui::format::join_words;
 
 /// R(t) is written as a sum of exponentials if it has at most this many.
@@ -23,19 +24,29 @@ const NAMES_MAX: usize = 4;
 /// Returns the steps in order. Each has an equation.
 pub fn full_working(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Highlight> {
     let Some(system) = run.system() else { return Vec::new() };
+    let mut lines = probability_steps(config, system);
+    match &run.mission {
+        Some(mission) => lines.extend(mttf_step(config, mission).map(plain)),
+        None => lines.extend([downtime_step(config, system)].into_iter().chain(uptime_step(run, system)).map(plain)),
+    }
+    lines
+}
+
+/// Returns the steps that lead to the system's availability or reliability.
+pub fn probability_steps(config: &AvailabilityConfig, system: Probability) -> Vec<Highlight> {
     let mut lines = Vec::new();
     for name in config.diagram.names() {
         let about = |equation| Highlight { components: vec![name.clone()], ..plain(equation) };
         lines.extend(component_steps(config, &name).into_iter().map(about));
     }
     let not_written = |why: &str| {
-        plain(equation(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
+        plain(Equation::new(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
     };
     match derivation::derive(&config.diagram, config.mission) {
         _ if has_common_cause(config) => lines.push(not_written("A common cause links the components")),
         None => lines.push(not_written("The shared components need too many cases")),
         Some(steps) => lines.extend(steps.into_iter().map(|step| Highlight {
-            equation: Some(equation(
+            equation: Some(Equation::new(
                 title(&config.diagram, &step),
                 formula(config, &step, precise),
                 precise(step.value),
@@ -43,17 +54,10 @@ pub fn full_working(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<H
             components: step.given.iter().map(|(name, _)| name.clone()).collect(),
             group: step.given.is_empty().then_some(step.path),
             given: step.given,
+            instances: Vec::new(),
         })),
     }
-    match &run.mission {
-        Some(mission) => lines.extend(mttf_step(config, mission).map(plain)),
-        None => lines.extend(downtime_steps(config, run, system).into_iter().map(plain)),
-    }
     lines
-}
-
-fn equation(title: String, formula: String, result: String) -> Equation {
-    Equation { title, formula: if formula == result { String::new() } else { formula }, result }
 }
 
 fn plain(equation: Equation) -> Highlight {
@@ -66,7 +70,7 @@ fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
     let Some((rating, spec)) = diagram.rating(name).zip(diagram.spec(name)) else { return Vec::new() };
     let is_replicated = diagram.instances().iter().any(|it| it.name == *name && it.id != name.as_str());
     let who = format!("{}{}", if is_replicated { "One " } else { "" }, component_label(name));
-    let step = |rule: &str, formula, result| equation(format!("{who}: {rule}"), formula, result);
+    let step = |rule: &str, formula, result| Equation::new(format!("{who}: {rule}"), formula, result);
     let (value, life) = (precise(derivation::component(diagram, name, config.mission)), Life::from_spec(spec).mttf());
     let (mttf, mttr) = (life.unwrap_or_default(), six_digits(hours(spec.mttr().unwrap_or(config.mttr))));
     let (availability, is_rate) = (Probability::from_spec(spec), matches!(rating, Rating::Rate { .. }));
@@ -143,11 +147,17 @@ fn group_name(block: &Block, is_root: bool) -> String {
     match block {
         _ if is_root => "The system".to_owned(),
         Block::Replicas { .. } => format!("The {} group", join_words(&names, "and")),
+        Block::Parallel(members) | Block::KOfN { members, .. }
+            if block.as_bridge().is_none() && members.iter().any(|it| !matches!(it, Block::Component(_))) =>
+        {
+            format!("The {} branches", members.len())
+        }
         _ => join_words(&names, "and"),
     }
 }
 
-fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
+/// Returns the step that finds the system's MTTF, if it has one.
+pub fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
     let (mttf, diagram) = (mission.mttf?, &config.diagram);
     let (title, result) = ("MTTF: the area under R(t)".to_owned(), in_hours(mttf));
     let terms = mission.model.exponential_terms().filter(|terms| terms.len() <= EXPONENTIALS_MAX);
@@ -160,26 +170,32 @@ fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equati
                 terms.iter().map(signed).collect::<String>().trim_start_matches(" + ").to_owned()
             };
             let curve = sum(|c, rate| if c == 1 { format!("e^(−{rate}t)") } else { format!("{c}e^(−{rate}t)") });
-            equation(format!("{title} = {curve}"), sum(|c, rate| format!("{c} / {rate}")), result)
+            Equation::new(format!("{title} = {curve}"), sum(|c, rate| format!("{c} / {rate}")), result)
         }
-        (_, Some((_, n))) => equation(title, format!("{n} × {}", six_digits(mttf / f64::from(n))), result),
-        _ => equation(format!("{title}, integrated numerically"), "∫ R(t) dt".to_owned(), result),
+        (_, Some((_, n))) => Equation::new(title, format!("{n} × {}", six_digits(mttf / f64::from(n))), result),
+        _ => Equation::new(format!("{title}, integrated numerically"), "∫ R(t) dt".to_owned(), result),
     })
 }
 
-fn downtime_steps(config: &AvailabilityConfig, run: &AvailabilityRun, system: Probability) -> Vec<Equation> {
-    let minutes = hours(config.calendar.length(Period::Month)) * 60.0;
-    let month = if config.calendar == Calendar::Average { "an average" } else { "a 30-day" };
-    let downtime = equation(
-        format!("Downtime in {month} month"),
+/// Returns the length of the configuration's month in minutes, and its name.
+pub fn month(config: &AvailabilityConfig) -> (f64, &'static str) {
+    let name = if config.calendar == Calendar::Average { "an average month" } else { "a 30-day month" };
+    (hours(config.calendar.length(Period::Month)) * 60.0, name)
+}
+
+/// Returns the step that finds the downtime of a month.
+pub fn downtime_step(config: &AvailabilityConfig, system: Probability) -> Equation {
+    let (minutes, month) = month(config);
+    Equation::new(
+        format!("Downtime in {month}"),
         format!("{} × {} min", precise(system.inverted()), six_digits(minutes)),
-        format!("{}\u{a0}min", to_digits(system.down * minutes, 4)),
-    );
-    let uptime = run.mean_uptime().map(|uptime| {
-        let title = "Mean uptime between outages: A / outages per hour".to_owned();
-        equation(title, format!("{} / {}", precise(system), six_digits(system.up / uptime)), in_hours(uptime))
-    });
-    [downtime].into_iter().chain(uptime).collect()
+        format!("{}\u{a0}min", to_digits(system.down * minutes, if system.down * minutes < 1e3 { 4 } else { 6 })),
+    )
+}
+
+fn uptime_step(run: &AvailabilityRun, system: Probability) -> Option<Equation> {
+    let (title, uptime) = ("Mean uptime between outages: A / outages per hour".to_owned(), run.mean_uptime()?);
+    Some(Equation::new(title, format!("{} / {}", precise(system), six_digits(system.up / uptime)), in_hours(uptime)))
 }
 
 #[cfg(test)]

@@ -4,32 +4,19 @@ use faultline_model::block_diagram::{BlockPath, Name};
 use yew::prelude::*;
 
 use super::settings::AvailabilityConfig;
+use crate::lab_kit::equation::Equation;
 
 /// A marked part of the diagram.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Highlight {
     pub group: Option<BlockPath>,
     pub components: Vec<Name>,
+    /// The ids of those components’ instances that are meant, or none if all are.
+    pub instances: Vec<String>,
     /// The components that are assumed to work (`true`) or to have failed.
     pub given: Vec<(Name, bool)>,
     /// The calculation to show under the diagram.
     pub equation: Option<Equation>,
-}
-
-/// A calculation in words and numbers.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Equation {
-    pub title: String,
-    /// Exponents are written `e^(−x)`. Empty if there is nothing to calculate.
-    pub formula: String,
-    pub result: String,
-}
-
-impl Equation {
-    /// Returns what stands before the result: the formula and an equals sign, or nothing.
-    pub fn left_side(&self) -> String {
-        if self.formula.is_empty() { String::new() } else { format!("{} = ", self.formula) }
-    }
 }
 
 /// The highlight under the pointer or the focus, and the pinned one.
@@ -72,13 +59,4 @@ pub fn use_highlights(config: &AvailabilityConfig, is_play: bool) -> Highlights 
     let scene = AvailabilityConfig { crashed: Vec::new(), ..config.clone() };
     use_effect_with((scene, is_play), move |_| setters.iter().for_each(|setter| setter.set(None)));
     highlights
-}
-
-/// Renders a formula, with each `^(…)` as a superscript.
-pub fn math(formula: &str) -> Html {
-    let piece = |(nth, piece): (usize, &str)| match piece.split_once(')').filter(|_| nth > 0) {
-        Some((exponent, rest)) => html! { <><sup>{ exponent }</sup>{ rest }</> },
-        None => html! { <>{ piece }</> },
-    };
-    html! { <span key={formula.to_owned()}>{ for formula.split("^(").enumerate().map(piece) }</span> }
 }

@@ -8,6 +8,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
 use super::digits::six_digits;
+use super::notation::{missing_unit, normalise};
 use crate::ui::format::fixed;
 
 /// The form in which a component's availability is entered.
@@ -49,6 +50,43 @@ impl InputMode {
         }
     }
 
+    /// Parses typed text. A keyword, a percent sign or a unit says what it is, and otherwise this mode does.
+    ///
+    /// # Errors
+    /// Names the problem and the fix.
+    pub fn parse(self, text: &str) -> Result<Rating, String> {
+        let text = [" per ", " a ", " / "].into_iter().fold(text.trim().to_owned(), |text, per| text.replace(per, "/"));
+        let text = text.replace("/hour", "/h");
+        let (value, mttr) = text.split_at(text.find("mttr").unwrap_or(text.len()));
+        let value = value.trim();
+        let has_unit = |amount: &str| amount.trim_end().ends_with(char::is_alphabetic);
+        let is_named =
+            value.starts_with(char::is_alphabetic) || ["%", "percent", "nine"].iter().any(|it| value.contains(it));
+        let value = match (self, value.split_once('/')) {
+            _ if ["/30", "30-day", "30 day"].iter().any(|month| value.contains(month)) && !value.starts_with("30") => {
+                return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
+            }
+            _ if is_named || value.is_empty() => value.to_owned(),
+            (_, Some((amount, _))) => format!("{} {value}", if has_unit(amount) { "down" } else { "rate" }),
+            (InputMode::Downtime, _) => {
+                return Err("a downtime needs its unit and its period, such as `261s/month`".to_owned());
+            }
+            _ if has_unit(value) => format!("mttf {value}"),
+            (InputMode::Percent, _) => value.to_owned(),
+            (InputMode::Nines, _) => format!("{value} nines"),
+            (InputMode::Rate, _) => format!("rate {value}/h"),
+            (InputMode::Mtbf | InputMode::Mttf, _) if value.starts_with(['0', '.']) => {
+                return Err(format!(
+                    "add a unit: `{value}/h` for a failure rate or `{value}h` for an MTTF; a probability needs `%`"
+                ));
+            }
+            (InputMode::Mtbf, _) => format!("mtbf {value} h"),
+            (InputMode::Mttf, _) => format!("mttf {value} h"),
+        };
+        let text = format!("{value} {mttr}");
+        missing_unit(&text).map_or_else(|| normalise(&text), Err)?.trim().parse().map_err(|error| format!("{error}"))
+    }
+
     /// Formats `spec` in this mode, rounded to a precision that a user would type.
     pub fn format(self, spec: &Spec, default_mttr: Tick, calendar: Calendar) -> String {
         let availability = Probability::from_spec(spec);
@@ -75,4 +113,33 @@ impl InputMode {
 fn rounded(tick: Tick) -> Tick {
     let unit = if tick < Tick::MINUTE { Tick::MILLISECOND } else { Tick::SECOND };
     Tick((tick.0 + unit.0 / 2) / unit.0 * unit.0).max(Tick::MILLISECOND)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::InputMode::*;
+
+    #[test]
+    fn a_value_is_read_in_the_chosen_mode_unless_it_names_another() {
+        for (mode, typed, expected) in [
+            (Rate, "0.0002", "rate 0.0002/h"),
+            (Rate, "0,0005 per hour", "rate 0.0005/h"),
+            (Rate, "2e-4", "rate 0.0002/h"),
+            (Nines, "3", "3 nines"),
+            (Mttf, "1000", "mttf 1000h"),
+            (Mttf, "1000h mttr 4h", "mttf 1000h mttr 4h"),
+            (Mttf, "90%", "90%"),
+            (Downtime, "261 s a month", "down 4m21s/month"),
+            (Percent, "0.999", "99.9%"),
+            (Percent, "261s/month", "down 4m21s/month"),
+            (Percent, "rate 0.0002/h", "rate 0.0002/h"),
+        ] {
+            assert_eq!(mode.parse(typed).map(|rating| rating.to_string()).as_deref(), Ok(expected), "{typed}");
+        }
+        for (mode, typed, fix) in
+            [(Downtime, "261 s", "period"), (Downtime, "261s/30d", "30 days"), (Mttf, "0.0002", "0.0002/h")]
+        {
+            assert!(mode.parse(typed).is_err_and(|error| error.contains(fix)), "{typed}");
+        }
+    }
 }

@@ -12,7 +12,7 @@ use super::context::{EditorContext, PlayProps};
 use super::controls::{availability_fields, selected_names, target_verdict};
 use super::curve::axis_end;
 use super::digits::{in_hours, precise_percent, to_digits};
-use super::notation::normalise;
+use super::input_mode::InputMode;
 use super::settings::parse_mission;
 use super::strings;
 use crate::platform::number::{self, NumberError, Quantity};
@@ -96,16 +96,18 @@ fn time_fields(props: &PlayProps) -> Html {
     }
 }
 
-/// Parses an MTTF such as `2000` or `3 years`, or a failure rate such as `0.0002/h`.
+/// Parses an MTTF such as `2000` or `3 years`, a failure rate such as `0.0002/h`, or a fixed probability such as `90%`.
 fn parse_life(text: &str) -> Result<Rating, String> {
-    let plain =
-        if text.contains('/') { normalise(&format!("rate {text}"))? } else { format!("mttf {}", with_unit(text)?) };
-    plain.parse().map_err(|error| format!("{error}"))
+    InputMode::Mttf.parse(text)
 }
 
-/// Writes a lifetime as [`parse_life`] reads it, without its keyword and time to repair.
+/// Writes a rating as [`parse_life`] reads it, without its keyword and time to repair.
 fn life_text(rating: &Rating) -> String {
-    rating.to_string().split(' ').nth(1).unwrap_or_default().to_owned()
+    let text = rating.to_string();
+    match rating {
+        Rating::Mttf { .. } | Rating::Rate { .. } => text.split(' ').nth(1).unwrap_or_default().to_owned(),
+        _ => text,
+    }
 }
 
 /// Renders the slider and the field that set the MTTF of the named components.
@@ -119,16 +121,20 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
         (None, _) => String::new(),
     };
     let label = match (context.selection.is_some(), names.len()) {
-        (false, _) => "MTTF of every component",
-        (true, 1) => "MTTF of this component",
-        (true, _) => "MTTF of each in this group",
+        (false, _) => "MTTF or failure rate of all",
+        (true, 1) => "Its MTTF or failure rate",
+        (true, _) => "MTTF or failure rate of each",
     };
     let position = LIVES.iter().rposition(|stop| *stop as f64 <= mttf.unwrap_or_default() + 1e-6).unwrap_or_default();
     let on_input = {
         let context = context.clone();
         Callback::from(move |input: InputValue| {
             let (Ok(new), names) = (parse_life(&input.text), names.clone()) else { return };
-            let rate = move |old: &Rating| Some(old.mttr().into_iter().fold(new.clone(), Rating::with_mttr));
+            let rate = move |old: &Rating| {
+                // With a time to repair, a percentage would be an availability.
+                let mttr = old.mttr().filter(|_| matches!(new, Rating::Mttf { .. } | Rating::Rate { .. }));
+                Some(mttr.into_iter().fold(new.clone(), Rating::with_mttr))
+            };
             context.change(input.is_gesture, move |config| config.rate(&names, rate));
         })
     };
@@ -161,9 +167,9 @@ mod tests {
     fn a_lifetime_is_typed_as_hours_as_a_duration_or_as_a_rate() {
         let read = |text| parse_life(text).map(|rating| life_text(&rating));
         assert_eq!(
-            ["2000", "2,5 days", "0,0002 / h", "2e-4/h"].map(read),
-            ["2000h", "60h", "0.0002/h", "0.0002/h"].map(|it| Ok(it.to_owned()))
+            ["2000", "2,5 days", "0,0002 / h", "2e-4/h", "0.0005 per hour", "90 %"].map(read),
+            ["2000h", "60h", "0.0002/h", "0.0002/h", "0.0005/h", "90%"].map(|it| Ok(it.to_owned()))
         );
-        assert!(["0", "soon", "1,000", "2/moon"].map(read).iter().all(Result::is_err));
+        assert!(["0", "soon", "1,000", "2/moon", "0.0002"].map(read).iter().all(Result::is_err));
     }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::highlight::math;
+use crate::lab_kit::equation::math;
 use crate::lab_kit::theory::{Chapter, main_idea};
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::dynamic_text;

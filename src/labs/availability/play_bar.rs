@@ -1,16 +1,17 @@
 //! The bar above the picture in Play mode: with or without repair, and the Examples menu.
 
+use faultline_model::block_diagram::{Name, Rating, Spec};
 use faultline_model::maths::mission::Mission;
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::context::PlayProps;
+use super::context::{EditorContext, PlayProps};
 use super::examples::{EXAMPLES, current_example};
 use super::mission_controls::rounded_time;
 use super::settings::AvailabilityConfig;
 use crate::lab_kit::switch_field::switch_field;
-use crate::ui::widgets::select;
+use crate::ui::widgets::{placeholder, select};
 
 /// Renders the bar.
 pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
@@ -47,8 +48,34 @@ pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
         <>
             <div data-key="t">{ switch_field("Repair", &names, Some(current), on_repair) }</div>
             <div data-key="d">{ select("Examples", options, current_example(config).map_or("", |it| it.title), on_example) }</div>
+            { conversion_note(context).unwrap_or_else(placeholder) }
         </>
     }
+}
+
+/// Says that a mission has turned percentages into lifetimes, if it has, and offers to keep them as they are.
+fn conversion_note(context: &EditorContext) -> Option<Html> {
+    let config = &context.session.config;
+    let is_converted =
+        |name: &Name| matches!(config.diagram.rating(name), Some(Rating::Spec(Spec::Percent { mttr: Some(_), .. })));
+    let names: Vec<Name> = config.diagram.names().into_iter().filter(is_converted).collect();
+    config.mission.filter(|_| !names.is_empty())?;
+    let context = context.clone();
+    let onclick = Callback::from(move |_| {
+        let names = names.clone();
+        context.change(false, move |config| config.rate(&names, as_fixed_probability));
+    });
+    Some(html! {
+        <div class="conversion" data-key="d">
+            <p>{ "Your percentages were read as availabilities, and became MTTFs." }</p>
+            <button type="button" {onclick}>{ "Use them as reliabilities" }</button>
+        </div>
+    })
+}
+
+fn as_fixed_probability(rating: &Rating) -> Option<Rating> {
+    let Rating::Spec(Spec::Percent { up, .. }) = rating else { return None };
+    Some(Rating::Spec(Spec::Percent { up: *up, mttr: None }))
 }
 
 /// Returns the same system on a mission of about a third of its MTTF. Each bare availability gets the default time to

@@ -8,7 +8,7 @@ use super::context::PlayProps;
 use super::editor::play_text;
 use super::examples::current_example;
 use super::full_working::full_working;
-use super::highlight::{Highlight, math};
+use super::highlight::Highlight;
 use super::settings::Panel;
 use super::solve_panel::solve_panel;
 use super::strings;
@@ -62,9 +62,7 @@ fn working(PlayProps { context, run, .. }: &PlayProps) -> Html {
         let equation = step.equation.clone()?;
         let (pinned, is_pinned) = (highlights.pinned.setter(), highlights.pinned.as_ref() == Some(&step));
         let next = (!is_pinned).then(|| step.clone());
-        let content = html! {
-            <><small>{ math(&equation.title) }</small>{ " " }{ math(&equation.left_side()) }<b>{ dynamic_text(equation.result) }</b></>
-        };
+        let content = equation.view();
         Some(
             html! { <li>{ highlights.button(step, is_pinned, Callback::from(move |()| pinned.set(next.clone())), content) }</li> },
         )
@@ -115,7 +113,8 @@ fn set_button(PlayProps { context, .. }: &PlayProps, instances: &[Instance], set
         session.change(false, move |config| config.crashed = crashed);
     });
     let members = || set.iter().map(|i| &instances[*i]);
-    let highlight = Highlight { components: members().map(|it| it.name.clone()).collect(), ..Highlight::default() };
+    let (components, instances) = members().map(|it| (it.name.clone(), it.id.clone())).unzip();
+    let highlight = Highlight { components, instances, ..Highlight::default() };
     let text = members().map(|instance| strings::instance_label(&instance.id)).collect::<Vec<_>>().join(", ");
     context.highlights.button(highlight, is_pressed, on_press, dynamic_text(text))
 }

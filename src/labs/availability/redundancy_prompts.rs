@@ -67,10 +67,14 @@ fn prompt_for(path: BlockPath, block: &Block) -> Option<RedundancyPrompt> {
     let (needed, n, (question, warning)) = match block {
         Block::Parallel(members) => (1, members.len(), group_question(members)),
         Block::KOfN { k, members } => (*k, members.len(), group_question(members)),
-        Block::Replicas { k, n, of } => (*k, usize::from(*n), (strings::ask_replicas(&first_component(of)), "")),
+        Block::Replicas { k, n, of } => (*k, usize::from(*n), (ask_replicas(of), "")),
         Block::Component(_) | Block::Series(_) => return None,
     };
     (n <= MEMBERS_MAX).then_some(RedundancyPrompt { path, question, warning, needed, n: n as u8 })
+}
+
+fn ask_replicas(of: &Block) -> String {
+    strings::ask_replicas(&member_names(std::slice::from_ref(of), &[first_component(of)]).concat())
 }
 
 /// Returns the question for a parallel group, and a warning if its members have different roles.
@@ -88,6 +92,9 @@ fn group_question(members: &[Block]) -> (String, &'static str) {
 fn member_names(members: &[Block], firsts: &[Name]) -> Vec<String> {
     let are_distinct = (1..firsts.len()).all(|i| !firsts[..i].contains(&firsts[i]));
     let name = |member: &Block| {
+        if member.as_bridge().is_some() {
+            return "the bridge".to_owned();
+        }
         let components = member.drawn_components();
         let shown = components.iter().take(if are_distinct { 1 } else { usize::MAX });
         shown.map(strings::component_label).collect::<Vec<_>>().join("–")

@@ -8,11 +8,11 @@ use super::context::EditorContext;
 use super::crashes::{is_single_point_of_failure, survives};
 use super::diagram::block_tree;
 use super::draw::{path, text, wires};
-use super::highlight::math;
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{BlockBox, Direction, Metrics, ViewModel, view_model};
+use super::view_model::{BlockBox, Direction, Metrics, ViewModel, unfolded_view_model, view_model};
 use super::working::{Step, dependence, digits, k_of_n, steps};
+use crate::lab_kit::equation::math;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -21,10 +21,10 @@ use crate::viz::cluster::labels::{Term, Tone, term_label};
 const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
 const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
 const K_OF_N: Term = Term { text: "k of n", id: "k-of-n", tone: Tone::Plain };
-// Capitals are wider than the label expects.
+// These letters are wider than the label expects.
 const TMR: Term = Term { text: "TMR\u{a0}", id: "tmr", tone: Tone::Plain };
-const STANDBY: Term = Term { text: "cold standby", id: "cold-standby", tone: Tone::Plain };
-const BRIDGE: Term = Term { text: "bridge network", id: "bridge", tone: Tone::Plain };
+const STANDBY: Term = Term { text: "cold standby\u{a0}", id: "cold-standby", tone: Tone::Plain };
+const BRIDGE: Term = Term { text: "bridge network\u{a0}", id: "bridge", tone: Tone::Plain };
 const SINGLE_POINT: Term =
     Term { text: "single point of failure", id: "single-point-of-failure", tone: Tone::Highlight };
 const OUTAGE: Term = Term { text: "outage", id: "downtime", tone: Tone::Anomaly };
@@ -44,7 +44,8 @@ pub struct Scene {
 
 impl Scene {
     /// Chooses the direction and the sizes, and makes room for Ana.
-    pub fn new(diagram: &Diagram, is_narrow: bool) -> Scene {
+    pub fn new(diagram: &Diagram, is_narrow: bool, unfolds_replicas: bool) -> Scene {
+        let view_model = if unfolds_replicas { unfolded_view_model } else { view_model };
         let fitted = |(metrics, width_max): (Metrics, i32)| {
             Some(view_model(diagram, Direction::Across, metrics)).filter(|vm| vm.width <= width_max && vm.height <= 400)
         };

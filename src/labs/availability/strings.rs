@@ -9,7 +9,7 @@ use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::crashes::{is_single_point_of_failure, survives};
+use super::crashes::{instance_ids, is_single_point_of_failure, survives};
 use super::digits::{in_hours, precise_percent};
 use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, MissionRun, reference_component};
@@ -144,8 +144,10 @@ fn spec_short(spec: &Spec) -> String {
 
 /// Formats the number of nines, or `∞` for a system that never fails.
 pub fn nines(probability: Probability) -> String {
+    // Rounding must not award a nine that is missed. The tolerance lets what is shown as 99.9 % count as three.
+    let just_short = (probability.nines() + 2e-4).floor() + 0.99;
     match probability.down > 0.0 {
-        true => fixed(probability.nines(), 2),
+        true => fixed(probability.nines().min(just_short), 2),
         false => "∞".to_owned(),
     }
 }
@@ -172,14 +174,13 @@ pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
 }
 
 /// Formats the yearly downtime by which `system` misses `target`.
-fn shortfall(system: Probability, target: Probability, calendar: Calendar) -> String {
-    format!("{} a year", downtime(Probability::from_down(system.down - target.down), Period::Year, calendar))
+fn shortfall(system: Probability, target: Probability) -> String {
+    format!("{} a year", downtime(Probability::from_down(system.down - target.down), Period::Year, Calendar::Average))
 }
 
 /// Returns the shortfall if `system` misses `target` although both round to the same percentage.
 pub fn hidden_shortfall(system: Probability, target: Probability) -> Option<String> {
-    (!system.reaches(target) && system.percent() == target.percent())
-        .then(|| shortfall(system, target, Calendar::Average))
+    (!system.reaches(target) && system.percent() == target.percent()).then(|| shortfall(system, target))
 }
 
 /// Returns the target as a probability.
@@ -336,7 +337,13 @@ pub fn arrangement(config: &AvailabilityConfig, group: &Block) -> String {
 
 /// Names a group by its components: `web and db, in series`.
 pub fn group_name(config: &AvailabilityConfig, group: &Block) -> String {
-    format!("{}, {}", join_names(&group.drawn_components()), arrangement(config, group))
+    let names = join_names(&group.drawn_components());
+    match group {
+        Block::Series(members) if members.iter().any(|member| !matches!(member, Block::Component(_))) => {
+            format!("The branch with {names}")
+        }
+        _ => format!("{names}, {}", arrangement(config, group)),
+    }
 }
 
 /// States the rule behind a block's formula.
@@ -388,17 +395,12 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
             n => format!("{n} components have"),
         };
         return match survives(diagram, &config.crashed) {
-            true if diagram
-                .instances()
-                .iter()
-                .any(|it| it.id == *last && diagram.standby_units(&it.name).is_some()) =>
-            {
-                format!(
-                    "{subject} crashed, so a spare in [cold standby](term:cold-standby) takes over and starts to age."
-                )
-            }
             true => {
-                format!("{subject} crashed, but [redundancy](term:redundancy) keeps the system up.")
+                let why = standby_state(config, last);
+                format!(
+                    "{subject} crashed{}.",
+                    why.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up")
+                )
             }
             false => format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime)."),
         };
@@ -425,6 +427,17 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
         (None, _) => "Press a component to change it.".to_owned(),
     };
     format!("The system is up {} of the time. {detail}", format::probability(exact.system))
+}
+
+/// Continues a sentence about a crash with the unit that runs, if the crashed one is in a standby group that has any.
+fn standby_state(config: &AvailabilityConfig, crashed: &str) -> Option<String> {
+    let name = config.diagram.instances().into_iter().find(|instance| instance.id == crashed)?.name;
+    let units = config.diagram.standby_units(&name).map(|_| instance_ids(&config.diagram, &name))?;
+    let running = units.iter().position(|id| !config.crashed.contains(id))?;
+    Some(match (running, instance_label(&units[running])) {
+        (0, label) => format!(", but the active unit, “{label}”, carries on"),
+        (_, label) => format!(", so “{label}” leaves [cold standby](term:cold-standby) and starts to age"),
+    })
 }
 
 /// Returns the caption of a mission, which compares the system with one component where their curves cross.
@@ -524,6 +537,12 @@ pub fn year_tally(system: Option<&OutageTimeline>) -> String {
     format!("One simulated year: [{outages}](term:downtime){omitted}")
 }
 
+/// Gives the time to repair, on which the number of outages depends, if all components share the default one.
+pub fn repair_note(config: &AvailabilityConfig) -> String {
+    let has_own = |name: &Name| config.diagram.spec(name).is_some_and(|spec| spec.mttr().is_some());
+    if config.diagram.names().iter().any(has_own) { String::new() } else { format!(" (MTTR\u{a0}{})", config.mttr) }
+}
+
 // --- Redundancy prompts
 
 pub const PROMPTS: &str = "Is the redundancy real?";
@@ -539,8 +558,8 @@ pub fn ask_members(members: &[String]) -> String {
     format!("How many of {} must be up to carry the load?", join_words(members, "and"))
 }
 
-pub fn ask_replicas(name: &Name) -> String {
-    format!("How many replicas of {} must be up to carry the load?", component_label(name))
+pub fn ask_replicas(name: &str) -> String {
+    format!("How many replicas of {name} must be up to carry the load?")
 }
 
 pub fn ask_spare(one: &Name, other: &Name) -> String {
@@ -595,11 +614,11 @@ pub fn input_mode(input_mode: InputMode) -> &'static str {
 pub fn input_mode_hint(mode: InputMode) -> &'static str {
     match mode {
         InputMode::Percent => "such as 99.9% mttr 30m",
-        InputMode::Nines => "such as 3 nines or 3.5 nines",
-        InputMode::Downtime => "such as down 5m/week; year, month, week or day",
+        InputMode::Nines => "such as 3 or 3.5",
+        InputMode::Downtime => "such as 5m/week; year, month, week or day",
         InputMode::Mtbf => "such as mtbf 1000h mttr 4h",
-        InputMode::Mttf => "such as mttf 2000h",
-        InputMode::Rate => "such as rate 0.0002/h; h, d or year",
+        InputMode::Mttf => "such as 2000h",
+        InputMode::Rate => "such as 0.0002/h; h, d or year",
     }
 }
 
@@ -638,7 +657,7 @@ pub const GAIN: &str = "Downtime saved per year if it never failed";
 pub const IMPORTANCE: &str = "Birnbaum importance";
 pub const IMPROVE_HINT: &str = "The importance is the chance that the whole system depends on this component at a given moment (Birnbaum 1969). Multiply it by the component’s unavailability to get the downtime saved.";
 pub const YEAR: &str = "A simulated year";
-pub const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration; dashed days were saved by your last change)";
+pub const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration; after a change, the days that it saved are dashed)";
 pub const YEAR_HINT: &str = "This is the year under the diagram, with a row for every replica. The times between failures and the repair times are random, with exponential distributions. The same link always gives the same year. Each year starts in the long-run state.";
 pub const YEAR_TABLE: &str = "The first year as a table";
 pub const OUTAGES: &str = "Outages";
@@ -686,17 +705,16 @@ pub fn nines_sentence(probability: Probability) -> String {
 /// Says whether the target is met, and gives its downtime budget.
 pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> String {
     let target = target(config);
-    let budget = downtime(target, Period::Year, config.calendar);
+    let (period, per) =
+        if config.calendar == Calendar::Average { (Period::Year, "a year") } else { (Period::Month, "a month") };
+    let budget = downtime(target, period, config.calendar);
     match is_met(system, config) {
         true if config.mission.is_some() => format!("✓ Meets the target of {}\u{a0}%", config.target_or_default()),
         false if config.mission.is_some() => format!("✗ Misses the target of {}\u{a0}%", config.target_or_default()),
-        true => format!("✓ Meets the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
+        true => format!("✓ Meets the target of {}\u{a0}% ({budget} {per})", config.target_or_default()),
         false => {
-            format!(
-                "✗ Misses the target of {}\u{a0}% by {}",
-                config.target_or_default(),
-                shortfall(system, target, config.calendar)
-            )
+            let excess = downtime(Probability::from_down(system.down - target.down), period, config.calendar);
+            format!("✗ Misses the target of {}\u{a0}% by {excess} {per}", config.target_or_default())
         }
     }
 }
@@ -766,11 +784,7 @@ pub fn years_sentence(simulation: &Simulation) -> String {
 /// States the exact result, for comparison with the simulation.
 pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
-        Ok(exact) => format!(
-            "The formula gives {} (rounded), with a binary decision diagram of {} (Bryant 1986).",
-            format::probability(exact.system),
-            pluralise(exact.n_bdd_nodes, "node")
-        ),
+        Ok(exact) => format!("The formula gives {} (rounded).", format::probability(exact.system)),
         Err(error) => error.to_string(),
     }
 }

@@ -14,7 +14,7 @@ use super::settings::AvailabilityConfig;
 use super::strings;
 use super::tabs::AvailabilityTabProps;
 use super::toolbar::{add_in_parallel, apply};
-use super::working::{dependence, steps};
+use super::working::{dependence, k_of_n, steps};
 use crate::content;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::session::Session;
@@ -86,9 +86,18 @@ fn stages(config: &AvailabilityConfig) -> Vec<Stage<'_>> {
 }
 
 impl Stage<'_> {
-    /// Returns the name of its first component.
+    /// Returns the name of its first component, unless it is a bridge.
     fn name(&self) -> String {
-        strings::component_label(&self.block.drawn_components()[0])
+        match self.block.as_bridge() {
+            Some(_) => "bridge".to_owned(),
+            None => strings::component_label(&self.block.drawn_components()[0]),
+        }
+    }
+
+    /// Returns whether one more of what it is named after would be a spare. In a group of chains, it would bypass one.
+    fn takes_spare(&self) -> bool {
+        self.block.as_bridge().is_some()
+            || self.block.children().iter().all(|member| matches!(member, Block::Component(_)))
     }
 
     /// Returns the system with a spare in this stage, and with this stage's components down a tenth as long.
@@ -96,6 +105,7 @@ impl Stage<'_> {
         let (diagram, names, name) = (&config.diagram, self.block.drawn_components(), self.name());
         let spare = apply(&(diagram.clone(), add_in_parallel(diagram, &self.path, self.block)))
             .ok()
+            .filter(|_| self.takes_spare())
             .map(|edited| edited.diagram);
         let tenth = |spec: &Spec| Probability::from_down(Probability::from_spec(spec).down / 10.0);
         let better =
@@ -189,7 +199,24 @@ fn weakest(session: &Session<AvailabilityConfig>, system: Probability, stages: &
                 { for all.into_iter().map(row) }
             </ul>
         },
-        note: Html::default(),
+        note: dynamic_text("Each bar is the downtime that remains in a year."),
+    }
+}
+
+/// States the rule for the least simple kind of stage in the diagram.
+fn within_stages(config: &AvailabilityConfig) -> &'static str {
+    let blocks = config.diagram.blocks();
+    match () {
+        () if blocks.iter().any(|at| at.block.as_bridge().is_some()) => {
+            "A [bridge](term:bridge) is neither series nor parallel: weight the two cases of its middle component."
+        }
+        () if config.diagram.has_standby() => {
+            "A spare in [cold standby](term:cold-standby) cannot fail while it waits, so it beats a running one."
+        }
+        () if blocks.iter().any(|at| (2..k_of_n(at.block).1).contains(&k_of_n(at.block).0)) => {
+            "A stage that needs [k of n](term:k-of-n) parts adds up the cases in which enough of them are up."
+        }
+        () => "Spares within a stage are [in parallel](term:parallel): multiply their chances of being down.",
     }
 }
 
@@ -199,6 +226,9 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -
         let names = stage.block.drawn_components();
         let instances = config.diagram.instances().into_iter().filter(|instance| names.contains(&instance.name));
         let mut parts: Vec<String> = instances.map(|instance| strings::instance_label(&instance.id)).collect();
+        if stage.block.as_bridge().is_some() {
+            parts = vec![format!("bridge of {}", join_words(&parts, "and"))];
+        }
         if parts.len() > PARTS_MAX {
             let n_more = parts.split_off(PARTS_MAX - 1).len();
             parts.push(format!("and {n_more} more"));
@@ -224,7 +254,7 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -
         part: "",
         title: "Where the number comes from",
         paragraphs: vec![
-            "Spares within a stage are [in parallel](term:parallel): multiply their chances of being down.".to_owned(),
+            within_stages(config).to_owned(),
             "The stages are [in series](term:series): multiply their availabilities.".to_owned(),
         ],
         figure: html! {
@@ -240,6 +270,16 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_spare_component_is_not_offered_in_the_place_of_several() {
+        let names = |query| {
+            let config: AvailabilityConfig = scene::parse(query);
+            stages(&config)[0].improvements(&config).into_iter().map(|it| it.name).collect::<Vec<_>>()
+        };
+        assert_eq!(names("d=bridge (a 90% | b 90% | c 90% | d 90% | e 90%)")[0], "Add a spare bridge");
+        assert_eq!(names("d=a 90% > b 90% | c 90% > d 90%"), ["Add a nine to each part of the a stage"]);
+    }
 
     #[test]
     fn each_stage_has_its_own_availability_and_two_improvements() {

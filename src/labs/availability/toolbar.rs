@@ -30,6 +30,20 @@ pub fn apply((diagram, edit): &(Diagram, Edit)) -> Result<Edited, String> {
     {
         return Err(format!("cold standby takes at most {STANDBY_UNITS_MAX} units"));
     }
+    if let Edit::InsertAfter { path, .. }
+    | Edit::InsertBefore { path, .. }
+    | Edit::AddBeside { path, .. }
+    | Edit::Replicate { path, .. }
+    | Edit::Unwrap { path }
+    | Edit::Remove { path }
+    | Edit::Move { path, .. } = edit
+        && diagram.enclosing_bridge(path).is_some()
+    {
+        return Err(
+            "a bridge has exactly five components. Change this one’s value, or select the whole bridge under “…”"
+                .to_owned(),
+        );
+    }
     let mut edited = diagram.apply(edit).map_err(|error| error.to_string())?;
     if let Edit::InsertAfter { path, part } | Edit::InsertBefore { path, part } | Edit::AddBeside { path, part } = edit
         && let (ComponentRef::New(new, _), Some(like)) = (part, diagram.block(path))
@@ -119,7 +133,7 @@ pub fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Ed
     if let Some((path, k, n)) = replica_group(diagram, path) {
         return Edit::Replicate { path, k, n: n.saturating_add(1) };
     }
-    if let Block::Series(_) = block {
+    if matches!(block, Block::Series(_)) || block.as_bridge().is_some() {
         return Edit::Replicate { path: path.clone(), k: 1, n: 2 };
     }
     let name = block.drawn_components().swap_remove(0);
@@ -143,6 +157,15 @@ mod tests {
         assert_eq!(after(add_in_parallel, "db1 99%", &[]), "db1 99% | db2 99%");
         assert_eq!(after(add_in_parallel, "2 of 3 app 99%", &[0]), "2 of 4 app 99%");
         assert_eq!(after(add_in_parallel, "web 90% > db 99%", &[]), "1 of 2 (web 90% > db 99%)");
+    }
+
+    #[test]
+    fn a_spare_for_one_part_of_a_bridge_does_not_bypass_the_bridge() {
+        let text = "bridge (a 90% | b 90% | c 90% | d 90% | e 90%)";
+        let (diagram, middle): (Diagram, _) = (parse_builtin(text), BlockPath(vec![2, 2]));
+        let edit = add_in_parallel(&diagram, &middle, diagram.block(&middle).expect("e"));
+        assert!(apply(&(diagram, edit)).is_err_and(|reason| reason.contains("five components")));
+        assert!(after(add_in_parallel, text, &[]).starts_with("1 of 2 "));
     }
 
     #[test]

@@ -113,7 +113,7 @@ pub fn AvailabilityLab() -> Html {
     let sheet = Sheet {
         context: context.clone(),
         run: run.clone(),
-        scene: Scene::new(&config.diagram, context.is_narrow),
+        scene: Scene::new(&config.diagram, context.is_narrow, matches!(layout.mode, Mode::Play | Mode::ChallengeList)),
         toolbar: toolbar.render(&context),
         fields: fields.render(&context),
         bar: context.is_play().then(|| bar.render(&props)),

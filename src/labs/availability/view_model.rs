@@ -43,6 +43,8 @@ const CROSS_GAP: i32 = 18;
 const FORK: i32 = 16;
 /// Margin around the diagram.
 const MARGIN: i32 = 8;
+/// The most replicas of a component that [`unfolded_view_model`] draws one by one.
+const UNFOLDED_MAX: u8 = 4;
 
 /// A laid-out diagram.
 #[derive(Debug, Clone, PartialEq)]
@@ -57,6 +59,9 @@ pub struct ViewModel {
     pub ends: [(i32, i32); 2],
     /// All blocks in pre-order.
     pub blocks: Vec<BlockBox>,
+    /// The unfolded replicas after the first, which is among the `blocks`. They all have its path.
+    pub copies: Vec<BlockBox>,
+    is_unfolded: bool,
 }
 
 /// A laid-out block. A redundant group's box includes its header.
@@ -71,6 +76,8 @@ pub struct BlockBox {
     /// The block's position among its siblings (from 1) and their number, for ARIA.
     pub position: usize,
     pub n_siblings: usize,
+    /// For an unfolded replica, the path data of its own wires. Its number is its `position`.
+    pub replica_wires: Option<String>,
 }
 
 impl BlockBox {
@@ -91,10 +98,20 @@ struct Extent {
     after: i32,
 }
 
-/// Lays out a diagram.
+/// Lays out a diagram, with replicas as a stack.
 pub fn view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> ViewModel {
-    let mut vm =
-        ViewModel { direction, metrics, width: 0, height: 0, wires: Vec::new(), ends: [(0, 0); 2], blocks: Vec::new() };
+    lay_out(diagram, direction, metrics, false)
+}
+
+/// Lays out a diagram, with a box for each replica of a small group, unless any replicas are replicated again.
+pub fn unfolded_view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> ViewModel {
+    let is_nested = diagram.instances().iter().any(|it| it.id[it.name.as_str().len()..].contains('.'));
+    lay_out(diagram, direction, metrics, !is_nested)
+}
+
+fn lay_out(diagram: &Diagram, direction: Direction, metrics: Metrics, is_unfolded: bool) -> ViewModel {
+    let (wires, blocks, copies, ends) = (Vec::new(), Vec::new(), Vec::new(), [(0, 0); 2]);
+    let mut vm = ViewModel { direction, metrics, width: 0, height: 0, wires, ends, blocks, copies, is_unfolded };
     let (root, path) = (diagram.root(), BlockPath::default());
     let extent = vm.extent(root, 0);
     let (axis, end) = (MARGIN + extent.before, MARGIN + 2 * metrics.lead + extent.main);
@@ -107,6 +124,20 @@ pub fn view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> 
 }
 
 impl ViewModel {
+    /// Returns whether a block is drawn as a stack of replicas.
+    pub fn is_stack(&self, block: &Block) -> bool {
+        block.kind() == BlockKind::Replicas && self.n_unfolded(block).is_none()
+    }
+
+    fn n_unfolded(&self, block: &Block) -> Option<usize> {
+        match block {
+            Block::Replicas { n: n @ ..=UNFOLDED_MAX, of, .. } if of.kind() == BlockKind::Component => {
+                self.is_unfolded.then_some(usize::from(*n))
+            }
+            _ => None,
+        }
+    }
+
     /// Converts (main, cross) to (x, y), or the other way round.
     fn to_xy(&self, (main, cross): (i32, i32)) -> (i32, i32) {
         match self.direction {
@@ -142,7 +173,7 @@ impl ViewModel {
             }
             _ => {
                 let (header_main, header_cross) = self.to_xy((0, self.metrics.header));
-                let padding = if block.kind() == BlockKind::Replicas { MARGIN } else { 0 };
+                let padding = if self.is_stack(block) { MARGIN } else { 0 };
                 let mut all = Extent::default();
                 for (offset, Extent { main, before, after }) in self.branches(block, depth) {
                     all.main = all.main.max(main + 2 * FORK + header_main);
@@ -157,7 +188,7 @@ impl ViewModel {
     /// Returns the extent of each member of a redundant group, with the offset of its wire from the group's.
     fn branches(&self, group: &Block, depth: usize) -> Vec<(i32, Extent)> {
         let mut branches: Vec<(i32, Extent)> = Vec::new();
-        for member in group.children() {
+        for member in group.children().iter().cycle().take(self.n_unfolded(group).unwrap_or(group.children().len())) {
             let extent = self.extent(member, depth + 1);
             let offset = branches.last().map_or(0, |(offset, last)| offset + last.after + CROSS_GAP + extent.before);
             branches.push((offset, extent));
@@ -197,6 +228,7 @@ impl ViewModel {
             height,
             position,
             n_siblings,
+            replica_wires: None,
         });
         if block.kind() == BlockKind::Series {
             let mut main = start;
@@ -215,10 +247,23 @@ impl ViewModel {
         }
         for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
             let (main, cross) = ((fork + join - member.main) / 2, axis + offset);
-            self.wire(&path.child(i), &[(start, axis), (fork, axis), (fork, cross), (main, cross)]);
-            self.wire(&path.child(i), &[(main + member.main, cross), (join, cross), (join, axis)]);
-            self.place(&members[i], path.child(i), (main, cross), (i + 1, members.len()));
+            let nth = i % members.len();
+            self.wire(&path.child(nth), &[(start, axis), (fork, axis), (fork, cross), (main, cross)]);
+            self.wire(&path.child(nth), &[(main + member.main, cross), (join, cross), (join, axis)]);
+            let n_unfolded = self.n_unfolded(block);
+            self.place(&members[nth], path.child(nth), (main, cross), (i + 1, n_unfolded.unwrap_or(members.len())));
+            if n_unfolded.is_some() {
+                self.make_last_a_replica();
+            }
         }
+    }
+
+    /// Hands the last two wires to the component that was placed last, and moves it to the copies unless it is the first.
+    fn make_last_a_replica(&mut self) {
+        let wires = self.wires.drain(self.wires.len() - 2..).map(|(_, data)| data).collect();
+        let Some(block) = self.blocks.pop() else { return };
+        let list = if block.position == 1 { &mut self.blocks } else { &mut self.copies };
+        list.push(BlockBox { replica_wires: Some(wires), ..block });
     }
 
     /// Places a bridge's two lines on either side of the axis, and its middle component on the link between them.
@@ -246,12 +291,12 @@ mod tests {
     #[test]
     fn components_lie_inside_the_diagram_and_never_overlap() {
         let text = "a 99% > (b 99% | 2 of 3 (c 99% > d 99%) | 2 of (e 99% | f 99% > (g 99% | h 99%) | i 99%)) > j 99% \
- > bridge (k 9% | l 9% | m 9% | n 9% | o 9%)";
+ > bridge (k 9% | l 9% | m 9% | n 9% | o 9%) > 3 of 4 p 9% > 3 of 5 q 9%";
         let diagram: Diagram = text.parse().expect("notation");
         for direction in [Direction::Across, Direction::Down] {
-            let vm = view_model(&diagram, direction, Metrics::COMPACT);
-            let boxes: Vec<_> = vm.blocks.iter().filter(|block| block.is_component()).collect();
-            assert_eq!(boxes.len(), 15);
+            let vm = unfolded_view_model(&diagram, direction, Metrics::COMPACT);
+            let boxes: Vec<_> = vm.blocks.iter().chain(&vm.copies).filter(|block| block.is_component()).collect();
+            assert_eq!(boxes.len(), 20);
             for (i, a) in boxes.iter().enumerate() {
                 assert!(a.x > 0 && a.y > 0 && a.x + a.width < vm.width && a.y + a.height < vm.height, "{a:?}");
                 for b in &boxes[..i] {

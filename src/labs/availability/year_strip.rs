@@ -34,7 +34,11 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
             let is_known = !hides_outcome && playing_at.is_none();
             let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
             let until = if hides_outcome { Some(Tick::ZERO) } else { playing_at };
-            (chart(&rows, label, until, context.is_narrow), strings::year_tally(is_known.then_some(&year.system)))
+            let tally = strings::year_tally(is_known.then_some(&year.system))
+                + &Some(strings::repair_note(&context.session.config))
+                    .filter(|_| !context.is_narrow)
+                    .unwrap_or_default();
+            (chart(&rows, label, until, context.is_narrow), tally)
         }
         Err(error) => (placeholder(), strings::refusal(&error.to_string())),
     };

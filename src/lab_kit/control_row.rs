@@ -80,8 +80,8 @@ pub fn ControlRow(
                 { children.clone() }
             </div>
             <button type="button" class="further-controls" hidden={!is_shown} aria-expanded={is_open.to_string()} {onclick} {onkeydown}>
-                { dynamic_text(format!("+{}", *n_further)) }
-                <span class="hidden-name">{ " more controls" }</span>
+                <span class="count">{ dynamic_text(format!("+{}", *n_further)) }{ " " }<small>{ "more" }</small></span>
+                <span class="hidden-name">{ " controls" }</span>
                 { icon(if *is_open { icon::DOWN } else { icon::UP }) }
             </button>
         </>

@@ -127,18 +127,29 @@ pub struct VotesSetting;
 
 impl SettingValue<QuorumConfig> for VotesSetting {
     fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
-        let words: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
+        let words: Vec<&str> = text.split([' ', ',', ';']).filter(|word| !word.is_empty()).collect();
         if words.len() > N_MAX.into() {
             return Err(format!("expected the votes of at most {N_MAX} replicas, not {}", words.len()));
         }
         let parse = |(replica, word): (usize, &&str)| {
-            parse_count(word, 0, VOTES_MAX).map_err(|error| format!("for {}, {error}", letters(1 << replica)))
+            let name = letters(1 << replica);
+            let count =
+                word.split_once(['=', ':']).filter(|(own, _)| own.eq_ignore_ascii_case(&name)).map_or(*word, |it| it.1);
+            parse_count(count, 0, VOTES_MAX).map_err(|error| format!("for {name}, {error}"))
         };
         let votes = words.iter().enumerate().map(parse).collect::<Result<Vec<u8>, String>>()?;
         if votes.iter().all(|votes| *votes == 0) {
             return Err("expected at least one vote, as in `2 1 1`".to_owned());
         }
+        // When the votes are retyped, a majority stays a majority, and any other size stays while it can be reached.
+        let before =
+            config.total().filter(|_| !config.votes().is_empty()).map(|total| (total / 2 + 1, config.r, config.w));
         config.set_counting(Counting::Votes(votes));
+        if let Some((majority, r, w)) = before {
+            let total = config.total().unwrap_or(0);
+            let kept = |size: u8| Some(size).filter(|_| size != majority && size <= total);
+            (config.r, config.w) = (kept(r).unwrap_or(config.r), kept(w).unwrap_or(config.w));
+        }
         Ok(())
     }
 
@@ -203,5 +214,22 @@ impl SettingValue<QuorumConfig> for SizeSetting {
 
     fn control(&self, config: &QuorumConfig) -> Control {
         if (self.conflict)(config).is_some() { Control::Hidden } else { self.slider.control(config) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn retyping_the_votes_keeps_the_chosen_sizes() {
+        for (before, expected) in
+            [("votes=2 2 1&r=2&w=4", (2, 4)), ("votes=1 1 1&r=1", (1, 3)), ("votes=3 3&r=1&w=6", (1, 3))]
+        {
+            let mut config: QuorumConfig = scene::parse(before);
+            assert_eq!(VotesSetting.read(&mut config, "A=2, b=1, 1"), Ok(()));
+            assert_eq!((config.r, config.w), expected, "{before}");
+        }
     }
 }

@@ -17,7 +17,6 @@ use crate::platform::{browser, embed};
 use crate::study::decks::{StorageStatus, use_decks};
 use crate::study::progress::{self, Mastery, Progress, use_progress};
 use crate::study::round::{ROUND_LENGTH, round_around};
-use crate::ui::format::pluralise;
 use crate::ui::next_link::{after_story_link, next_link};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::client_only;
@@ -214,7 +213,7 @@ impl List {
         };
         html! {
             <details class="all-cards">
-                <summary>{ format!("All {}", pluralise(self.entries.len(), "question")) }</summary>
+                <summary>{ if self.entries.len() == 1 { "The question".to_owned() } else { format!("All {} questions", self.entries.len()) } }</summary>
                 <ol>{ for self.entries.iter().zip(self.masteries(progress)).enumerate().map(row) }</ol>
             </details>
         }

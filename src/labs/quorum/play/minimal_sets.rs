@@ -45,7 +45,7 @@ fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
     let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));
     let survives = match completed.n_crashes_survived() {
         0 => format!("{requests} can stop after 1 crash."),
-        n => format!("{requests} survive any {}.", strings::crashes(n)),
+        n => format!("{requests} survive any {}, but {} can stop them.", strings::crashes(n), n + 1),
     };
     let blocking =
         completed.smallest_blocking().map(|down| crash_button(session, format!("Crash {}", letters(down)), down, down));

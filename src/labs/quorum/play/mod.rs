@@ -6,7 +6,7 @@ mod bar;
 mod minimal_sets;
 mod pairs;
 mod rules;
-mod scenes;
+pub mod scenes;
 mod working;
 
 use yew::prelude::*;

@@ -56,9 +56,9 @@ fn table(session: &QuorumSession, total: u8) -> Html {
         }
     };
     let heading = |scope: &'static str, letter: &str, size: u8| {
-        html! { <th key={format!("{letter}{size}")} {scope}>{ format!("{}{size}", if size == 1 { letter } else { "" }) }</th> }
+        html! { <th key={format!("{letter}{size}")} {scope}><span class="hidden-name">{ letter }</span>{ size }</th> }
     };
-    let row = |w: u8| html! { <tr key={w}>{ heading("row", "W ", w) }{ by_size(total, |r| cell(r, w)) }</tr> };
+    let row = |w: u8| html! { <tr key={w}>{ heading("row", "W = ", w) }{ by_size(total, |r| cell(r, w)) }</tr> };
     let own = session.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let (r, w) = match (event.key().as_str(), current) {
@@ -76,7 +76,7 @@ fn table(session: &QuorumSession, total: u8) -> Html {
     });
     html! {
         <table class={classes!("pair-table", (total > 7).then_some("large"))} aria-label="Every R and W" {onkeydown}>
-            <thead><tr><td></td>{ by_size(total, |r| heading("col", "R ", r)) }</tr></thead>
+            <thead><tr><td aria-hidden="true">{ "W↓ R→" }</td>{ by_size(total, |r| heading("col", "R = ", r)) }</tr></thead>
             <tbody>{ by_size(total, row) }</tbody>
         </table>
     }
@@ -91,8 +91,8 @@ fn key(total: u8, counts_replicas: bool) -> Html {
     let entries = [
         (LEGAL, format!("{} legal", rules.n_legal())),
         (MINIMAL, format!("{} of them minimal", rules.minimal().len())),
-        (WRITES_MISS, format!("{} more with 2W ≤ {name}", rules.n_overlapping() - rules.n_legal())),
-        (READS_MISS, format!("{} with R + W ≤ {name}", u32::from(total).pow(2) - rules.n_overlapping())),
+        (WRITES_MISS, format!("{} illegal: 2W ≤ {name}", rules.n_overlapping() - rules.n_legal())),
+        (READS_MISS, format!("{} illegal: R + W ≤ {name}", u32::from(total).pow(2) - rules.n_overlapping())),
     ];
     let entry = |((class, sign, _), text): (Kind, String)| {
         html! { <li><i {class} aria-hidden="true">{ sign }</i>{ dynamic_text(text) }</li> }

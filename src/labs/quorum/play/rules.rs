@@ -1,6 +1,6 @@
 //! The two rules of overlap, each with a way to play two quorums that break it.
 
-use faultline_model::quorum_system::{VotingRules, letters};
+use faultline_model::quorum_system::{VotingRules, first, letters};
 use yew::prelude::*;
 
 use super::super::analysis::Analysis;
@@ -18,6 +18,10 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
     let (config, analysis) = (&session.config, Analysis::of(&session.config));
     let QuorumConfig { r, w, .. } = *config;
     let disjoint = analysis.writes.first_disjoint(if is_for_writes { &analysis.writes } else { &analysis.reads });
+    // The diagram beside the sliders shows the read on the last replicas.
+    let last = first(config.n) & !first(config.n.saturating_sub(r));
+    let disjoint =
+        disjoint.map(|(write, other)| (write, if config.counts_replicas() && !is_for_writes { last } else { other }));
     let holds = config.total().map(|total| VotingRules::new(total).must_overlap(if is_for_writes { w } else { r }, w));
     let formula = config.total().map(|total| {
         let (sign, name) = (if holds == Some(true) { ">" } else { "≤" }, if config.counts_replicas() { "N" } else { "V" });

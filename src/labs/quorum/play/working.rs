@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use faultline_model::maths::staleness::binomial;
 use yew::prelude::*;
 
 use super::super::analysis::{Analysis, Summand, summands};
@@ -10,6 +9,7 @@ use super::super::run::ClosedForm;
 use super::super::strings;
 use super::QuorumSession;
 use crate::lab_kit::editor_controls::switch;
+use crate::lab_kit::equation::math;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::{self, fixed, significant};
@@ -37,9 +37,9 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
         html! {
             <tr key={format!("{n_up} {formula}")}>
                 <th scope="row">{ n_up.to_string() }</th>
-                <td>{ format!("{n_quorums} of {}", binomial(config.n, n_up)) }</td>
-                <td>{ with_powers(&formula) }</td>
-                <td>{ fixed(value, 6) }</td>
+                <td>{ n_quorums.to_string() }</td>
+                <td>{ math(&formula) }</td>
+                <td>{ if value < 1e-4 { small(value) } else { dynamic_text(fixed(value, 6)) } }</td>
             </tr>
         }
     };
@@ -63,23 +63,25 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
                 </span>
             </div>
             <table class="quorum-sums" aria-label="Working">
+                <caption>{ "Add up the quorums with each number of replicas up:" }</caption>
                 <thead><tr><th scope="col">{ "Up" }</th><th scope="col">{ "Quorums" }</th><th scope="col" colspan="2">{ "Probability" }</th></tr></thead>
                 <tbody>{ for summands(config, family).into_iter().map(row) }</tbody>
             </table>
             <div class="quorum-result" role="status">
                 <b>{ dynamic_text(format!("{kind} availability: {}", format::probability(availability))) }</b>
-                { paragraph(format!("Probability of blocking: {}", significant(availability.down))) }
+                <p>{ "Probability of blocking: " }{ small(availability.down) }</p>
                 { write_back }
             </div>
         </>
     }
 }
 
-/// Renders `0.99^(2)` with a superscript.
-fn with_powers(formula: &str) -> Html {
-    let part = |part: &str| match part.split_once("^(") {
-        Some((base, exponent)) => html! { <>{ base.to_owned() }<sup>{ exponent.to_owned() }</sup></> },
-        None => html! { <>{ part.to_owned() }</> },
-    };
-    formula.split(')').map(part).collect()
+/// Renders a small probability to four significant digits, with any power of ten as a superscript.
+fn small(probability: f64) -> Html {
+    let text = significant(probability);
+    math(
+        &text
+            .split_once('^')
+            .map_or(text.clone(), |(base, exponent)| format!("{base}^({})", exponent.replace('-', "−"))),
+    )
 }

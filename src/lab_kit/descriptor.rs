@@ -4,6 +4,7 @@ use yew::Html;
 
 use super::clip::RunClip;
 use super::page_state::scene_in_link;
+use super::problem::ProblemSource;
 use super::setting::Config;
 use crate::content::Lab;
 use crate::platform::query::QueryWarning;
@@ -25,6 +26,9 @@ pub trait LabSpec: Config {
     const HIDEABLE: &'static [EmbedOption];
     /// The lab's clips, in the chunk `<lab>_static`. Without them, cards show [`Self::picture`].
     const CLIP: Option<&'static LazyClip> = None;
+
+    /// How the lab sets exam problems, if it is one of [`crate::content::PROBLEM_LABS`].
+    const PROBLEMS: Option<ProblemSource<Self>> = None;
 
     /// Renders the interactive page.
     fn page() -> Html;
@@ -50,6 +54,25 @@ pub struct RunSummary {
 /// Renders the picture of the lab `L` for a query.
 pub fn static_view<L: LabSpec>(props: &StaticViewProps) -> Html {
     L::from_query(&props.query).0.picture(props)
+}
+
+/// The run that a link shows, or sets a problem about.
+struct Linked<L> {
+    config: L,
+    warnings: Vec<QueryWarning>,
+    problem_query: Option<String>,
+}
+
+impl<L: LabSpec> Linked<L> {
+    fn parse(query: &str) -> Linked<L> {
+        match L::PROBLEMS.and_then(|source| source.parse(query)) {
+            Some(link) => Linked { problem_query: Some(link.to_query()), config: link.scene, warnings: link.warnings },
+            None => {
+                let (config, warnings) = scene_in_link(query);
+                Linked { config, warnings, problem_query: None }
+            }
+        }
+    }
 }
 
 /// A lab's metadata and entry points. Only unsplit builds may refer to it, because a reference links in
@@ -83,12 +106,18 @@ impl LabDescriptor {
             hideable: L::HIDEABLE,
             view: L::page,
             report: |query| {
-                let (config, warnings) = scene_in_link::<L>(query);
-                let RunSummary { text, fingerprint } = config.summary();
+                let Linked { config, warnings, problem_query } = Linked::<L>::parse(query);
+                let RunSummary { mut text, fingerprint } = config.summary();
+                if let Some(source) = L::PROBLEMS.filter(|_| problem_query.is_some()) {
+                    text = format!("{}\n{text}", source.report(&config));
+                }
                 Report { text, fingerprint, warnings }
             },
-            numbers: |query| scene_in_link::<L>(query).0.numbers(),
-            canonical: |query| scene_in_link::<L>(query).0.to_query(),
+            numbers: |query| Linked::<L>::parse(query).config.numbers(),
+            canonical: |query| {
+                let Linked { config, problem_query, .. } = Linked::<L>::parse(query);
+                problem_query.unwrap_or_else(|| config.to_query())
+            },
             static_view: static_view::<L>,
             links,
         }

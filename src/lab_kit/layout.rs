@@ -22,8 +22,10 @@ use yew::prelude::*;
 use super::challenges::{RunStatus, prediction_panel};
 use super::control_row::ControlRow;
 use super::controls::{BroughtControls, undo_keys};
+use super::medium_bar::bar_title;
 use super::page_state::{Cause, Mode, Move};
 use super::presenter::{self, PresenterMode};
+use super::problem;
 use super::session::Session;
 use super::setting::Config;
 use super::story::story_panel;
@@ -110,8 +112,10 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     use_guide_focus(state.mode(), has_moved, state.n_cues);
     let open_tab = use_state(|| None);
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
-    use_effect_with(*open_tab, |tab: &Option<Tab>| {
-        if tab.is_some() && !embed::is_embedded() {
+    // During a question, a tab may hold only a note, and the question must stay in view.
+    let is_asking = state.mode().is_asking();
+    use_effect_with(*open_tab, move |tab: &Option<Tab>| {
+        if tab.is_some() && !embed::is_embedded() && !is_asking {
             browser::scroll_to(TABS_ID);
         }
     });
@@ -189,7 +193,10 @@ impl LabLayout {
     }
 
     /// Renders the page.
-    pub fn view<C: Config>(&self, session: &Session<C>, page: PageSlots) -> Html {
+    pub fn view<C: Config>(&self, session: &Session<C>, mut page: PageSlots) -> Html {
+        if self.mode == Mode::Play && content::PROBLEM_LABS.iter().any(|lab| lab.id == C::LAB) {
+            page.play = html! { <>{ page.play }{ problem::entry::buttons(&self.site, &session.state) }</> };
+        }
         self.view_inner(page, query_warnings(&session.state.warnings), session.config.fingerprint().as_deref())
     }
 
@@ -222,7 +229,7 @@ impl LabLayout {
                 { page.notice }
                 <div class="bench">
                     <section class="beside" aria-label={sidebar}>
-                        { self.bar_title() }
+                        { bar_title(self.lab) }
                         { self.mode_switch() }
                         { self.more_button() }
                         { guide }

@@ -12,16 +12,16 @@ use crate::ui::widgets::dynamic_text;
 
 const POPUPS: &str = "dialog[open], .term-popup";
 
+/// Renders a lab's title. Screen readers have the page's heading instead.
+pub(super) fn bar_title(lab: &str) -> Html {
+    let title = content::lab(lab).map_or("", |lab| lab.title);
+    html! { <p class="bar-title brand" aria-hidden="true">{ logo() }<span>{ title }</span></p> }
+}
+
 impl LabLayout {
     /// Returns whether the tabs are behind More. On the site, they follow the sheet.
     pub(super) fn has_more_button(&self) -> bool {
         self.viewport.is_medium && embed::is_embedded()
-    }
-
-    /// Renders the title. Screen readers have the page's heading instead.
-    pub(super) fn bar_title(&self) -> Html {
-        let title = content::lab(self.lab).map_or("", |lab| lab.title);
-        html! { <p class="bar-title brand" aria-hidden="true">{ logo() }<span>{ title }</span></p> }
     }
 
     pub(super) fn more_button(&self) -> Html {

@@ -12,6 +12,7 @@
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
 //! - [`drag_surface`], [`editor_controls`], [`exam_question`]: for labs whose picture is an editor
+//! - [`problem`], [`equation`]: exam problems in several parts, and the lines of their working
 //! - [`history_link`]: opens a run in the consistency models lab
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 //! - [`queue_settings`]: the rows that the queueing labs share
@@ -29,6 +30,7 @@ pub mod crash_drag;
 pub mod descriptor;
 pub mod drag_surface;
 pub mod editor_controls;
+pub mod equation;
 pub mod exam_question;
 pub mod history_link;
 mod key_cleanup;
@@ -39,6 +41,7 @@ pub(crate) mod live;
 mod medium_bar;
 pub mod page_state;
 pub mod presenter;
+pub mod problem;
 pub mod prometheus_rules;
 pub mod queue_page;
 pub mod queue_settings;

@@ -7,7 +7,7 @@
 //! The views share a `context`. The first chunk has the `controls` and the `sheet`: the `scene` with its `diagram`, and
 //! the `year_strip`, which `year_playback` plays. The `toolbar`, the block `editor` and the `tabs` are lazy-loaded, and
 //! so are the `play_bar`, the `play_panels`, and the `curve` and `mission_controls` of a mission without repair.
-//! Lessons use `static_view`.
+//! Lessons use `static_view`. `problem` sets exam problems, with their `mistakes` and their `problem_picture`.
 
 mod challenge;
 mod clip;
@@ -26,12 +26,15 @@ mod highlight;
 mod input_mode;
 mod mission_controls;
 mod mission_theory;
+mod mistakes;
 mod nines_scale;
 mod notation;
 mod numbers;
 mod panels;
 mod play_bar;
 mod play_panels;
+mod problem;
+mod problem_picture;
 mod redundancy_prompts;
 mod report;
 mod result_label;
@@ -56,6 +59,8 @@ mod year_strip;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::problem::ProblemSource;
+use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;
@@ -83,9 +88,10 @@ impl LabSpec for AvailabilityConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&clip::CLIP);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
 
     fn page() -> Html {
-        html! { <view::AvailabilityLab /> }
+        html! { <LabOrProblem problem={&problem::PAGE}><view::AvailabilityLab /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {

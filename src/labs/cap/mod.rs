@@ -12,6 +12,7 @@ mod layout;
 mod live;
 mod numbers;
 mod panels;
+mod problem;
 mod register;
 mod rule;
 mod run;
@@ -28,6 +29,8 @@ use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{live_summary, static_picture};
+use crate::lab_kit::problem::ProblemSource;
+use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::CapRun;
@@ -62,9 +65,10 @@ impl LabSpec for CapConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
 
     fn page() -> Html {
-        html! { <ClusterPage<CapConfig> spec={&view::PAGE} /> }
+        html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<CapConfig> spec={&view::PAGE} /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {

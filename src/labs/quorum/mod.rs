@@ -17,6 +17,7 @@ mod metrics;
 mod numbers;
 mod overlap;
 mod play;
+mod problem;
 mod refusals;
 mod run;
 mod sampling;
@@ -31,6 +32,8 @@ use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{live_summary, static_picture};
+use crate::lab_kit::problem::ProblemSource;
+use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use settings::QuorumConfig;
@@ -60,9 +63,10 @@ impl LabSpec for QuorumConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
 
     fn page() -> Html {
-        html! { <ClusterPage<QuorumConfig> spec={&view::PAGE} /> }
+        html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<QuorumConfig> spec={&view::PAGE} /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {

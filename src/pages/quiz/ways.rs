@@ -2,7 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::content;
+use crate::content::{self, Lab};
+use crate::lab_kit::problem;
 use crate::pages::cards::{DailySet, cards_location};
 use crate::pages::due::StudyScope;
 use crate::pages::sketches::{self, Sketch};
@@ -77,7 +78,8 @@ pub struct WaysProps {
 #[component]
 pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let progress = use_progress().progress;
-    let (chosen_cards, chosen_exam) = (use_state(String::new), use_state(String::new));
+    let (chosen_cards, chosen_problems, chosen_exam) =
+        (use_state(String::new), use_state(String::new), use_state(String::new));
     let unfinished = use_state(unfinished_exam);
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
     let way = |art: Html, title: &'static str, offer: &Offer, menu: Html| {
@@ -102,19 +104,14 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     };
     let cards = card_offers(scope, &progress, *now);
     let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
-    let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
-    let about = match is_available {
-        true => "Ten calculations with the working, and new numbers every time.",
-        false => "The ticked topics have no calculations. Tick another, such as Reliability.",
-    };
-    let problems = Offer { is_available, ..Offer::new(String::new(), about, Route::Practice, String::new()) };
-
+    let problems = problem_offers(scope, seed);
+    let (problem_offer, problem_menu) = menu("Which problems", &problems, &chosen_problems);
     let exams = exam_offers(scope, seed, (*unfinished).clone());
     let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
     html! {
         <div class="ways">
             { way(sketches::flashcards(), "Cards", card_offer, card_menu) }
-            { way(DIAGRAM.view(), "Problems", &problems, Html::default()) }
+            { way(DIAGRAM.view(), "Problems", problem_offer, problem_menu) }
             { way(PAPER.view(), "Exam", exam_offer, exam_menu) }
         </div>
     }
@@ -125,6 +122,25 @@ fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<St
     let offer = offers.iter().find(|offer| offer.name == **chosen).unwrap_or(&offers[0]);
     let (options, chosen) = (offers.iter().map(|offer| (offer.name.clone(), offer.name.clone())), chosen.setter());
     (offer, select(label, options.collect(), &offer.name, Callback::from(move |name| chosen.set(name))))
+}
+
+/// Lists the calculations of the ticked topics, and a problem from each lab that sets them.
+fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
+    let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
+    let about = match is_available {
+        true => "Ten calculations with the working, and new numbers every time.",
+        false => "The ticked topics have no calculations. Tick another, such as Reliability.",
+    };
+    let short =
+        Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };
+    let long = |lab: &Lab| {
+        let about = "One exam problem in several parts. Your mistakes are named, and then you run the system.";
+        Offer {
+            needs_topics: false,
+            ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), problem::entry::from_seed(seed))
+        }
+    };
+    [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).collect()
 }
 
 /// Returns the query of the exam that has been begun and not handed in, if any.

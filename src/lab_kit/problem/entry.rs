@@ -1,0 +1,78 @@
+//! The ways into a problem: the component that shows it in the place of a lab, and the two buttons in Play.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{KEY, THIS};
+use crate::lab_kit::page_state::PageState;
+use crate::lab_kit::setting::Config;
+use crate::platform::navigation::{Location, Site, use_site};
+use crate::platform::query::QueryParams;
+use crate::platform::{browser, embed};
+use crate::ui::lazy::{LazyView, use_lazy_if};
+
+/// The input of a lab's lazily loaded problem page.
+#[derive(Clone, PartialEq)]
+pub struct ProblemProps {
+    pub query: String,
+    /// The lab's query at the moment that it was left for a problem.
+    pub lab_query: Option<String>,
+}
+
+#[derive(Properties)]
+pub struct LabOrProblemProps {
+    pub problem: &'static LazyView<ProblemProps>,
+    /// The lab.
+    pub children: Html,
+}
+
+impl PartialEq for LabOrProblemProps {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self.problem, other.problem)
+    }
+}
+
+/// A lab, or its problem if the URL asks for one.
+#[component]
+pub fn LabOrProblem(props: &LabOrProblemProps) -> Html {
+    let query = use_site().location.query;
+    let is_problem = QueryParams::parse(&query).has(KEY);
+    let (problem, lab_query) = (use_lazy_if(props.problem, is_problem), use_mut_ref(|| None));
+    if is_problem {
+        return problem.render(&ProblemProps { query, lab_query: lab_query.borrow().clone() });
+    }
+    lab_query.replace(Some(query));
+    props.children.clone()
+}
+
+/// Returns the query of the problem with this number.
+pub fn numbered(number: u32) -> String {
+    format!("{KEY}={number}")
+}
+
+/// Returns the query of a problem that a random seed picks.
+pub fn from_seed(seed: Option<u64>) -> String {
+    numbered(seed.unwrap_or_default() as u32 + 1)
+}
+
+/// Returns the query of the problem about a scene.
+pub fn about<C: Config>(scene: &C) -> String {
+    format!("{KEY}={THIS}&{}", scene.to_query()).trim_end_matches('&').to_owned()
+}
+
+/// Renders Play's two buttons. An embed has none, because its host has chosen what it shows.
+pub fn buttons<C: Config>(site: &Site, state: &Rc<PageState<C>>) -> Html {
+    let open = |query: fn(&C) -> String| {
+        let (site, state) = (site.clone(), state.clone());
+        Callback::from(move |_| {
+            site.push.emit(Location { route: site.location.route.clone(), query: query(state.scene()) });
+        })
+    };
+    html! {
+        <p class="problem-links" hidden={embed::is_embedded()}>
+            <button type="button" onclick={open(|_| from_seed(browser::new_seed()))}>{ "Try an exam problem" }</button>
+            <button type="button" class="plain" onclick={open(about)}>{ "Ask about this diagram" }</button>
+        </p>
+    }
+}

@@ -1,0 +1,242 @@
+//! Marks the answers to a problem's parts. Pure.
+//!
+//! A right first answer earns the mark. A wrong one gets its mistake named and one more try, except in a choice. Input
+//! that cannot be read, or is rounded too much, costs no try.
+
+use faultline_model::tick::Tick;
+
+use super::{Expected, Mistake, names};
+use crate::content::Unit;
+use crate::platform::number::to_ascii;
+use crate::study::practice::Value;
+use crate::study::practice::answer::readings;
+
+/// How far a time may be from the right one, and a probability p in proportion to min(p, 1 − p).
+const TOLERANCE: f64 = 0.01;
+const ROUNDED: &str = "That is rounded too much to mark. Give more digits.";
+
+/// What a student hands in.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Response {
+    Typed(String),
+    Choice(usize),
+    Set(u32),
+}
+
+/// A student's work on one part.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Attempt {
+    /// The set being put together. Once the part is done, it is a valid one.
+    pub picked: u32,
+    /// The wrong answers, each with its mistake if that is a known one.
+    pub wrong: Vec<(String, Option<String>)>,
+    /// Why the latest input could not be marked.
+    pub notice: Option<String>,
+    pub is_solved: bool,
+    /// The responses that have counted, in order. `None` stands for a request to show the working.
+    pub log: Vec<Option<Response>>,
+    /// Whether the part is over, and its working is shown.
+    pub is_done: bool,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum Verdict {
+    Right,
+    /// With the mistake, if it is a known one.
+    Wrong(Option<String>),
+    /// With what to change.
+    Unmarked(String),
+}
+
+impl Attempt {
+    pub fn has_mark(&self) -> bool {
+        self.is_solved && self.wrong.is_empty()
+    }
+
+    /// Marks a response.
+    pub fn check(&mut self, expected: &Expected, response: &Response) {
+        let said = match (response, expected) {
+            (Response::Typed(text), _) => text.trim().to_owned(),
+            (Response::Choice(nth), Expected::Choice { options, .. }) => options[*nth].0.clone(),
+            (Response::Set(set), Expected::Set(question)) => names(&question.options, *set),
+            _ => return,
+        };
+        self.notice = None;
+        if let Response::Set(set) = response {
+            self.picked = *set;
+        }
+        match judge(expected, response) {
+            Verdict::Right => {
+                self.log.push(Some(response.clone()));
+                (self.is_solved, self.is_done) = (true, true);
+            }
+            Verdict::Unmarked(notice) => self.notice = Some(notice),
+            // A double press must not use up both tries.
+            Verdict::Wrong(_) if self.wrong.iter().any(|(before, _)| *before == said) => {
+                self.notice = Some("That is the same answer as before. Change it, or show the working.".to_owned());
+            }
+            Verdict::Wrong(mistake) => {
+                self.log.push(Some(response.clone()));
+                self.wrong.push((said, mistake));
+                if self.wrong.len() > 1 || matches!(response, Response::Choice(_)) {
+                    self.give_up(expected);
+                }
+            }
+        }
+    }
+
+    /// Ends the part at the student's request.
+    pub fn reveal(&mut self, expected: &Expected) {
+        self.log.push(None);
+        self.give_up(expected);
+    }
+
+    fn give_up(&mut self, expected: &Expected) {
+        (self.is_done, self.notice) = (true, None);
+        if let Expected::Set(question) = expected {
+            self.picked = question.example;
+        }
+    }
+}
+
+/// Judges one response.
+pub fn judge(expected: &Expected, response: &Response) -> Verdict {
+    let from_mistake = |mistake: Option<String>| mistake.map_or(Verdict::Right, |it| Verdict::Wrong(Some(it)));
+    match (expected, response) {
+        (Expected::Choice { options, right }, Response::Choice(nth)) => {
+            from_mistake((nth != right).then(|| options[*nth].1.clone()))
+        }
+        (Expected::Set(question), Response::Set(set)) => from_mistake((question.judge)(*set)),
+        (_, Response::Typed(text)) if text.trim().is_empty() => {
+            Verdict::Unmarked("Enter your answer first.".to_owned())
+        }
+        (_, Response::Typed(text)) => judge_typed(expected, text).unwrap_or_else(|it| Verdict::Unmarked(it + ".")),
+        _ => Verdict::Wrong(None),
+    }
+}
+
+fn judge_typed(expected: &Expected, text: &str) -> Result<Verdict, String> {
+    // The answer may follow its name or its working: `R = 4`.
+    let text = text.rsplit('=').next().unwrap_or(text);
+    // `8:45` and `2 hours` have their own units, whereas a bare number is in the unit of the question.
+    let has_unit = text.contains(|c: char| c == ':' || c.is_alphabetic() && !matches!(c, 'e' | 'E'));
+    Ok(match expected {
+        Expected::Probability(right, mistakes) => {
+            let values = numbers(text, Unit::Percent, 1.0)?;
+            compare(text, &values, right.up, mistakes, |p| TOLERANCE * p.min(1.0 - p))
+        }
+        Expected::Time { right, unit, mistakes } => {
+            let length = if *unit == "h" { Tick::HOUR } else { Tick::MINUTE };
+            let values = numbers(text, if has_unit { Unit::Duration } else { Unit::Count }, length.0 as f64)?;
+            compare(text, &values, *right, mistakes, |time| TOLERANCE * time)
+        }
+        Expected::Count { right, mistakes, .. } => {
+            let values = numbers(text, Unit::Count, 1.0)?;
+            match compare(text, &values, f64::from(*right), mistakes, |_| 0.0) {
+                Verdict::Unmarked(_) => Verdict::Wrong(None),
+                verdict => verdict,
+            }
+        }
+        Expected::Choice { .. } | Expected::Set(_) => Verdict::Wrong(None),
+    })
+}
+
+/// Returns every plausible reading of typed text, with times in units of `microseconds`.
+fn numbers(text: &str, unit: Unit, microseconds: f64) -> Result<Vec<f64>, String> {
+    let number = |value| match value {
+        Value::Share(share) => share.up,
+        Value::Time(time) => time.0 as f64 / microseconds,
+        Value::Count(millionths) => millionths as f64 / 1e6,
+    };
+    Ok(readings(text, unit)?.values.into_iter().map(number).collect())
+}
+
+fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], tolerance: fn(f64) -> f64) -> Verdict {
+    let distance = |to: f64| values.iter().map(|value| (value - to).abs()).fold(f64::INFINITY, f64::min);
+    let is_near = |to: f64| distance(to) <= tolerance(to) + 1e-14;
+    let nearest =
+        mistakes.iter().filter(|(value, _)| is_near(*value)).min_by(|a, b| distance(a.0).total_cmp(&distance(b.0)));
+    let is_rounded = values.iter().any(|value| (value - right).abs() <= value * rounding_error(text) * (1.0 + 1e-9));
+    match nearest {
+        _ if is_near(right) => Verdict::Right,
+        // A number that may be the right one rounded is a mistake only if it is that mistake to the last digit.
+        Some((value, mistake)) if !is_rounded || distance(*value) <= 1e-9 * value => {
+            Verdict::Wrong(Some(mistake.clone()))
+        }
+        _ if is_rounded => Verdict::Unmarked(ROUNDED.to_owned()),
+        _ => Verdict::Wrong(None),
+    }
+}
+
+/// Returns half a unit of the last significant digit that was typed, in proportion to the number.
+fn rounding_error(text: &str) -> f64 {
+    let from_first_digit = text.chars().map(to_ascii).skip_while(|c| !c.is_ascii_digit() && *c != '.');
+    let numeral: String = from_first_digit.take_while(|c| matches!(c, '0'..='9' | '.' | ',')).collect();
+    // The zero of 240 may only fill its place.
+    let significant = if numeral.contains(['.', ',']) { &numeral } else { numeral.trim_end_matches('0') };
+    let digits = significant.replace(['.', ','], "").parse::<f64>();
+    digits.ok().filter(|digits| *digits > 0.0).map_or(0.0, |digits| 0.5 / digits)
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::maths::probability::Probability;
+
+    use super::*;
+
+    fn verdicts<const N: usize>(expected: &Expected, texts: [&str; N]) -> [&'static str; N] {
+        texts.map(|text| match judge(expected, &Response::Typed(text.to_owned())) {
+            Verdict::Right => "right",
+            Verdict::Wrong(Some(_)) => "named",
+            Verdict::Wrong(None) => "wrong",
+            Verdict::Unmarked(notice) if notice == ROUNDED => "rounded",
+            Verdict::Unmarked(_) => "unread",
+        })
+    }
+
+    fn probability() -> Expected {
+        Expected::Probability(Probability::from_down(0.001_6), vec![(0.9016, "You multiplied.".to_owned())])
+    }
+
+    #[test]
+    fn a_probability_is_marked_by_its_distance_from_certainty() {
+        assert_eq!(verdicts(&probability(), ["0.9984", "99,84 %", "99.84", ".99841", "≈ 0,9984"]), ["right"; 5]);
+        assert_eq!(verdicts(&probability(), ["0.998", "99.8%", "100", "1"]), ["rounded"; 4]);
+        assert_eq!(verdicts(&probability(), ["90.16", "0.9985", "0.99", "0"]), ["named", "wrong", "wrong", "wrong"]);
+        assert_eq!(verdicts(&probability(), ["", "high", "-1", "140 %"]), ["unread"; 4]);
+    }
+
+    #[test]
+    fn a_time_may_have_a_unit_of_its_own() {
+        let expected = Expected::Time { right: 1_250.0, unit: "min", mistakes: vec![(20.83, "Hours.".to_owned())] };
+        assert_eq!(verdicts(&expected, ["1250", "1,250", "1245 min", "20.8 h", "20h 50m", "1.25e3"]), ["right"; 6]);
+        assert_eq!(verdicts(&expected, ["20.8", "1 day", "1100"]), ["named", "rounded", "wrong"]);
+    }
+
+    #[test]
+    fn rounding_either_way_is_neither_wrong_nor_taken_for_a_mistake() {
+        let half = Expected::Probability(Probability::from_down(0.002_5), Vec::new());
+        assert_eq!(verdicts(&half, ["0.998", "99.8 %", "0.997"]), ["rounded"; 3]);
+        let mistakes = vec![(240.7, "An average month.".to_owned())];
+        let minutes = Expected::Time { right: 237.2, unit: "min", mistakes };
+        assert_eq!(verdicts(&minutes, ["4 h", "240", "240.7", "241"]), ["rounded", "rounded", "named", "named"]);
+    }
+
+    #[test]
+    fn a_count_is_exact() {
+        let expected = Expected::Count { right: 3, unit: "votes", mistakes: Vec::new() };
+        assert_eq!(verdicts(&expected, ["R = 3", "3 votes", "3.01", "2"]), ["right", "right", "wrong", "wrong"]);
+    }
+
+    #[test]
+    fn only_a_right_first_answer_earns_the_mark_and_two_wrong_ones_end_the_part() {
+        let after = |texts: &[&str]| {
+            let mut attempt = Attempt::default();
+            texts.iter().for_each(|text| attempt.check(&probability(), &Response::Typed((*text).to_owned())));
+            (attempt.is_done, attempt.is_solved, attempt.has_mark())
+        };
+        assert_eq!(after(&["much", "0.998", "0.9984"]), (true, true, true));
+        assert_eq!(after(&["0.5", "0.5", "0.9984"]), (true, true, false));
+        assert_eq!(after(&["0.5", "0.6"]), (true, false, false));
+    }
+}

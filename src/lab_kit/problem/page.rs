@@ -1,0 +1,272 @@
+//! A problem's page: the statement, the picture and the working so far, beside the current question.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::entry::{self, ProblemProps};
+use super::marking::Attempt;
+use super::question::{Press, Question, working};
+use super::{ANSWERS_KEY, Expected, Figure, LETTERS, Part, Problem, ProblemSource, answers};
+use crate::content;
+use crate::lab_kit::exam_question::EXAM_MAX;
+use crate::lab_kit::medium_bar::bar_title;
+use crate::lab_kit::setting::Config;
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::query::{self, DEFAULT_SCENE, QueryParams};
+use crate::platform::route::Route;
+use crate::platform::{browser, embed};
+use crate::ui::notice::{notice, query_warnings};
+use crate::ui::viewport::use_viewport;
+use crate::ui::widgets::{dynamic_text, hint, message, status};
+
+/// Renders the problem that a link asks for.
+pub fn page<C: Config>(source: &ProblemSource<C>, props: &ProblemProps) -> Html {
+    let Some(link) = source.parse(&props.query) else { return Html::default() };
+    let scene = Some(link.scene.to_query()).filter(|it| !it.is_empty()).unwrap_or_else(|| DEFAULT_SCENE.to_owned());
+    let play = || if link.number.is_some() { "mode=play".to_owned() } else { scene.clone() };
+    let links = Links {
+        lab: C::LAB,
+        number: link.number,
+        own: link.to_query(),
+        leave: props.lab_query.clone().filter(|_| link.number.is_some()).unwrap_or_else(play),
+        scene,
+    };
+    let answers = QueryParams::parse(&props.query).take_text(ANSWERS_KEY).unwrap_or_default();
+    let content = match (source.ask)(&link.scene) {
+        Ok(problem) => {
+            html! { <Sheet key={links.own.clone()} problem={Rc::new(problem)} links={links.clone()} {answers} /> }
+        }
+        Err(reason) => notice(
+            "This scene cannot be made into a problem",
+            html! { <p>{ message(&reason) }{ " " }{ links.link("", "Open it in the lab", &links.scene) }</p> },
+        ),
+    };
+    html! { <div class="problem" data-mode="problem">{ query_warnings(&link.warnings) }{ content }</div> }
+}
+
+/// A problem's identity, and the queries that its page leads to.
+#[derive(Clone, PartialEq)]
+struct Links {
+    lab: &'static str,
+    number: Option<u32>,
+    own: String,
+    scene: String,
+    leave: String,
+}
+
+impl Links {
+    fn link(&self, class: &'static str, name: &'static str, query: &str) -> Html {
+        html! { <Link to={Route::lab(self.lab)} query={query.to_owned()} {class}>{ name }</Link> }
+    }
+
+    fn another(&self, class: &'static str) -> Html {
+        self.link(class, "Another problem", &entry::numbered(self.number.unwrap_or(0) % EXAM_MAX + 1))
+    }
+}
+
+#[derive(Properties)]
+struct SheetProps {
+    problem: Rc<Problem>,
+    links: Links,
+    /// The answers in the link that was opened.
+    answers: String,
+}
+
+impl PartialEq for SheetProps {
+    /// The links determine the problem.
+    fn eq(&self, other: &Self) -> bool {
+        self.links == other.links
+    }
+}
+
+#[component]
+fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
+    let attempts = use_state(|| answers::replay(&problem.parts, answers));
+    // The number of parts stands for the summary.
+    let current = use_state(|| attempts.iter().take_while(|attempt| attempt.is_done).count());
+    let (site, field, is_narrow) = (use_site(), use_node_ref(), use_viewport().is_narrow);
+    let (at, copied) = (*current, use_state(|| ""));
+    let is_done = attempts.get(at).is_none_or(|attempt| attempt.is_done);
+    let is_untouched = at == 0 && !is_done;
+    use_effect_with((at, is_done), move |_| match () {
+        () if is_untouched => {}
+        () if is_done => browser::focus(".problem .moves > .primary"),
+        // Not one of the options, or a second press of Enter would answer.
+        () => browser::focus(".problem .reply input, .problem .guide:not(:has(input)) .say"),
+    });
+    let on_press = {
+        let (attempts, problem) = (attempts.clone(), problem.clone());
+        let (own, replace_query) = (links.own.clone(), site.replace_query.clone());
+        Callback::from(move |press| {
+            let mut next = (*attempts).clone();
+            let Some((attempt, part)) = next.get_mut(at).zip(problem.parts.get(at)) else { return };
+            match press {
+                _ if attempt.is_done => return,
+                Press::Answer(response) => attempt.check(&part.expected, &response),
+                Press::Toggle(nth) => attempt.picked ^= 1 << nth,
+                Press::Reveal => attempt.reveal(&part.expected),
+            }
+            let written = answers::write(&next);
+            if !written.is_empty() {
+                replace_query.emit(format!("{own}&{}", query::write(&[(ANSWERS_KEY, written)])));
+            }
+            attempts.set(next);
+        })
+    };
+    let setter = current.setter();
+    let on_go = Callback::from(move |to| setter.set(to));
+    let part = problem.parts.get(at);
+    let is_picking = !is_done && part.is_some_and(|part| matches!(part.expected, Expected::Set(_)));
+    let figure = Figure {
+        part: part.map(|_| at),
+        is_done,
+        picked: attempts.get(at).map_or(0, |attempt| attempt.picked),
+        on_press: is_picking.then(|| on_press.reform(Press::Toggle)),
+        is_narrow,
+    };
+    let question = part.map(|part| Question { part, attempt: &attempts[at], field: &field, on_press });
+    let [words, feedback, moves] = match &question {
+        Some(question) => part_view(question, at, problem.parts.len(), &on_go),
+        None => summary(problem, &attempts, links),
+    };
+    let title = links.number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
+    html! {
+        <div class="bench">
+            <section class="stage" aria-label="The problem">
+                <p class="statement"><b>{ title }</b>{ message(&problem.statement) }</p>
+                <div class="squared">{ (problem.picture)(&figure) }</div>
+                { solution(&problem.parts, &attempts, at) }
+            </section>
+            <section class="beside" aria-label="Your answers">
+                { bar_title(links.lab) }
+                <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
+                    { progress(&attempts, at, &on_go) }
+                    <div key={format!("words {at}")}>{ words }</div>
+                    <div class="feedback" aria-live="polite">{ feedback }</div>
+                    <div key={format!("moves {at} {is_done}")} class="moves">{ moves }</div>
+                </form>
+                <nav class="elsewhere" aria-label="Problems">
+                    { for part.map(|_| links.another("")) }
+                    { links.link("", "Back to the lab", &links.leave) }
+                </nav>
+                { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copied)) }
+            </section>
+        </div>
+    }
+}
+
+/// Renders a part's question, its feedback and its buttons.
+fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<usize>) -> [Html; 3] {
+    let next = if at + 1 < n_parts { format!("Next: part ({})", LETTERS[at + 1]) } else { "Finish".to_owned() };
+    let moves = match question.attempt.is_done {
+        true => {
+            html! { <button type="button" class="primary" onclick={on_go.reform(move |_| at + 1)}>{ next }</button> }
+        }
+        false => question.moves(),
+    };
+    let words = html! {
+        <><p id="part-question" class="say" tabindex="-1">{ &question.part.question }</p>{ question.controls() }</>
+    };
+    [words, question.feedback(), moves]
+}
+
+/// Renders the marks, the mistakes that were made, and the ways on.
+fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> [Html; 3] {
+    let marks = format!("{} of {} right first time. ", n_marks(attempts), attempts.len());
+    let mistake = |(letter, attempt): (char, &Attempt)| {
+        attempt.wrong.iter().find_map(|(_, mistake)| mistake.as_ref()).map(|it| hint(format!("({letter}) {it}")))
+    };
+    let picked = attempts.iter().fold(0, |set, attempt| set | attempt.picked);
+    [
+        html! { <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p> },
+        html! { <>{ for LETTERS.into_iter().zip(attempts).filter_map(mistake) }{ for problem.parts.iter().map(working) }</> },
+        html! { <>{ links.link("button primary", "Run it", &(problem.run)(picked)) }{ links.another("button") }</> },
+    ]
+}
+
+fn n_marks(attempts: &[Attempt]) -> usize {
+    attempts.iter().filter(|attempt| attempt.has_mark()).count()
+}
+
+/// Renders a button for each part, and the marks so far.
+fn progress(attempts: &[Attempt], at: usize, on_go: &Callback<usize>) -> Html {
+    let dot = |(nth, (letter, attempt)): (usize, (char, &Attempt))| {
+        let class = classes!(attempt.is_done.then_some("seen"), attempt.has_mark().then_some("won"));
+        let name = format!("Part {letter}{}", if attempt.has_mark() { ": 1 mark" } else { "" });
+        html! {
+            <li>
+                <button type="button" {class} aria-label={name} aria-current={(nth == at).then_some("step")}
+                    disabled={nth > 0 && !attempts[nth - 1].is_done} onclick={on_go.reform(move |_| nth)}>
+                    <i>{ letter }</i>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <div class="where">
+            <ol class="story-steps">{ for LETTERS.into_iter().zip(attempts).enumerate().map(dot) }</ol>
+            { dynamic_text(format!("{} of {} marks", n_marks(attempts), attempts.len())) }
+        </div>
+    }
+}
+
+/// Renders every part: with its working if it is done, and otherwise as its question.
+fn solution(parts: &[Part], attempts: &[Attempt], at: usize) -> Html {
+    let row = |(nth, (part, attempt)): (usize, (&Part, &Attempt))| {
+        let mark = match attempt {
+            _ if attempt.has_mark() => "✓ 1 mark",
+            Attempt { is_solved: true, .. } => "second try",
+            _ => "0 marks",
+        };
+        html! {
+            <li class={classes!(attempt.is_done.then_some("done"), (nth == at).then_some("current"))}>
+                <b>{ format!("({})", LETTERS[nth]) }</b>
+                if attempt.is_done {
+                    { working(part) }<span class={classes!(attempt.has_mark().then_some("won"))}>{ mark }</span>
+                } else {
+                    <p>{ dynamic_text(if nth == at { "The working appears here when you have answered.".to_owned() } else { part.question.clone() }) }</p>
+                }
+            </li>
+        }
+    };
+    html! { <ol class="solution" aria-label="The working">{ for parts.iter().zip(attempts).enumerate().map(row) }</ol> }
+}
+
+/// Renders the problem's link, for a teacher to hand out.
+fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>) -> Html {
+    let url = browser::absolute_url(&site.href(&Route::lab(links.lab), &links.own));
+    let (text, setter) = (url.clone(), copied.setter());
+    let onclick = Callback::from(move |_| {
+        let (text, setter) = (text.clone(), setter.clone());
+        spawn_local(async move {
+            setter.set(
+                browser::copy(&text)
+                    .await
+                    .map_or("Copying is not allowed here. Select the link above.", |()| "Link copied"),
+            );
+        });
+    });
+    let others = content::PROBLEM_LABS.iter().filter(|lab| lab.id != links.lab).map(|lab| {
+        html! { <Link to={Route::lab(lab.id)} query={entry::numbered(links.number.unwrap_or(1))}>{ lab.title }</Link> }
+    });
+    html! {
+        <>
+            <details class="for-a-class" open={links.number.is_none()}>
+                <summary>{ "Set this problem for a class" }</summary>
+                <p>
+                    <input type="text" readonly=true aria-label="Link to this problem" value={url} />
+                    <button type="button" {onclick}>{ "Copy link" }</button>
+                </p>
+                { status(**copied) }
+                <p class="hint">
+                    { "Everyone gets the same problem. To set your own, " }
+                    { links.link("", "edit it in the lab", &links.scene) }
+                    { " and press “Ask about this diagram”. The lab shows the answers, so use it for practice." }
+                </p>
+            </details>
+            <details class="other-topics"><summary>{ "Problems on other topics" }</summary><p>{ for others }</p></details>
+        </>
+    }
+}

@@ -1,0 +1,76 @@
+// Exam problems in several parts, in the three core labs.
+import { openLab } from "../pages/lab.js";
+import { expect, open, STILL, test } from "../support/faultline.js";
+import { expectNoViolations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const guide = (page) => page.getByRole("region", { name: "Your answers" });
+
+async function answer(page, text) {
+  const field = guide(page).getByRole("textbox", { name: /\?$/ });
+  await field.fill(text);
+  await field.press("Enter");
+}
+
+test("a teacher's diagram is answered part by part, and then run with the student's cut set", async ({ page }) => {
+  const lab = await openLab(page, "availability", "d=lb 99% > (a 90% | b 80%)&month=30d");
+  await button(page, "Ask about this diagram").click();
+  await expect(page.getByRole("button", { name: "Challenges" })).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "The problem" })).not.toContainText("0.98");
+
+  await answer(page, "0.72");
+  await expect(guide(page)).toContainText("these are in parallel");
+  await answer(page, "98 %");
+  await expect(page.getByRole("list", { name: "The working" })).toContainText("1 − 0.1 × 0.2 = 0.98");
+  await page.keyboard.press("Enter");
+  await answer(page, "a lot");
+  await expect(guide(page)).toContainText("cannot be read");
+  await answer(page, "97,02");
+  await page.keyboard.press("Enter");
+  await answer(page, "21.5 h");
+  await page.keyboard.press("Enter");
+  await page.getByRole("img", { name: /lb 99%/ }).getByText("a", { exact: true }).click();
+  await button(page, "b").click();
+  await expectNoViolations(page);
+  await asPhone(page, () => expectNoViolations(page));
+  await button(page, "Check").click();
+  await button(page, "Finish").click();
+  await expect(guide(page)).toContainText("3 of 4 right first time");
+
+  await page.getByRole("link", { name: "Run it" }).click();
+  await expect(lab.stage).toContainText("no spare can take over");
+  await page.goBack();
+  await expect(guide(page)).toContainText("3 of 4 right first time");
+});
+
+test("leaving a generated problem returns to the student's own scene", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "votes=2 1 1&r=2&w=3");
+  await button(page, "Try an exam problem").click();
+  await expect(page).toHaveURL(/\?exam=\d+$/);
+  await page.getByRole("link", { name: "Another problem" }).click();
+  await expectNoViolations(page);
+  await page.getByRole("link", { name: "Back to the lab" }).click();
+  await lab.expectParameter("votes", "2 1 1");
+});
+
+test("an even split leaves no server that can write, and a choice has one try", async ({ page }) => {
+  await open(page, "labs/cap/?exam=this&nodes=6&do=0+partition+r0+r1+r2+|+r3+r4+r5");
+  await answer(page, "4");
+  await button(page, "Next: part (b)").click();
+  await button(page, "Answer “none”").click();
+  await expect(guide(page)).toContainText("Correct: none.");
+  await button(page, "Next: part (c)").click();
+  await button(page, "The old 1").click();
+  await expect(guide(page)).toContainText("The answer: A refusal.");
+  await expectNoViolations(page);
+});
+
+test("the quiz offers a problem from each core lab", async ({ page }) => {
+  await open(page, "quiz/");
+  await page.getByRole("combobox", { name: "Which problems" }).selectOption("CAP theorem");
+  await page.getByRole("link", { name: "Start problems" }).click();
+  await expect(page.getByRole("region", { name: "The problem" })).toContainText("partitioned as shown");
+});

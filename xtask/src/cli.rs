@@ -71,6 +71,7 @@ xflags::xflags! {
             /// bytes       First-load sizes
             /// start       Time to interactive, navigation latency and embeds
             /// labs        Input latency, frame rates and long-running jobs
+            /// problems    Edits of the largest quorum and reliability problems
             /// model       Simulator throughput
             /// programs    The search for a run that breaks a student's program
             /// search      Counterexample search, compared with stateright
@@ -309,7 +310,7 @@ mod tests {
         assert!(matches!(parsed(line), Command::Test(options) if options.groups.len() == 14));
 
         let dir = crate::files::TempDir::new(&[("index.html", ""), ("test_data/jepsen/etcd.log", "")]);
-        let groups = "bytes start labs model programs search";
+        let groups = "bytes start labs problems model programs search";
         let options = bench::Options {
             groups: groups.split(' ').map(String::from).collect(),
             compare_with: Some(dir.0.clone()),

@@ -36,7 +36,7 @@ const LIVE_RUNS: [(&str, &str); 2] =
 const FIRST_SERVER: &str = "#picture .hand.box";
 
 /// Presses in the pictures of the core labs: a label, the lab's URL and the selector of what is pressed.
-const PRESSES: [(&str, &str, &str); 4] = [
+const PRESSES: [(&str, &str, &str); 2] = [
     (
         "CAP lab in live mode: partition and heal the network",
         "cap/?live=on&side=both",
@@ -46,16 +46,6 @@ const PRESSES: [(&str, &str, &str); 4] = [
         "availability lab: select a block",
         "availability/?mode=play",
         "#picture [role=treeitem]:not([aria-selected=true])",
-    ),
-    (
-        "availability lab, 12 components with their working: switch repair off and on",
-        "availability/?d=bridge(a+90%25|b+91%25|c+92%25|d+93%25|e+94%25)%3E2+of+4+f+99%25%3E(g+95%25|h+96%25|i+97%25)&mttr=1d&show=working",
-        "#picture .play-bar [aria-pressed=false]",
-    ),
-    (
-        "availability lab, 12 components with 1,716 minimal sets: switch repair off and on",
-        "availability/?d=6+of+12+a+99%25&mttr=1d&show=cuts",
-        "#picture .play-bar [aria-pressed=false]",
     ),
 ];
 
@@ -67,11 +57,6 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     for replicas in [3, 9] {
         let times = in_chromium(&["slide", "slide", &format!("{lab}?n={replicas}")])?;
         rows.extend(slider_rows(replicas, &times)?);
-    }
-    let times = in_chromium(&["slide", "slide", &format!("{lab}?live=on&n=12&w=6&r=7&show=pairs")])?;
-    for slider in ["r", "n"] {
-        let label = format!("quorum lab with 12 replicas and their legal pairs: slider {}", slider.to_uppercase());
-        rows.extend(latency_rows(&label, &format!("slide-{slider}"), &times)?);
     }
     for (query, label) in [("?seed=1", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
         let times = in_chromium(&["timeout", "timeout", &format!("{site}labs/cap/{query}")])?;
@@ -117,7 +102,7 @@ fn long_job_row(label: &str, budget_s: f64, measurements: &BTreeMap<String, f64>
     })
 }
 
-fn measurement(measurements: &BTreeMap<String, f64>, name: &str) -> Result<f64> {
+pub fn measurement(measurements: &BTreeMap<String, f64>, name: &str) -> Result<f64> {
     measurements.get(name).copied().with_context(|| format!("missing measurement {name}"))
 }
 

@@ -43,6 +43,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
             ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")
         }
         (None, None, Network::Healed) => ("No harm", "No request was harmed by this partition."),
+        _ if verdicts.iter().all(keeps_both) && verdicts.iter().any(|it| it.answers_alone) => {
+            ("C and A", "For now. AP does not check, so a slow write can still make a read stale.")
+        }
         _ if verdicts.iter().all(keeps_both) => ("C and A", "Without a partition, a system can offer both."),
         (None, None, Network::Crashed(_)) if verdicts.iter().all(|it| it.availability == Corner::Kept) => {
             ("A holds", "Only running servers count, and they answer. No read has tested C since the crash.")

@@ -116,8 +116,9 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
             </g>
         }
     };
-    let (c_state, c_lines) = corner_text(consistency, verdict, ["no read returns", "an old value"]);
-    let (a_state, a_lines) = corner_text(availability, verdict, ["every running", "server answers"]);
+    let kept = |nth: usize, always| if verdict.was_lost[nth] { ["holds now, but", "was lost earlier"] } else { always };
+    let (c_state, c_lines) = corner_text(consistency, verdict, kept(0, ["no read returns", "an old value"]));
+    let (a_state, a_lines) = corner_text(availability, verdict, kept(1, ["every running", "server answers"]));
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
         Network::Healed => ("off", "it has healed"),
@@ -221,5 +222,11 @@ mod tests {
             corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
         };
         assert_eq!([0, 161_300].map(text), ["not tested yet ", "not tested since the last change"]);
+        let was_lost =
+            |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
+        assert_eq!(
+            [0, 1].map(|system| was_lost(system).map(|it| it.was_lost)),
+            [Some([false, true]), Some([true, false])]
+        );
     }
 }

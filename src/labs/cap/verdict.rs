@@ -109,6 +109,10 @@ pub struct Verdict {
     pub early_client: Option<u8>,
     /// Whether a fault or a repair has set earlier results aside.
     pub has_changed: bool,
+    /// Whether consistency, and whether availability, was lost at any time so far.
+    pub was_lost: [bool; 2],
+    /// Whether the servers answer without asking each other.
+    pub answers_alone: bool,
     /// Whether consistency was lost by a request that began after the partition had healed.
     pub is_lost_after_healing: bool,
 }
@@ -168,7 +172,10 @@ impl Verdict {
         let is_read = answered().any(|it| it.is_read && last_split.is_none_or(|at| it.invoked >= at));
         let is_early =
             |it: &&Response| !looks_back && it.reply == Reply::Correct && instant.has_changed_since(it.invoked);
+        let so_far = || responses.all.iter().take_while(|it| it.returned <= at).map(|it| it.reply);
         Some(Verdict {
+            was_lost: [so_far().any(|it| it == Reply::Stale), so_far().any(|it| it == Reply::Refused)],
+            answers_alone,
             has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
             is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
             early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),

@@ -93,14 +93,15 @@ impl Plot {
 /// Renders the curves and the buttons below them.
 pub fn curve(props: &PlayProps) -> Html {
     let session = &props.context.session;
-    let mission = props.run.mission.as_ref().filter(|_| !session.mode().is_asking());
+    let has_curve = session.config.depends_on_time();
+    let mission = props.run.mission.as_ref().filter(|_| has_curve && !session.mode().is_asking());
     let name = strings::component_label(&reference_component(&session.config, props.context.selected().map(|it| it.1)));
     let key = |class: &'static str| html! { <svg viewBox="0 0 24 8" aria-hidden="true">{ path(class, "M0 4H24".to_owned()) }</svg> };
     html! {
         <>
-            <div class="curve">{ mission.map_or_else(placeholder, |mission| chart(props, mission)) }</div>
+            <div class="curve" hidden={!has_curve}>{ mission.map_or_else(placeholder, |mission| chart(props, mission)) }</div>
             <div class="sheet-foot">
-                <p class="curve-key">
+                <p class="curve-key" hidden={!has_curve}>
                     <span>{ key("system") }{ "the system" }</span>{ " " }
                     <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
                 </p>

@@ -58,7 +58,8 @@ impl InputMode {
         let text = [" per ", " a ", " / "].into_iter().fold(text.trim().to_owned(), |text, per| text.replace(per, "/"));
         let text = text.replace("/hour", "/h");
         let (value, mttr) = text.split_at(text.find("mttr").unwrap_or(text.len()));
-        let value = value.trim();
+        let value = without_hours_separator(value);
+        let value = value.as_str();
         let has_unit = |amount: &str| amount.trim_end().ends_with(char::is_alphabetic);
         let is_named =
             value.starts_with(char::is_alphabetic) || ["%", "percent", "nine"].iter().any(|it| value.contains(it));
@@ -107,6 +108,15 @@ impl InputMode {
             InputMode::Rate => format!("rate {}/h{mttr_suffix}", six_digits(1.0 / hours(rounded(mtbf)))),
         }
     }
+}
+
+/// Removes the comma of `1,200 h` or `1,000`, which is how the lab itself writes hours. Other text is only trimmed.
+pub fn without_hours_separator(text: &str) -> String {
+    let text = text.trim();
+    let numeral = text.trim_end_matches(|c: char| c.is_alphabetic() || c.is_whitespace());
+    let is_hours = matches!(text[numeral.len()..].trim(), "h" | "hours") || numeral == text && text.ends_with(",000");
+    let is_grouped = numeral.split_once(',').is_some_and(|(_, rest)| rest.len() == 3) && !numeral.starts_with('0');
+    if is_hours && is_grouped { text.replace(',', "") } else { text.to_owned() }
 }
 
 /// Rounds to a millisecond below one minute, and to a second above.

@@ -12,14 +12,14 @@ use super::context::{EditorContext, PlayProps};
 use super::controls::{availability_fields, selected_names, target_verdict};
 use super::curve::axis_end;
 use super::digits::{in_hours, precise_percent, to_digits};
-use super::input_mode::InputMode;
+use super::input_mode::{InputMode, without_hours_separator};
 use super::settings::parse_mission;
 use super::strings;
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::dynamic_text;
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// The number of steps of the mission time's slider.
 pub const N_STEPS: i32 = 100;
@@ -37,10 +37,13 @@ pub fn mission_controls(props: &PlayProps) -> Html {
         Some(mttf) => (in_hours(mttf), "mean time to failure ([MTTF](term:mttf))"),
         None => (String::new(), "An [MTTF](term:mttf) needs a failure rate for every component."),
     };
-    let at = format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours)));
+    let at = match config.depends_on_time() {
+        true => format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours))),
+        false => "[reliability](term:reliability) of the system".to_owned(),
+    };
     html! {
         <>
-            { time_fields(props) }
+            { if config.depends_on_time() { time_fields(props) } else { placeholder() } }
             { if are_fixed { availability_fields(context) } else { life_fields(context, names) } }
             <section class="results" aria-label={strings::RESULT}>
                 <p class="headline"><b>{ dynamic_text(reliability) }</b>{ " " }<span>{ with_terms(&at) }</span></p>
@@ -68,7 +71,7 @@ pub fn on_time_step(context: &EditorContext, end: f64) -> Callback<(i32, bool)> 
 
 /// Rewrites a typed duration as the parser expects it. A bare number means hours.
 fn with_unit(text: &str) -> Result<String, String> {
-    match number::normalise(text, Quantity::Duration, "") {
+    match number::normalise(&without_hours_separator(text), Quantity::Duration, "") {
         Ok(plain) if plain.ends_with(|c: char| c.is_ascii_digit()) => Ok(plain + "h"),
         Ok(plain) => Ok(plain),
         Err(NumberError::Invalid) => Ok(text.to_owned()),
@@ -167,9 +170,9 @@ mod tests {
     fn a_lifetime_is_typed_as_hours_as_a_duration_or_as_a_rate() {
         let read = |text| parse_life(text).map(|rating| life_text(&rating));
         assert_eq!(
-            ["2000", "2,5 days", "0,0002 / h", "2e-4/h", "0.0005 per hour", "90 %"].map(read),
-            ["2000h", "60h", "0.0002/h", "0.0002/h", "0.0005/h", "90%"].map(|it| Ok(it.to_owned()))
+            ["2000", "2,5 days", "0,0002 / h", "2e-4/h", "0.0005 per hour", "90 %", "1,000 h"].map(read),
+            ["2000h", "60h", "0.0002/h", "0.0002/h", "0.0005/h", "90%", "1000h"].map(|it| Ok(it.to_owned()))
         );
-        assert!(["0", "soon", "1,000", "2/moon", "0.0002"].map(read).iter().all(Result::is_err));
+        assert!(["0", "soon", "1,500 days", "2/moon", "0.0002"].map(read).iter().all(Result::is_err));
     }
 }

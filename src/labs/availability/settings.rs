@@ -121,6 +121,11 @@ impl AvailabilityConfig {
         Life::from_spec(self.diagram.spec(name).expect("the name comes from this diagram"))
     }
 
+    /// Returns whether any component has a failure rate, so that the length of a mission matters.
+    pub fn depends_on_time(&self) -> bool {
+        self.diagram.names().iter().any(|name| !self.life(name).is_fixed())
+    }
+
     /// Returns the component to solve for: the chosen one if the diagram still has it, or else the first.
     pub fn solved_component(&self) -> Name {
         self.existing(self.solve.as_ref()).unwrap_or_else(|| self.diagram.names().swap_remove(0))

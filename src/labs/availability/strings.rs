@@ -446,6 +446,10 @@ pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, select
     let (one, name) = (config.life(&name), component_label(&name));
     let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
     match mission.model.crossover(one) {
+        _ if !config.depends_on_time() => format!(
+            "The system works with a probability of {}. For R(t), give the components an MTTF under “…”.",
+            precise_percent(mission.reliability)
+        ),
         Some(at) if mission.hours < at && is_ahead => {
             format!("The system beats one “{name}” on this mission, but not on a mission longer than {}.", in_hours(at))
         }
@@ -697,7 +701,11 @@ pub fn per(period: Period) -> String {
 /// Formats the result's number of nines.
 pub fn nines_sentence(probability: Probability) -> String {
     match probability.down > 0.0 {
-        true => format!("An availability of {} is {} nines.", format::probability(probability), nines(probability)),
+        true => format!(
+            "An availability of {} is {} nines: −log₁₀ of the unavailability.",
+            format::probability(probability),
+            nines(probability)
+        ),
         false => "The system is never down.".to_owned(),
     }
 }

@@ -4,25 +4,18 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{KEY, THIS};
+use super::{BACK_KEY, KEY, THIS};
 use crate::lab_kit::page_state::PageState;
 use crate::lab_kit::setting::Config;
 use crate::platform::navigation::{Location, Site, use_site};
-use crate::platform::query::QueryParams;
+use crate::platform::query::{self, DEFAULT_SCENE, QueryParams};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{LazyView, use_lazy_if};
 
-/// The input of a lab's lazily loaded problem page.
-#[derive(Clone, PartialEq)]
-pub struct ProblemProps {
-    pub query: String,
-    /// The lab's query at the moment that it was left for a problem.
-    pub lab_query: Option<String>,
-}
-
 #[derive(Properties)]
 pub struct LabOrProblemProps {
-    pub problem: &'static LazyView<ProblemProps>,
+    /// Renders the problem that a query asks for.
+    pub problem: &'static LazyView<AttrValue>,
     /// The lab.
     pub children: Html,
 }
@@ -38,12 +31,8 @@ impl PartialEq for LabOrProblemProps {
 pub fn LabOrProblem(props: &LabOrProblemProps) -> Html {
     let query = use_site().location.query;
     let is_problem = QueryParams::parse(&query).has(KEY);
-    let (problem, lab_query) = (use_lazy_if(props.problem, is_problem), use_mut_ref(|| None));
-    if is_problem {
-        return problem.render(&ProblemProps { query, lab_query: lab_query.borrow().clone() });
-    }
-    lab_query.replace(Some(query));
-    props.children.clone()
+    let problem = use_lazy_if(props.problem, is_problem);
+    if is_problem { problem.render(&query.into()) } else { props.children.clone() }
 }
 
 /// Returns the query of the problem with this number.
@@ -61,6 +50,16 @@ pub fn about<C: Config>(scene: &C) -> String {
     format!("{KEY}={THIS}&{}", scene.to_query()).trim_end_matches('&').to_owned()
 }
 
+/// Returns the query that opens a scene in Play.
+pub(super) fn scene_query<C: Config>(scene: &C) -> String {
+    Some(scene.to_query()).filter(|query| !query.is_empty()).unwrap_or_else(|| DEFAULT_SCENE.to_owned())
+}
+
+/// Adds the lab's query to a problem's, so that the student can go back to their own scene.
+pub(super) fn returning_to(problem: &str, lab: &str) -> String {
+    format!("{problem}&{}", query::write(&[(BACK_KEY, lab.to_owned())]))
+}
+
 /// Renders Play's two buttons. An embed has none, because its host has chosen what it shows.
 pub fn buttons<C: Config>(site: &Site, state: &Rc<PageState<C>>) -> Html {
     let open = |query: fn(&C) -> String| {
@@ -71,7 +70,7 @@ pub fn buttons<C: Config>(site: &Site, state: &Rc<PageState<C>>) -> Html {
     };
     html! {
         <p class="problem-links" hidden={embed::is_embedded()}>
-            <button type="button" onclick={open(|_| from_seed(browser::new_seed()))}>{ "Try an exam problem" }</button>
+            <button type="button" onclick={open(|scene| returning_to(&from_seed(browser::new_seed()), &scene_query(scene)))}>{ "Try an exam problem" }</button>
             <button type="button" class="plain" onclick={open(about)}>{ "Ask about this diagram" }</button>
         </p>
     }

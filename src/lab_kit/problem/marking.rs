@@ -13,7 +13,7 @@ use crate::study::practice::answer::readings;
 
 /// How far a time may be from the right one, and a probability p in proportion to min(p, 1 − p).
 const TOLERANCE: f64 = 0.01;
-const ROUNDED: &str = "That is rounded too much to mark. Give more digits.";
+const ROUNDED: &str = "That is rounded too much to mark.";
 
 /// What a student hands in.
 #[derive(Debug, Clone, PartialEq)]
@@ -163,9 +163,19 @@ fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], toleran
         Some((value, mistake)) if !is_rounded || distance(*value) <= 1e-9 * value => {
             Verdict::Wrong(Some(mistake.clone()))
         }
-        _ if is_rounded => Verdict::Unmarked(ROUNDED.to_owned()),
+        _ if is_rounded => {
+            Verdict::Unmarked(format!("{ROUNDED} Give {} significant digits.", n_digits(right, tolerance(right))))
+        }
         _ => Verdict::Wrong(None),
     }
+}
+
+/// Returns how many significant digits always keep a number within the tolerance.
+fn n_digits(number: f64, tolerance: f64) -> usize {
+    let first_place =
+        std::iter::successors(Some(1e12), |place| Some(place / 10.0)).take(30).find(|place| *place <= number);
+    let places = std::iter::successors(first_place, |place| Some(place / 10.0)).take(15);
+    places.take_while(|place| place / 2.0 > tolerance).count() + 1
 }
 
 /// Returns half a unit of the last significant digit that was typed, in proportion to the number.
@@ -189,7 +199,7 @@ mod tests {
             Verdict::Right => "right",
             Verdict::Wrong(Some(_)) => "named",
             Verdict::Wrong(None) => "wrong",
-            Verdict::Unmarked(notice) if notice == ROUNDED => "rounded",
+            Verdict::Unmarked(notice) if notice.starts_with(ROUNDED) => "rounded",
             Verdict::Unmarked(_) => "unread",
         })
     }
@@ -217,6 +227,7 @@ mod tests {
     fn rounding_either_way_is_neither_wrong_nor_taken_for_a_mistake() {
         let half = Expected::Probability(Probability::from_down(0.002_5), Vec::new());
         assert_eq!(verdicts(&half, ["0.998", "99.8 %", "0.997"]), ["rounded"; 3]);
+        assert_eq!([n_digits(0.999_806_4, 1.9e-6), n_digits(237.2, 2.372)], [6, 3]);
         let mistakes = vec![(240.7, "An average month.".to_owned())];
         let minutes = Expected::Time { right: 237.2, unit: "min", mistakes };
         assert_eq!(verdicts(&minutes, ["4 h", "240", "240.7", "241"]), ["rounded", "rounded", "named", "named"]);

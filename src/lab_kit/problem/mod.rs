@@ -34,6 +34,8 @@ const KEY: &str = "exam";
 const THIS: &str = "this";
 /// The query key of the student's answers so far.
 const ANSWERS_KEY: &str = "answers";
+/// The query key of the lab's query at the moment that it was left for a numbered problem.
+const BACK_KEY: &str = "back";
 /// The letters of the parts.
 const LETTERS: [char; 4] = ['a', 'b', 'c', 'd'];
 
@@ -49,6 +51,8 @@ pub struct ProblemSource<C> {
 pub struct Problem {
     /// It may have code in backticks.
     pub statement: String,
+    /// What the problem does not take from its scene, or nothing.
+    pub remark: &'static str,
     pub parts: Vec<Part>,
     pub picture: Box<dyn Fn(&Figure) -> Html>,
     /// Returns the query that runs the scene in the lab, with the answer to the part that asks for a set.
@@ -150,7 +154,8 @@ impl<C: Config> ProblemSource<C> {
     /// Parses a query, unless it asks for no problem. An invalid number produces a warning and the first problem.
     pub fn parse(&self, query: &str) -> Option<ProblemLink<C>> {
         let value = QueryParams::parse(query).take_text(KEY)?;
-        let is_other = |pair: &&str| !pair.is_empty() && !matches!(pair.split('=').next(), Some(KEY | ANSWERS_KEY));
+        let is_other =
+            |pair: &&str| !pair.is_empty() && !matches!(pair.split('=').next(), Some(KEY | ANSWERS_KEY | BACK_KEY));
         let rest = query.trim_start_matches('?').split('&').filter(is_other).collect::<Vec<_>>().join("&");
         if value == THIS {
             let (scene, warnings) = scene_in_link(&rest);

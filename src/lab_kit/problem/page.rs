@@ -5,16 +5,15 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::entry::{self, ProblemProps};
 use super::marking::Attempt;
 use super::question::{Press, Question, working};
-use super::{ANSWERS_KEY, Expected, Figure, LETTERS, Part, Problem, ProblemSource, answers};
+use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, LETTERS, Part, Problem, ProblemSource, answers, entry};
 use crate::content;
 use crate::lab_kit::exam_question::EXAM_MAX;
 use crate::lab_kit::medium_bar::bar_title;
 use crate::lab_kit::setting::Config;
 use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{self, DEFAULT_SCENE, QueryParams};
+use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
 use crate::ui::notice::{notice, query_warnings};
@@ -22,18 +21,13 @@ use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, hint, message, status};
 
 /// Renders the problem that a link asks for.
-pub fn page<C: Config>(source: &ProblemSource<C>, props: &ProblemProps) -> Html {
-    let Some(link) = source.parse(&props.query) else { return Html::default() };
-    let scene = Some(link.scene.to_query()).filter(|it| !it.is_empty()).unwrap_or_else(|| DEFAULT_SCENE.to_owned());
-    let play = || if link.number.is_some() { "mode=play".to_owned() } else { scene.clone() };
-    let links = Links {
-        lab: C::LAB,
-        number: link.number,
-        own: link.to_query(),
-        leave: props.lab_query.clone().filter(|_| link.number.is_some()).unwrap_or_else(play),
-        scene,
-    };
-    let answers = QueryParams::parse(&props.query).take_text(ANSWERS_KEY).unwrap_or_default();
+pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
+    let Some(link) = source.parse(query) else { return Html::default() };
+    let mut params = QueryParams::parse(query);
+    let (answers, back) = (params.take_text(ANSWERS_KEY).unwrap_or_default(), params.take_text(BACK_KEY));
+    let scene = entry::scene_query(&link.scene);
+    let back = back.or_else(|| link.number.is_none().then(|| scene.clone()));
+    let links = Links { lab: C::LAB, number: link.number, own: link.to_query(), back, scene };
     let content = match (source.ask)(&link.scene) {
         Ok(problem) => {
             html! { <Sheet key={links.own.clone()} problem={Rc::new(problem)} links={links.clone()} {answers} /> }
@@ -53,7 +47,8 @@ struct Links {
     number: Option<u32>,
     own: String,
     scene: String,
-    leave: String,
+    /// The scene that the student has left for this problem, if any.
+    back: Option<String>,
 }
 
 impl Links {
@@ -62,7 +57,15 @@ impl Links {
     }
 
     fn another(&self, class: &'static str) -> Html {
-        self.link(class, "Another problem", &entry::numbered(self.number.unwrap_or(0) % EXAM_MAX + 1))
+        self.link(
+            class,
+            "Another problem",
+            &self.keeping_back(entry::numbered(self.number.unwrap_or(0) % EXAM_MAX + 1)),
+        )
+    }
+
+    fn keeping_back(&self, problem: String) -> String {
+        self.back.as_ref().map_or(problem.clone(), |back| entry::returning_to(&problem, back))
     }
 }
 
@@ -98,7 +101,8 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     });
     let on_press = {
         let (attempts, problem) = (attempts.clone(), problem.clone());
-        let (own, replace_query) = (links.own.clone(), site.replace_query.clone());
+        let own = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
+        let replace_query = site.replace_query.clone();
         Callback::from(move |press| {
             let mut next = (*attempts).clone();
             let Some((attempt, part)) = next.get_mut(at).zip(problem.parts.get(at)) else { return };
@@ -135,7 +139,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     html! {
         <div class="bench">
             <section class="stage" aria-label="The problem">
-                <p class="statement"><b>{ title }</b>{ message(&problem.statement) }</p>
+                <p class="statement"><b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i></p>
                 <div class="squared">{ (problem.picture)(&figure) }</div>
                 { solution(&problem.parts, &attempts, at) }
             </section>
@@ -143,13 +147,14 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                 { bar_title(links.lab) }
                 <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
                     { progress(&attempts, at, &on_go) }
+                    { so_far(&problem.parts[..at], question.is_some()) }
                     <div key={format!("words {at}")}>{ words }</div>
                     <div class="feedback" aria-live="polite">{ feedback }</div>
                     <div key={format!("moves {at} {is_done}")} class="moves">{ moves }</div>
                 </form>
                 <nav class="elsewhere" aria-label="Problems">
                     { for part.map(|_| links.another("")) }
-                    { links.link("", "Back to the lab", &links.leave) }
+                    { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
                 </nav>
                 { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copied)) }
             </section>
@@ -184,6 +189,13 @@ fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> [Html; 3] 
         html! { <>{ for LETTERS.into_iter().zip(attempts).filter_map(mistake) }{ for problem.parts.iter().map(working) }</> },
         html! { <>{ links.link("button primary", "Run it", &(problem.run)(picked)) }{ links.another("button") }</> },
     ]
+}
+
+/// Renders the numbers that earlier parts have found, for the layouts that have no list of parts.
+fn so_far(parts: &[Part], is_needed: bool) -> Html {
+    let numbers = LETTERS.into_iter().zip(parts).filter(|(_, part)| matches!(part.expected, Expected::Probability(..)));
+    let text = numbers.map(|(letter, part)| format!("({letter}) {}", part.answer)).collect::<Vec<_>>().join(" · ");
+    html! { <p class="so-far" hidden={text.is_empty() || !is_needed}>{ dynamic_text(text) }</p> }
 }
 
 fn n_marks(attempts: &[Attempt]) -> usize {

@@ -104,7 +104,8 @@ impl Question<'_> {
         }
         let right = if is_example { "One right answer" } else { "The answer" };
         let text = match wrong.last() {
-            _ if *is_solved => format!("Correct: {answer}."),
+            None if *is_solved => format!("Correct: {answer}."),
+            _ if *is_solved => format!("Correct on the second try, so no mark: {answer}."),
             Some((said, _)) => format!("You said “{said}”. {right}: {answer}."),
             None => format!("{right}: {answer}."),
         };

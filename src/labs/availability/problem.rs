@@ -15,6 +15,7 @@ use yew::prelude::*;
 use super::digits::{in_hours, precise_percent};
 use super::full_working::{downtime_step, month, mttf_step, probability_steps};
 use super::highlight::Highlight;
+use super::input_mode::InputMode;
 use super::mistakes;
 use super::problem_picture::picture;
 use super::run::{AvailabilityRun, reference_component, shared_components};
@@ -22,7 +23,6 @@ use super::settings::{AvailabilityConfig, Panel};
 use super::strings::{self, component_label, instance_label};
 use super::working::{has_common_cause, k_of_n};
 use crate::lab_kit::equation::Equation;
-use crate::lab_kit::problem::entry::ProblemProps;
 use crate::lab_kit::problem::{self, Expected, Part, Problem, ProblemSource, SetQuestion, names};
 use crate::lab_kit::setting::Config;
 use crate::ui::format::pluralise;
@@ -33,10 +33,10 @@ const LISTED_MAX: usize = 6;
 
 pub const SOURCE: ProblemSource<AvailabilityConfig> = ProblemSource { generate, ask };
 
-lazy_view! { pub static PAGE: ProblemProps = availability_problem::availability_problem(page); }
+lazy_view! { pub static PAGE: AttrValue = availability_problem::availability_problem(page); }
 
-fn page(props: &ProblemProps) -> Html {
-    problem::page(&SOURCE, props)
+fn page(query: &AttrValue) -> Html {
+    problem::page(&SOURCE, query)
 }
 
 /// Draws five kinds of system in turn.
@@ -73,8 +73,8 @@ fn ask(config: &AvailabilityConfig) -> Result<Problem, String> {
     if has_common_cause(config) {
         return Err("A common cause cannot be worked out by hand. Set β to 0 under Settings.".to_owned());
     }
-    let config =
-        Rc::new(AvailabilityConfig { crashed: Vec::new(), solve: None, panel: None, trace: None, ..config.clone() });
+    let remark = if config.crashed.is_empty() { "" } else { "The crashes are left out." };
+    let config = Rc::new(as_drawn(config));
     let run = AvailabilityRun::new(&config);
     let (system, steps) = run
         .system()
@@ -83,7 +83,7 @@ fn ask(config: &AvailabilityConfig) -> Result<Problem, String> {
     if !problem::is_markable(system) {
         return Err("Its result has more digits than a calculator. Make the components less reliable.".to_owned());
     }
-    let is_timed = config.diagram.names().iter().any(|name| !config.life(name).is_fixed());
+    let is_timed = config.depends_on_time();
     let at = run
         .mission
         .as_ref()
@@ -102,13 +102,33 @@ fn ask(config: &AvailabilityConfig) -> Result<Problem, String> {
         parts.push(probability_part(first.question.clone(), first.value, mistakes, own));
     }
     let question = format!("What is the {} of the whole system{at}?", strings::measure(&config));
-    parts.push(probability_part(question, system, mistakes::of_block(&config, &steps, &BlockPath::default()), lines));
-    parts.extend(time_part(&config, &run, system));
+    // The box of a single component shows one of the two answers.
+    let given = match config.diagram.root() {
+        Block::Component(name) => config.diagram.rating(name).map(InputMode::from_rating),
+        _ => None,
+    };
+    if given != Some(InputMode::Percent) {
+        parts.push(probability_part(
+            question,
+            system,
+            mistakes::of_block(&config, &steps, &BlockPath::default()),
+            lines,
+        ));
+    }
+    let is_time_given = match config.mission {
+        Some(_) => matches!(given, Some(InputMode::Mttf | InputMode::Mtbf)),
+        None => given == Some(InputMode::Downtime),
+    };
+    parts.extend(time_part(&config, &run, system).filter(|_| !is_time_given));
+    if parts.is_empty() {
+        return Err("There is nothing to work out for this one component. Add another.".to_owned());
+    }
     let structure = Rc::new(config.diagram.structure());
     parts.extend(cut_set_part(&structure));
     let (drawn, lit) = (config.clone(), first.map(|first| first.path));
     Ok(Problem {
         statement: statement(&config, &run),
+        remark,
         parts,
         picture: Box::new(move |figure| picture(&drawn, lit.as_ref().filter(|_| figure.part == Some(0)), figure)),
         run: Box::new(move |cut| {
@@ -120,10 +140,23 @@ fn ask(config: &AvailabilityConfig) -> Result<Problem, String> {
     })
 }
 
+/// Returns the scene without its crashes and panel. On a mission, an availability becomes the MTTF that its box shows.
+fn as_drawn(config: &AvailabilityConfig) -> AvailabilityConfig {
+    let mut drawn = AvailabilityConfig { crashed: Vec::new(), solve: None, panel: None, trace: None, ..config.clone() };
+    for name in
+        config.diagram.names().into_iter().filter(|name| config.mission.is_some() && !config.life(name).is_fixed())
+    {
+        if let Some(spec) = config.diagram.spec(&name).filter(|spec| !matches!(spec, Spec::Mtbf { .. })) {
+            drawn.rate(&[name], |_| InputMode::Mttf.format(spec, config.mttr, config.calendar).parse().ok());
+        }
+    }
+    drawn
+}
+
 fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
-    let are_fixed: Vec<bool> = config.diagram.names().iter().map(|name| config.life(name).is_fixed()).collect();
+    let has_fixed = config.diagram.names().iter().any(|name| config.life(name).is_fixed());
     let mut text = match &run.mission {
-        Some(_) if !are_fixed.contains(&false) => {
+        Some(_) if !config.depends_on_time() => {
             "A system is built as shown. Its components fail independently, and each percentage is a reliability."
                 .to_owned()
         }
@@ -131,7 +164,7 @@ fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
             "This system must run for {} without repair. Its components fail independently. An MTTF or λ means a constant \
              failure rate{}.",
             in_hours(mission.hours),
-            if are_fixed.contains(&true) { ", and a percentage is the reliability for that time" } else { "" }
+            if has_fixed { ", and a percentage is the reliability for that time" } else { "" }
         ),
         None => {
             "A service is built as shown. Its components fail independently, and each percentage is an availability."
@@ -158,8 +191,7 @@ fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
 
 /// Returns whether a component's box does not say enough without its time to repair.
 fn needs_mttr(config: &AvailabilityConfig, name: &Name) -> bool {
-    let is_lifetime = matches!(config.diagram.spec(name), Some(Spec::Mtbf { .. }));
-    if config.mission.is_some() { !is_lifetime && config.life(name).mttf().is_some() } else { is_lifetime }
+    config.mission.is_none() && matches!(config.diagram.spec(name), Some(Spec::Mtbf { .. }))
 }
 
 /// Asks about the first redundant group, or else one case of a bridge, or else a component that needs a calculation.
@@ -210,12 +242,8 @@ fn probability_part(
     mistakes: Vec<problem::Mistake>,
     lines: Vec<Highlight>,
 ) -> Part {
-    let mut working: Vec<Equation> = lines.into_iter().filter_map(|line| line.equation).collect();
-    let answer = precise_percent(right);
-    if working.is_empty() {
-        working.push(Equation::new("The system is this one component".to_owned(), String::new(), answer.clone()));
-    }
-    Part { question, expected: Expected::Probability(right, mistakes), answer, working }
+    let working = lines.into_iter().filter_map(|line| line.equation).collect();
+    Part { question, expected: Expected::Probability(right, mistakes), answer: precise_percent(right), working }
 }
 
 /// Asks for the MTTF on a mission, and otherwise for the downtime.
@@ -358,6 +386,14 @@ mod tests {
     fn fixed_probabilities_have_no_rates_and_no_mission_time() {
         let text = report(&SOURCE, "exam=this&d=a 90% > b 90%&t=60h");
         assert!(text.contains("each percentage is a reliability") && !text.contains("60"), "{text}");
+    }
+
+    #[test]
+    fn no_part_asks_for_what_the_picture_shows() {
+        let n_parts = |query| ask(&scene::parse(query)).map(|problem| problem.parts.len()).ok();
+        let queries = ["d=a 99%", "d=a down 261s/month", "d=a mttf 9h&t=1h", "d=a rate 0.1/h&t=1h", "d=a 90%&t=1h"];
+        assert_eq!(queries.map(n_parts), [Some(1), Some(1), Some(1), Some(2), None]);
+        assert!(!report(&SOURCE, "exam=this&d=a 90% mttr 1d | b 90% mttr 1d&t=60h").contains("MTTR"));
     }
 
     #[test]

@@ -17,7 +17,6 @@ use super::verdict::connected_groups;
 use crate::lab_kit::equation::Equation;
 use crate::lab_kit::live::user_actions;
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::problem::entry::ProblemProps;
 use crate::lab_kit::problem::tiles::{self, Tile};
 use crate::lab_kit::problem::{self, Expected, Figure, Part, Problem, ProblemSource, SetQuestion, names};
 use crate::lab_kit::setting::Config;
@@ -29,13 +28,15 @@ use crate::viz::primitives::text;
 /// The indices of the parts about Ben's read.
 const CP_READ: usize = 2;
 const AP_READ: usize = 3;
+/// The moment in [`Split::query`] that the problem's picture shows.
+const JUST_PARTITIONED: Tick = Tick(45_000);
 
 pub const SOURCE: ProblemSource<CapConfig> = ProblemSource { generate, ask };
 
-lazy_view! { pub static PAGE: ProblemProps = cap_problem::cap_problem(page); }
+lazy_view! { pub static PAGE: AttrValue = cap_problem::cap_problem(page); }
 
-fn page(props: &ProblemProps) -> Html {
-    problem::page(&SOURCE, props)
+fn page(query: &AttrValue) -> Html {
+    problem::page(&SOURCE, query)
 }
 
 /// A partition with Ana on one side and Ben on the other. Ana writes, and then Ben reads.
@@ -64,14 +65,9 @@ fn generate(_: u32, rng: &mut SimRng) -> String {
 impl Split {
     /// Takes the last partition of a scene, or else the one that the lab would make, and its first two values.
     fn from_config(config: &CapConfig) -> Option<Split> {
-        let n = if config.scenario.live.until.is_some() { LIVE_NODES } else { config.nodes };
         let mut usual = config.clone();
         usual.scenario.steps = vec![Step::once(Tick::ZERO, Action::Partition(config.partition()))];
-        let groups = [config, &usual].into_iter().find_map(|config| {
-            let actions = user_actions(config);
-            actions.iter().rev().map(|action| connected_groups(&actions, action.at, n)).find(|groups| groups.len() > 1)
-        })?;
-        let mut sides: [u32; 2] = groups.try_into().ok()?;
+        let mut sides: [u32; 2] = last_partition(config).or_else(|| last_partition(&usual))?.try_into().ok()?;
         let actions = || config.scenario.steps.iter().map(|step| &step.deed);
         let anas_server = actions().find_map(|action| match action {
             Action::Ask(request) if request.client == 0 => request.replica,
@@ -89,7 +85,7 @@ impl Split {
         });
         let old = values.next().unwrap_or(1);
         let new = values.find(|value| *value != old).unwrap_or(old + 1);
-        Some(Split { n, sides, old, new })
+        Some(Split { n: (sides[0] | sides[1]).count_ones() as u8, sides, old, new })
     }
 
     fn servers(set: u32) -> String {
@@ -147,13 +143,33 @@ fn ask(config: &CapConfig) -> Result<Problem, String> {
             "{servers} hold x = {old} when the network is partitioned as shown. Ana then tries to write x = {new} \
              on her side. Afterwards, Ben reads x on his side."
         ),
+        remark: remark(config),
         parts: vec![majority(split), writable(split), cp_read(split, cp), ap_read(split, ap)],
         picture: Box::new(move |figure| {
             let ending = [(CP_READ, cp), (AP_READ, ap)].into_iter().find(|(part, _)| figure.part == Some(*part));
             picture(split, ending.filter(|_| figure.is_done).map(|(_, ending)| ending), figure)
         }),
-        run: Box::new(move |_| scene::with_playhead(scene::parse::<CapConfig>(&split.query()), Tick::ZERO).to_query()),
+        run: Box::new(move |_| {
+            scene::with_playhead(scene::parse::<CapConfig>(&split.query()), JUST_PARTITIONED).to_query()
+        }),
     })
+}
+
+/// Says how the problem differs from its scene, if it does.
+fn remark(config: &CapConfig) -> &'static str {
+    let has_crash = config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Crash(_)));
+    match (last_partition(config).is_some(), has_crash) {
+        (true, false) => "",
+        (true, true) => "The crashes of the run are left out.",
+        (false, _) => "The run has no partition, so this one takes the place of any faults in it.",
+    }
+}
+
+/// Returns the sides of the last partition of a scene.
+fn last_partition(config: &CapConfig) -> Option<Vec<u32>> {
+    let n = if config.scenario.live.until.is_some() { LIVE_NODES } else { config.nodes };
+    let actions = user_actions(config);
+    actions.iter().rev().map(|action| connected_groups(&actions, action.at, n)).find(|groups| groups.len() > 1)
 }
 
 fn majority(split: Split) -> Part {
@@ -345,5 +361,7 @@ mod tests {
         assert_eq!(sides("5 partition r0 | r1;9 partition r0 | r2"), Some([0b001, 0b110]));
         assert_eq!(sides("5 partition r0 | r1;9 partition r1 | r2;20 heal"), Some([0b101, 0b010]));
         assert_eq!(sides("5 partition r0 | r1"), Some([0b011, 0b100]));
+        let said = |steps: &str| remark(&scene::parse(&format!("live=90ms&workload=value&do={steps}")));
+        assert!(said("5 crash r1;9 crash r2").contains("no partition") && said("5 partition r0 | r1 r2").is_empty());
     }
 }

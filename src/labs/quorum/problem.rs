@@ -7,6 +7,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::availability;
 use faultline_model::prng::{SimRng, between, pick};
 use faultline_model::quorum_system::{Family, first, letters, members};
+use faultline_model::scenario::{Action, Step};
 use yew::prelude::*;
 
 use super::analysis::{Analysis, summands};
@@ -16,7 +17,6 @@ use super::run::{ClosedForm, node_availability};
 use super::settings::{OpenPanel, QuorumConfig};
 use super::strings;
 use crate::lab_kit::equation::Equation;
-use crate::lab_kit::problem::entry::ProblemProps;
 use crate::lab_kit::problem::tiles::{self, Tile};
 use crate::lab_kit::problem::{self, Expected, Figure, Part, Problem, ProblemSource, SetQuestion, names};
 use crate::lab_kit::setting::{Config, SettingValue};
@@ -29,10 +29,10 @@ const LISTED_MAX: usize = 10;
 
 pub const SOURCE: ProblemSource<QuorumConfig> = ProblemSource { generate, ask };
 
-lazy_view! { pub static PAGE: ProblemProps = quorum_problem::quorum_problem(page); }
+lazy_view! { pub static PAGE: AttrValue = quorum_problem::quorum_problem(page); }
 
-fn page(props: &ProblemProps) -> Html {
-    problem::page(&SOURCE, props)
+fn page(query: &AttrValue) -> Html {
+    problem::page(&SOURCE, query)
 }
 
 /// Draws weighted votes for odd numbers, and otherwise equal replicas and a grid in turn.
@@ -74,9 +74,11 @@ fn ask(config: &QuorumConfig) -> Result<Problem, String> {
     parts.push(crashes_survived(&config, writes, blocking));
     let available = Some(ClosedForm::new(&config).availability.1).filter(|it| problem::is_markable(*it));
     parts.extend(available.map(|right| write_availability(&config, writes, right)));
+    let is_fault = |step: &Step| matches!(step.deed, Action::Crash(_) | Action::Partition(_));
     let (drawn, run) = (config.clone(), config.clone());
     Ok(Problem {
         statement: statement(&config),
+        remark: if config.scenario.steps.iter().any(is_fault) { "The faults of the run are left out." } else { "" },
         parts,
         picture: Box::new(move |figure| {
             picture(&drawn, figure, if figure.is_done && figure.part == Some(crashes_part) { blocking } else { 0 })
@@ -194,13 +196,13 @@ fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Pa
     };
     let lost = names(&replica_names(config), blocking);
     let title = format!(
-        "The worst case: losing {lost} leaves {left}. So {} can stop writes",
+        "The worst case: losing {lost} leaves {left}. So {} can stop writes, and one fewer cannot",
         strings::crashes(right as u8 + 1)
     );
     Part::new(
         "How many crashes can writes survive, whichever replicas crash?",
         Expected::Count { right, unit: "crashes", mistakes },
-        vec![Equation::new(title, format!("{} − 1", strings::crashes(right as u8 + 1)), right.to_string())],
+        vec![Equation::new(title, String::new(), right.to_string())],
     )
 }
 

@@ -49,8 +49,10 @@ test("a teacher's diagram is answered part by part, and then run with the studen
 test("leaving a generated problem returns to the student's own scene", async ({ page }) => {
   const lab = await openLab(page, "quorum", "votes=2 1 1&r=2&w=3");
   await button(page, "Try an exam problem").click();
-  await expect(page).toHaveURL(/\?exam=\d+$/);
+  await expect(page).toHaveURL(/\?exam=\d+&back=/);
   await page.getByRole("link", { name: "Another problem" }).click();
+  await page.reload();
+  await expect(guide(page)).toBeVisible();
   await expectNoViolations(page);
   await page.getByRole("link", { name: "Back to the lab" }).click();
   await lab.expectParameter("votes", "2 1 1");

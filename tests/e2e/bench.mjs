@@ -418,12 +418,13 @@ async function play() {
 function presses(page, selector) {
   const press = ([n, pause, selector]) => {
     const hand = () => document.querySelector(selector);
+    const label = () => hand()?.getAttribute("aria-label") ?? hand()?.textContent;
     const once = (resolve) => {
-      const [start, before] = [performance.now(), hand().getAttribute("aria-label")];
+      const [start, before] = [performance.now(), label()];
       hand().dispatchEvent(new MouseEvent("click", { bubbles: true }));
       const channel = new MessageChannel();
       channel.port1.onmessage = () => {
-        if (hand()?.getAttribute("aria-label") !== before) resolve(performance.now() - start);
+        if (label() !== before) resolve(performance.now() - start);
         else requestAnimationFrame(() => channel.port2.postMessage(null));
       };
       channel.port2.postMessage(null);

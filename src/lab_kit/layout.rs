@@ -113,7 +113,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let open_tab = use_state(|| None);
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
-    let is_asking = state.mode().is_asking();
+    let is_asking = state.mode().awaits_answer();
     use_effect_with(*open_tab, move |tab: &Option<Tab>| {
         if tab.is_some() && !embed::is_embedded() && !is_asking {
             browser::scroll_to(TABS_ID);

@@ -164,7 +164,13 @@ impl LabLayout {
         sections.insert(0, RenderedSection { tab: Some(Tab::Share), summary: SHARE_SUMMARY, content });
         let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
         let contents = |tab| {
-            if self.is_asking() && matches!(tab, Some(Tab::Theory | Tab::Run | Tab::RealSystem)) {
+            // The theory would solve a story's task, whereas the run only shows the attempt.
+            let is_withheld = match tab {
+                Some(Tab::Theory) => self.mode.awaits_answer(),
+                Some(Tab::Run | Tab::RealSystem) => self.is_asking(),
+                _ => false,
+            };
+            if is_withheld {
                 return html! { <div class="section withheld">{ hint(CONCEALED) }</div> };
             }
             // Keyed by summary, because a live run and a finite scenario have different sections.

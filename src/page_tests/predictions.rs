@@ -1,4 +1,5 @@
-//! Every question shows its own scene with the outcome hidden, whatever was open before. Nothing else hides one.
+//! Every question shows its own scene with the outcome hidden, whatever was open before. Nothing else hides one,
+//! although a story's task withholds the theory.
 
 use super::page::{Page, open, press};
 use crate::content::{self, Exercise};
@@ -32,6 +33,10 @@ pub fn check<C: Config>() {
         let built = play.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = scene) });
         let page = Page::new(&built);
         assert!(*built.mode() == Mode::Play && page.attribute("data-asking").is_none() && !page.has_class("withheld"));
+    }
+    for (index, _) in exercises.story.iter().enumerate().filter(|(_, step)| step.is_task()) {
+        let task = Page::new(&press(&previous, Move::OpenStep(index)));
+        assert!(task.has_class("withheld"), "the theory solves the task of step {}", index + 1);
     }
     assert!(problems.is_empty(), "{}:\n{}", C::LAB, problems.join("\n"));
 }

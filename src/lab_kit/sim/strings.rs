@@ -346,12 +346,12 @@ pub fn claim(statement: &str, value: &str, now: &str) -> String {
 }
 
 /// Formats a challenge condition with its current value, unless that is the one asked for:
-/// `Replicas: at most 3 (now 5)`.
+/// `Replicas: at most 3 (this run: 5)`. The playhead may be at an earlier moment.
 pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
     match relation {
         "" if value == now => format!("{name}: {value}"),
-        "" => format!("{name}: {value} (now {now})"),
-        AT_MOST if value == "0" => format!("{name}: none (now {now})"),
-        _ => format!("{name}: {relation} {value} (now {now})"),
+        "" => format!("{name}: {value} (this run: {now})"),
+        AT_MOST if value == "0" => format!("{name}: none (this run: {now})"),
+        _ => format!("{name}: {relation} {value} (this run: {now})"),
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::crashes::{crash_or_restart, n_crashed};
-use super::draw::{block_shape, key, replica_id};
+use super::draw::{BoxText, block_shape, key, replica_id};
 use super::settings::{AvailabilityConfig, Panel};
 use super::strings;
 use super::view_model::{BlockBox, ViewModel};
@@ -59,7 +59,13 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
     let item = |block: &BlockBox| {
         let (is_selected, class, onclick) = pressable(block);
         let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
-        let name = config.diagram.block(&block.path).map(|it| block_name(config, it, block.path.depth() == 0));
+        let name = config.diagram.block(&block.path).map(|it| match it {
+            Block::Component(name) if block.replica_wires.is_some() => {
+                let BoxText { label, value, .. } = BoxText::new(block, name, config);
+                format!("{label}, {value}")
+            }
+            _ => block_name(config, it, block.path.depth() == 0),
+        });
         html! {
             <g key={key(&block.path)} role="treeitem" {class}
                 tabindex={if block.path == tab_stop { "0" } else { "-1" }} aria-selected={is_selected.to_string()}

@@ -1,6 +1,6 @@
 //! The wires and boxes of a block diagram, shared by the lab and the lessons.
 
-use faultline_model::block_diagram::{Block, BlockPath};
+use faultline_model::block_diagram::{Block, BlockPath, Name};
 use yew::prelude::*;
 
 use super::crashes::{carries_requests, n_crashed};
@@ -49,6 +49,30 @@ fn replica_state(block: &BlockBox, config: &AvailabilityConfig) -> Option<Replic
     })
 }
 
+/// What a component's box says, and how many of the `n` instances that it stands for are down.
+pub struct BoxText {
+    pub label: String,
+    pub value: String,
+    n_down: usize,
+    n: usize,
+}
+
+impl BoxText {
+    pub fn new(block: &BlockBox, name: &Name, config: &AvailabilityConfig) -> BoxText {
+        let state = replica_state(block, config);
+        let (n_down, n) =
+            state.as_ref().map_or_else(|| n_crashed(config, name), |it| (usize::from(*it == ReplicaState::Down), 1));
+        let value = match n_down {
+            0 if state == Some(ReplicaState::Spare) => "cold spare".to_owned(),
+            0 => strings::box_value(config, name),
+            _ => strings::n_down(n_down, n),
+        };
+        let number = state.map(|_| format!(" #{}", block.position)).unwrap_or_default();
+        let label = strings::shorten(&strings::component_label(name), 16 - number.len()) + &number;
+        BoxText { label, value, n_down, n }
+    }
+}
+
 /// Renders the wires and the two terminals. Wires that carry no requests are drawn dashed.
 pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
     let mut data = [String::new(), String::new()];
@@ -72,17 +96,7 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
     let inside = match config.diagram.block(&block.path) {
         Some(Block::Component(name)) => {
             let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
-            let state = replica_state(block, config);
-            let (n_down, n) = state
-                .as_ref()
-                .map_or_else(|| n_crashed(config, name), |it| (usize::from(*it == ReplicaState::Down), 1));
-            let value = match n_down {
-                0 if state == Some(ReplicaState::Spare) => "cold spare".to_owned(),
-                0 => strings::box_value(config, name),
-                _ => strings::n_down(n_down, n),
-            };
-            let number = state.map(|_| format!(" #{}", block.position)).unwrap_or_default();
-            let label = strings::shorten(&strings::component_label(name), 16 - number.len()) + &number;
+            let BoxText { label, value, n_down, n } = BoxText::new(block, name, config);
             let fitted = |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
             html! {
                 <g class={classes!((n_down == n).then_some("crashed"))}>

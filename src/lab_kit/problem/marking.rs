@@ -133,6 +133,9 @@ fn judge_typed(expected: &Expected, text: &str) -> Result<Verdict, String> {
         Expected::Count { right, mistakes, .. } => {
             let values = numbers(text, Unit::Count, 1.0)?;
             match compare(text, &values, f64::from(*right), mistakes, |_| 0.0) {
+                Verdict::Wrong(None) | Verdict::Unmarked(_) if values.iter().all(|value| value.fract() != 0.0) => {
+                    Verdict::Unmarked("The answer is a whole number.".to_owned())
+                }
                 Verdict::Unmarked(_) => Verdict::Wrong(None),
                 verdict => verdict,
             }
@@ -164,7 +167,7 @@ fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], toleran
             Verdict::Wrong(Some(mistake.clone()))
         }
         _ if is_rounded => {
-            Verdict::Unmarked(format!("{ROUNDED} Give {} significant digits.", n_digits(right, tolerance(right))))
+            Verdict::Unmarked(format!("{ROUNDED} Give up to {} significant digits.", n_digits(right, tolerance(right))))
         }
         _ => Verdict::Wrong(None),
     }
@@ -236,7 +239,7 @@ mod tests {
     #[test]
     fn a_count_is_exact() {
         let expected = Expected::Count { right: 3, unit: "votes", mistakes: Vec::new() };
-        assert_eq!(verdicts(&expected, ["R = 3", "3 votes", "3.01", "2"]), ["right", "right", "wrong", "wrong"]);
+        assert_eq!(verdicts(&expected, ["R = 3", "3 votes", "3.01", "2"]), ["right", "right", "unread", "wrong"]);
     }
 
     #[test]

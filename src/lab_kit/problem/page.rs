@@ -183,10 +183,12 @@ fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> [Html; 3] 
     let mistake = |(letter, attempt): (char, &Attempt)| {
         attempt.wrong.iter().find_map(|(_, mistake)| mistake.as_ref()).map(|it| hint(format!("({letter}) {it}")))
     };
+    let lettered =
+        |(letter, part)| html! { <div class="lettered"><b>{ format!("({letter})") }</b>{ working(part) }</div> };
     let picked = attempts.iter().fold(0, |set, attempt| set | attempt.picked);
     [
         html! { <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p> },
-        html! { <>{ for LETTERS.into_iter().zip(attempts).filter_map(mistake) }{ for problem.parts.iter().map(working) }</> },
+        html! { <>{ for LETTERS.into_iter().zip(attempts).filter_map(mistake) }{ for LETTERS.into_iter().zip(&problem.parts).map(lettered) }</> },
         html! { <>{ links.link("button primary", "Run it", &(problem.run)(picked)) }{ links.another("button") }</> },
     ]
 }

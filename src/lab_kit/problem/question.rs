@@ -77,7 +77,8 @@ impl Question<'_> {
         let (check, is_enabled) = match &self.part.expected {
             Expected::Choice { .. } => (None, false),
             Expected::Set(set) if self.attempt.picked == 0 => {
-                (Some(if set.may_be_empty { "Answer “none”" } else { "Check" }), set.may_be_empty)
+                let is_offered = set.may_be_empty && !self.attempt.log.contains(&Some(Response::Set(0)));
+                (Some(if is_offered { "Answer “none”" } else { "Check" }), is_offered)
             }
             _ => (Some(if self.attempt.wrong.is_empty() { "Check" } else { "Check again" }), true),
         };

@@ -166,10 +166,14 @@ fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
             in_hours(mission.hours),
             if has_fixed { ", and a percentage is the reliability for that time" } else { "" }
         ),
-        None => {
-            "A service is built as shown. Its components fail independently, and each percentage is an availability."
-                .to_owned()
-        }
+        None => format!(
+            "A service is built as shown. Its components fail independently{}.",
+            if config.diagram.names().iter().all(|name| needs_mttr(config, name)) {
+                ""
+            } else {
+                ", and each percentage is an availability"
+            }
+        ),
     };
     let blocks = config.diagram.blocks();
     let groups = blocks.iter().filter(|at| at.block.as_bridge().is_none() && !matches!(at.block, Block::Series(_)));
@@ -219,7 +223,7 @@ fn first_step(config: &AvailabilityConfig, steps: &[Step], at: &str) -> Option<F
     let needs_working = config.mission.is_some() && config.life(&name).mttf().is_some() || needs_mttr(config, &name);
     let path = path_of(&name).filter(|path| needs_working && path.depth() > 0)?;
     let is_replicated = diagram.instances().iter().any(|it| it.name == name && it.id != name.as_str());
-    let who = format!("{}{}", if is_replicated { "one " } else { "" }, component_label(&name));
+    let who = format!("{}“{}”", if is_replicated { "one " } else { "" }, component_label(&name));
     let value = derivation::component(diagram, &name, config.mission);
     Some(FirstStep { question: format!("What is the {measure} of {who} alone{at}?"), value, path, is_assumed: false })
 }
@@ -328,7 +332,7 @@ mod tests {
             Question d: Select a minimal cut set of 2 components.
             Answer d: app #3 and app #4
             Problem: This system must run for 200 h without repair. Its components fail independently. An MTTF or λ means a constant failure rate. A spare in cold standby cannot fail while it is off, and the switch is perfect.
-            Question a: What is the reliability of one server alone after 200 h?
+            Question a: What is the reliability of one “server” alone after 200 h?
             Answer a: 84.6482 %
             Question b: What is the reliability of the whole system after 200 h?
             Answer b: 98.7562 %

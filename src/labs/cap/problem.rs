@@ -161,7 +161,7 @@ fn remark(config: &CapConfig) -> &'static str {
     match (last_partition(config).is_some(), has_crash) {
         (true, false) => "",
         (true, true) => "The crashes of the run are left out.",
-        (false, _) => "The run has no partition, so this one takes the place of any faults in it.",
+        (false, _) => "The run had no partition, so this one was added. Any other faults are left out.",
     }
 }
 

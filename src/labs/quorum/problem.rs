@@ -195,15 +195,17 @@ fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Pa
         None => "no write quorum".to_owned(),
     };
     let lost = names(&replica_names(config), blocking);
-    let title = format!(
-        "The worst case: losing {lost} leaves {left}. So {} can stop writes, and one fewer cannot",
-        strings::crashes(right as u8 + 1)
-    );
-    Part::new(
-        "How many crashes can writes survive, whichever replicas crash?",
-        Expected::Count { right, unit: "crashes", mistakes },
-        vec![Equation::new(title, String::new(), right.to_string())],
-    )
+    let survived = if right == 0 { "no crash".to_owned() } else { format!("any {}", strings::crashes(right as u8)) };
+    Part {
+        question: "How many crashes can writes survive, whichever replicas crash?".to_owned(),
+        expected: Expected::Count { right, unit: "crashes", mistakes },
+        answer: right.to_string(),
+        working: vec![Equation::new(
+            format!("The worst case: losing {lost} leaves {left}"),
+            String::new(),
+            format!("Writes survive {survived}"),
+        )],
+    }
 }
 
 fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability) -> Part {

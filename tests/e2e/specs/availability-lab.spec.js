@@ -304,7 +304,7 @@ test("the selected block is edited in its fields", async ({ page }) => {
   await test.step("k and n of a group can be set", async () => {
     await lab.reopen("d=2 of 3 a 99% > b 99%");
     const { editor, text } = lab;
-    await lab.openFields("a, 99 %");
+    await lab.openFields("a #1, 99 %");
     await lab.tool("Select its group").click();
     await editor.getByLabel("Replicas").fill("5");
     await page.keyboard.press("Tab");

@@ -100,7 +100,7 @@ for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
 test("so do the fields of the block editor, a vote and the other pages", async ({ page }) => {
   const lab = availabilityLab(page);
   await lab.open("d=2 of 3 a 99%");
-  await lab.openFields("a, 99 %");
+  await lab.openFields("a #1, 99 %");
   await expect(lab.editor.getByLabel("Value")).toBeVisible();
   const seen = await checkFields(page);
   await lab.tool("Select its group").click();

@@ -46,6 +46,7 @@ const EVERYDAY: &[&str] = &[
     "pod",
     "proxy",
     "redundancy",
+    "region",
     "reliability",
     "replica",
     "replication",

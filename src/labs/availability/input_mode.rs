@@ -64,7 +64,7 @@ impl InputMode {
         let is_named =
             value.starts_with(char::is_alphabetic) || ["%", "percent", "nine"].iter().any(|it| value.contains(it));
         let value = match (self, value.split_once('/')) {
-            _ if ["/30", "30-day", "30 day"].iter().any(|month| value.contains(month)) && !value.starts_with("30") => {
+            _ if ["/30", " in 30"].iter().any(|month| value.contains(month)) => {
                 return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
             }
             _ if is_named || value.is_empty() => value.to_owned(),
@@ -142,13 +142,18 @@ mod tests {
             (Downtime, "261 s a month", "down 4m21s/month"),
             (Percent, "0.999", "99.9%"),
             (Percent, "261s/month", "down 4m21s/month"),
+            (Mttf, "130 days", "mttf 3120h"),
             (Percent, "rate 0.0002/h", "rate 0.0002/h"),
         ] {
             assert_eq!(mode.parse(typed).map(|rating| rating.to_string()).as_deref(), Ok(expected), "{typed}");
         }
-        for (mode, typed, fix) in
-            [(Downtime, "261 s", "period"), (Downtime, "261s/30d", "30 days"), (Mttf, "0.0002", "0.0002/h")]
-        {
+        for (mode, typed, fix) in [
+            (Downtime, "261 s", "period"),
+            (Downtime, "261s/30d", "30 days"),
+            (Downtime, "300s/30d", "30 days"),
+            (Downtime, "261 s in a 30-day month", "30 days"),
+            (Mttf, "0.0002", "0.0002/h"),
+        ] {
             assert!(mode.parse(typed).is_err_and(|error| error.contains(fix)), "{typed}");
         }
     }

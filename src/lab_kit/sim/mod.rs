@@ -107,14 +107,7 @@ impl Experiment {
         let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
         let recording: Rc<dyn Recording> =
             Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS, timed_out_reads: Rc::default() });
-        Experiment {
-            recording,
-            replicas: replicas.into(),
-            check_inputs,
-            verdicts: Rc::default(),
-            merges: false,
-            split: None,
-        }
+        Experiment { check_inputs, ..Experiment::from_recording(recording, replicas) }
     }
 
     /// Wraps a run that was recorded elsewhere, given each replica's final values and whether it is up.

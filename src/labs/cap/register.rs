@@ -48,9 +48,9 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let mut systems: Vec<SystemRun> = config.show.live_sides().iter().map(run).collect();
     systems[0].panel.narration = narration(&systems);
     let (actions, n_systems) = (user_actions(config), systems.len());
-    let mut marks: Vec<(ClientResult, CompletedOp)> = Vec::new();
+    let mut marks: Vec<(ClientResult, CompletedOp, String)> = Vec::new();
     for (nth, system) in systems.iter().enumerate() {
-        for (op, result) in &system.ops {
+        for (index, (op, result)) in system.ops.iter().enumerate() {
             // Ana's row shows each write once. Side by side, a failure belongs to the system in which it happened.
             let row = match op.is_read || op.status == OpStatus::Failed && n_systems > 1 {
                 true => nth as u8 + 1,
@@ -59,18 +59,18 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
             };
             let subject = if n_systems == 1 { server_name(op) } else { strings::side(system.side) };
             let caption = format!("{subject} {}", outcome(op, result));
-            marks.push((ClientResult { row, caption, ..result.clone() }, *op));
+            marks.push((ClientResult { row, caption, ..result.clone() }, *op, leftover(&system.ops[..=index])));
         }
     }
-    sort_by_time(&mut marks, |(result, _)| result.returned);
-    let results = marks.iter().map(|(result, _)| result.clone()).collect();
+    sort_by_time(&mut marks, |(result, ..)| result.returned);
+    let results = marks.iter().map(|(result, ..)| result.clone()).collect();
     let nacks = systems.iter().flat_map(|system| &system.panel.hops).filter(|hop| hop.glyph == MessageGlyph::Nack);
     let nacks: Vec<MessageHop> = nacks.cloned().collect();
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     let explain = move |nth: usize| {
-        let (result, op) = &marks[nth];
+        let (result, op, leftover) = &marks[nth];
         let server = if n_systems == 1 { "it" } else { server_name(op) };
-        format!("{}{}.", result.caption, cause(op, result, server, &actions, &nacks))
+        format!("{}{}.{leftover}", result.caption, cause(op, result, server, &actions, &nacks))
     };
     LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
@@ -192,6 +192,17 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
     }
 }
 
+/// If the last of `ops` is a refusal, explains a value that an unconfirmed write before it may have left on a server.
+fn leftover(ops: &[(CompletedOp, ClientResult)]) -> String {
+    let is_refusal = ops.last().is_some_and(|(_, result)| result.has_refusal);
+    match ops.iter().rfind(|(op, result)| op.status == OpStatus::Ok || !op.is_read && !result.has_refusal) {
+        Some((write, _)) if is_refusal && write.status == OpStatus::Failed => {
+            format!(" Any {} is from an earlier write that timed out.", write.value())
+        }
+        _ => String::new(),
+    }
+}
+
 /// Returns the name of the server that a request went to.
 fn server_name(op: &CompletedOp) -> &'static str {
     SERVER_NAMES[usize::from(COORDINATORS[usize::from(op.client)])]
@@ -249,5 +260,17 @@ mod tests {
         let report = live_report(&scene::parse::<CapConfig>(query)).expect("a live run");
         assert!(report.contains("may still take effect") && report.contains("value, 2"), "{report}");
         assert!(!report.contains("refused Ana"), "{report}");
+    }
+
+    #[test]
+    fn a_refusal_explains_the_value_that_a_timed_out_write_left() {
+        let report = |at: &str| {
+            let query =
+                format!("live=120ms&side=cp&workload=value&lat=3ms&timeout=14ms&do={at} crash r1;{at} crash r2");
+            live_report(&scene::parse::<CapConfig>(&query)).expect("a live run")
+        };
+        let (during, before) = (report("60"), report("46"));
+        assert!(during.contains("Any 2 is from an earlier write that timed out"), "{during}");
+        assert!(before.contains("refused Ana") && !before.contains("earlier write"), "{before}");
     }
 }

@@ -31,7 +31,7 @@ pub static EXAMPLES: [Example; 7] = [
     Example {
         title: "Triple modular redundancy",
         query: "d=2 of 3 module mttf 1000h mttr 10h&t=200h",
-        text: "With [TMR](term:tmr), a voter follows two of three modules. Drag the mission time: are three modules always better than one?",
+        text: "With [TMR](term:tmr), a voter follows two of three modules. Drag the mission time: on a long mission, three are worse than one.",
     },
     Example {
         title: "Cold standby",

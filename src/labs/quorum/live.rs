@@ -136,7 +136,7 @@ impl LiveLab for QuorumConfig {
         let (sentence, name) = match key {
             "r" => (format!("A read now needs {value} repl{}.", if value == "1" { "y" } else { "ies" }), "R"),
             "w" => (format!("A write now needs {value} confirmation{s}."), "W"),
-            _ => (format!("The data now has {value} replica{s}."), "N"),
+            _ => (format!("Writes now go to {value} replica{s}."), "N"),
         };
         (sentence, format!("{name} = {value}"))
     }

@@ -130,7 +130,7 @@ const STORIES = {
     await story.follow("Crash the database");
     await expectStep(3, "Get Ana’s order through.");
     await story.follow("Add a web server");
-    await expectStep(3, "it is still down. Spend the money on the other part instead. Get Ana’s order through.");
+    await expectStep(3, "it is still down. Give the other part a spare instead. Get Ana’s order through.");
     await story.follow("Add a database");
     await expectStep(3, "The two are in parallel");
     await expect(story.verdict).toHaveText("Ana’s order goes through.");

@@ -25,7 +25,7 @@ static EXAMPLES: [Example; 5] = [
     Example {
         title: "Majority of five",
         query: "n=5&w=3&r=3",
-        prompt: "Any three of five replicas form a quorum. How many can you crash before Ana notices?",
+        prompt: "Any three of five replicas form a quorum, so Ana notices nothing until you crash a third.",
     },
     Example {
         title: "Read one, write all",
@@ -41,7 +41,7 @@ static EXAMPLES: [Example; 5] = [
     Example {
         title: "Twelve replicas",
         query: "n=12&w=6&r=7",
-        prompt: "Every read overlaps every write. Why do the textbooks still reject this choice of R and W?",
+        prompt: "Every read overlaps every write. Textbooks still reject this choice, because two writes can miss each other.",
     },
     Example {
         title: "Grid quorum",

@@ -91,7 +91,13 @@ fn key(total: u8, counts_replicas: bool) -> Html {
     let entries = [
         (LEGAL, format!("{} legal", rules.n_legal())),
         (MINIMAL, format!("{} of them minimal", rules.minimal().len())),
-        (WRITES_MISS, format!("{} illegal: 2W ≤ {name}", rules.n_overlapping() - rules.n_legal())),
+        (
+            WRITES_MISS,
+            format!(
+                "{} illegal: 2W ≤ {name}, so two writes can miss each other",
+                rules.n_overlapping() - rules.n_legal()
+            ),
+        ),
         (READS_MISS, format!("{} illegal: R + W ≤ {name}", u32::from(total).pow(2) - rules.n_overlapping())),
     ];
     let entry = |((class, sign, _), text): (Kind, String)| {

@@ -45,6 +45,7 @@ pub mod retry_storm;
 pub mod run_file;
 pub mod scenario;
 pub mod storage;
+pub mod store;
 pub mod tick;
 pub mod trace;
 pub mod two_phase_commit;

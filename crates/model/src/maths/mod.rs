@@ -34,6 +34,7 @@ pub mod routing;
 pub mod service_time;
 pub mod staleness;
 pub mod standby;
+pub mod store;
 pub mod storm;
 pub mod throughput;
 pub mod wars;

@@ -1,0 +1,308 @@
+//! The text forms of a store's parts, and their errors.
+//!
+//! ```text
+//! 64    -8..23              a ring's positions: their number, or the first and the last
+//! 10,40/90@2;20,50          tokens: `;` separates regions, `,` nodes and `/` a node's tokens, and `@` gives its zone
+//! A: 5 8; B: 11 15          the tokens of one region, as textbooks list them
+//! eu:35@2                   a joining node
+//! cart:125    24            a key, and one that is named after its position
+//! C    eu2    asia          a node, a zone and a region
+//! crash C    cut eu         changes; also restart, heal, follow and join
+//! ```
+
+use std::fmt;
+use std::str::FromStr;
+
+use super::faults::Part;
+use super::scenario::{Change, Key};
+use super::topology::{LETTERS, NewNode, Positions, REGIONS_MAX, TOKENS_MAX, Topology, ZONES_MAX, node_name};
+use crate::ids::ShortStr;
+use crate::tick::split_at_dots;
+
+const REGION_IDS: [&str; REGIONS_MAX as usize] = ["eu", "us", "asia"];
+const POSITIONS_MIN: i32 = 8;
+const POSITIONS_MAX: i32 = 65_536;
+/// The largest magnitude of a position, which must fit a key's name.
+const POSITION_MAX: u32 = 1_000_000;
+
+/// Error returned for an invalid description of a store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StoreError {
+    /// A description of what was expected, and the input.
+    Expected(&'static str, String),
+    /// A position that is not among these.
+    OffRing(i32, Positions),
+    TokenTaken(i32),
+    /// A node has no token, or too many.
+    TokenCount,
+    /// A region has more nodes than this.
+    TooManyNodes(u8),
+    TooManyRegions,
+    /// A node's label is not the letter that its place gives it.
+    WrongLetter(String, u8),
+    NoSuchPart(Part),
+    NoSuchKey(ShortStr),
+    /// Only the regions with clients can be cut off, and only if there are others.
+    CannotCut(u8),
+    AlreadyJoining,
+}
+
+fn expected(what: &'static str, text: &str) -> StoreError {
+    StoreError::Expected(what, text.trim().chars().take(40).collect())
+}
+
+/// Returns a region's name in the notation, or `?` if there can be no such region.
+pub fn region_id(region: u8) -> &'static str {
+    REGION_IDS.get(usize::from(region)).unwrap_or(&"?")
+}
+
+/// Parses a region's name.
+///
+/// # Errors
+/// Fails for any other text.
+pub fn parse_region(text: &str) -> Result<u8, StoreError> {
+    let found = REGION_IDS.iter().position(|id| id.eq_ignore_ascii_case(text.trim()));
+    found.map(|region| region as u8).ok_or_else(|| expected("a region: `eu`, `us` or `asia`", text))
+}
+
+/// Parses a node's letter, and returns its id.
+///
+/// # Errors
+/// Fails for any other text.
+pub fn parse_node(text: &str) -> Result<u8, StoreError> {
+    let found = (0..LETTERS.len() as u8).find(|id| node_name(*id).eq_ignore_ascii_case(text.trim()));
+    found.ok_or_else(|| expected("a node’s letter, such as `C`", text))
+}
+
+/// Parses an integer, whose sign may be a typographic minus.
+fn parse_position(text: &str) -> Result<i32, StoreError> {
+    let ascii: String = text.trim().chars().map(|c| if matches!(c, '−' | '–') { '-' } else { c }).collect();
+    let position = ascii.parse().ok().filter(|position: &i32| position.unsigned_abs() <= POSITION_MAX);
+    position.ok_or_else(|| expected("a whole number, such as `40` or `-2`", text))
+}
+
+/// Parses `10/40@2` into tokens and a zone, which is counted from 0.
+fn parse_tokens(text: &str) -> Result<(Vec<i32>, Option<u8>), StoreError> {
+    let (tokens, zone) = text.split_once('@').map_or((text, None), |(tokens, zone)| (tokens, Some(zone)));
+    let parse_zone = |zone: &str| {
+        let number = zone.trim().parse().ok().filter(|number| (1..=ZONES_MAX).contains(number));
+        number.map(|number: u8| number - 1).ok_or_else(|| expected("a zone from 1 to 3 after `@`", zone))
+    };
+    let tokens = tokens.split(|c: char| matches!(c, '/' | ',') || c.is_whitespace()).filter(|it| !it.is_empty());
+    Ok((tokens.map(parse_position).collect::<Result<_, _>>()?, zone.map(parse_zone).transpose()?))
+}
+
+/// Splits `A: 5 8; B: 11, 15` into each node's tokens, and checks that the nodes are lettered in order.
+fn split_labelled(text: &str) -> Result<Vec<&str>, StoreError> {
+    let mut pieces = text.split(':');
+    let (mut label, mut nodes) = (pieces.next().unwrap_or_default(), Vec::new());
+    let mut pieces = pieces.peekable();
+    while let Some(piece) = pieces.next() {
+        let id = nodes.len() as u8;
+        if parse_node(label) != Ok(id) {
+            return Err(StoreError::WrongLetter(label.trim().chars().take(12).collect(), id));
+        }
+        let is_separator = |c: char| matches!(c, ';' | ',') || c.is_whitespace();
+        let split = piece.trim_end().rsplit_once(is_separator).filter(|_| pieces.peek().is_some());
+        let tokens;
+        (tokens, label) = split.unwrap_or((piece, ""));
+        nodes.push(tokens.trim_end_matches(is_separator));
+    }
+    Ok(nodes)
+}
+
+impl Topology {
+    /// Parses the nodes' tokens. Without `n_zones`, there are as many zones as the text names. The nodes that name none
+    /// are spread over the zones in order.
+    ///
+    /// # Errors
+    /// Fails if the text is malformed, or describes no valid topology.
+    pub fn parse(text: &str, positions: Positions, n_zones: Option<u8>) -> Result<Topology, StoreError> {
+        let regions: Vec<Vec<&str>> = match text.contains(':') {
+            true => vec![split_labelled(text)?],
+            false => text.trim().trim_end_matches([';', ',']).split(';').map(|it| it.split(',').collect()).collect(),
+        };
+        if regions.len() > REGIONS_MAX.into() {
+            return Err(StoreError::TooManyRegions);
+        }
+        let mut nodes = Vec::new();
+        for (region, texts) in (0..).zip(&regions) {
+            for (nth, text) in texts.iter().enumerate() {
+                nodes.push((region, (nth, texts.len()), parse_tokens(text)?));
+            }
+        }
+        let n_named = nodes.iter().filter_map(|(_, _, (_, zone))| *zone).max().map_or(1, |last| last + 1);
+        let (n_regions, n_zones) = (regions.len() as u8, n_zones.unwrap_or(n_named).clamp(1, ZONES_MAX));
+        let empty = Topology { positions, n_regions, n_zones, nodes: Vec::new(), joiner: None };
+        nodes.into_iter().try_fold(empty, |topology, (region, (nth, n), (tokens, zone))| {
+            let zone = zone.unwrap_or((nth * usize::from(n_zones) / n) as u8);
+            Ok(topology.with_joiner(&NewNode { region, zone, tokens })?.joined())
+        })
+    }
+
+    /// Formats the tokens of the nodes that have joined.
+    pub fn format_tokens(&self) -> String {
+        let mut text = String::new();
+        for (nth, node) in self.nodes.iter().enumerate() {
+            text +=
+                nth.checked_sub(1).map_or("", |last| if self.nodes[last].region == node.region { "," } else { ";" });
+            text += &format_tokens(&node.tokens, Some(node.zone).filter(|_| self.n_zones > 1));
+        }
+        text
+    }
+}
+
+fn format_tokens(tokens: &[i32], zone: Option<u8>) -> String {
+    let tokens: Vec<String> = tokens.iter().map(i32::to_string).collect();
+    tokens.join("/") + &zone.map(|zone| format!("@{}", zone + 1)).unwrap_or_default()
+}
+
+impl FromStr for Positions {
+    type Err = StoreError;
+
+    fn from_str(text: &str) -> Result<Positions, StoreError> {
+        let parse = || {
+            let (first, count) = match split_at_dots(text) {
+                Some((first, last)) => {
+                    let first = parse_position(first).ok()?;
+                    (first, parse_position(last).ok()? - first + 1)
+                }
+                None => (0, parse_position(text).ok()?),
+            };
+            (POSITIONS_MIN..=POSITIONS_MAX).contains(&count).then_some(Positions { first, count: count as u32 })
+        };
+        parse().ok_or_else(|| expected("8 to 65536 positions, such as `64` or `-8..23`", text))
+    }
+}
+
+impl fmt::Display for Positions {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.first == 0 { write!(f, "{}", self.count) } else { write!(f, "{}..{}", self.first, self.last()) }
+    }
+}
+
+impl FromStr for NewNode {
+    type Err = StoreError;
+
+    /// Parses `eu:35@2`. The defaults are the first region and its first zone.
+    fn from_str(text: &str) -> Result<NewNode, StoreError> {
+        let (region, tokens) = text.split_once(':').unwrap_or((REGION_IDS[0], text));
+        let (region, (tokens, zone)) = (parse_region(region)?, parse_tokens(tokens)?);
+        Ok(NewNode { region, zone: zone.unwrap_or(0), tokens })
+    }
+}
+
+impl fmt::Display for NewNode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", region_id(self.region), format_tokens(&self.tokens, Some(self.zone).filter(|it| *it > 0)))
+    }
+}
+
+impl Key {
+    /// Parses `cart:125`, or a bare position that is its own name.
+    ///
+    /// # Errors
+    /// Fails if the name is invalid, or the position is not on the ring.
+    pub fn parse(text: &str, positions: Positions) -> Result<Key, StoreError> {
+        let (name, position) = text.split_once(':').map_or((None, text), |(name, position)| (Some(name), position));
+        let position = parse_position(position).map_err(|_| expected("a key such as `cart:125` or `24`", text))?;
+        let name = name.map_or_else(|| position.to_string(), |name| name.trim().to_owned());
+        Ok(Key { name: parse_name(&name)?, position: positions.check(position)? })
+    }
+}
+
+fn parse_name(text: &str) -> Result<ShortStr, StoreError> {
+    text.parse().map_err(|_| expected("a name of 1 to 8 small letters, digits or hyphens", text))
+}
+
+impl fmt::Display for Key {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.name.as_str() == self.position.to_string() {
+            true => write!(f, "{}", self.name),
+            false => write!(f, "{}:{}", self.name, self.position),
+        }
+    }
+}
+
+impl FromStr for Part {
+    type Err = StoreError;
+
+    fn from_str(text: &str) -> Result<Part, StoreError> {
+        let text = text.trim();
+        let zone = |zone: u8| {
+            let region = parse_region(text.strip_suffix(char::from(b'1' + zone))?).ok()?;
+            Some(Part::Zone(region, zone))
+        };
+        let named = parse_node(text).map(Part::Node).or_else(|_| parse_region(text).map(Part::Region)).ok();
+        let part = named.or_else(|| (0..ZONES_MAX).find_map(zone));
+        part.ok_or_else(|| expected("a node, a zone or a region, such as `C`, `eu2` or `asia`", text))
+    }
+}
+
+impl fmt::Display for Part {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Part::Node(id) => f.write_str(node_name(id)),
+            Part::Zone(region, zone) => write!(f, "{}{}", region_id(region), zone + 1),
+            Part::Region(region) => f.write_str(region_id(region)),
+        }
+    }
+}
+
+impl FromStr for Change {
+    type Err = StoreError;
+
+    fn from_str(text: &str) -> Result<Change, StoreError> {
+        Ok(match text.trim().split_once(' ').unwrap_or_default() {
+            ("crash", part) => Change::Crash(part.parse()?),
+            ("restart", part) => Change::Restart(part.parse()?),
+            ("cut", region) => Change::Cut(parse_region(region)?),
+            ("heal", region) => Change::Heal(parse_region(region)?),
+            ("follow", key) => Change::Follow(parse_name(key.trim())?),
+            ("join", node) => Change::Join(node.parse()?),
+            _ => return Err(expected("crash, restart, cut, heal, follow or join, as in `crash C`", text)),
+        })
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Change::Crash(part) => write!(f, "crash {part}"),
+            Change::Restart(part) => write!(f, "restart {part}"),
+            Change::Cut(region) => write!(f, "cut {}", region_id(*region)),
+            Change::Heal(region) => write!(f, "heal {}", region_id(*region)),
+            Change::Follow(key) => write!(f, "follow {key}"),
+            Change::Join(node) => write!(f, "join {node}"),
+        }
+    }
+}
+
+impl fmt::Display for StoreError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            StoreError::Expected(what, text) => write!(f, "expected {what}, not `{text}`"),
+            StoreError::OffRing(position, all) => {
+                write!(f, "{position} is not on the ring; use a position from {} to {}", all.first, all.last())
+            }
+            StoreError::TokenTaken(token) => write!(f, "token {token} appears twice; give each its own position"),
+            StoreError::TokenCount => write!(f, "give each node 1 to {TOKENS_MAX} tokens, with commas between nodes"),
+            StoreError::TooManyNodes(max) => write!(f, "use at most {max} nodes in a region, counting one that joins"),
+            StoreError::TooManyRegions => {
+                write!(f, "use at most {REGIONS_MAX} regions; semicolons separate regions, and commas separate nodes")
+            }
+            StoreError::WrongLetter(label, id) => {
+                write!(f, "nodes are lettered in order, so write `{}` instead of `{label}`", node_name(*id))
+            }
+            StoreError::NoSuchPart(part) => write!(f, "this cluster has no `{part}`; name one that it has"),
+            StoreError::NoSuchKey(key) => write!(f, "there is no key `{key}`; add it to the keys"),
+            StoreError::CannotCut(region) => {
+                write!(f, "`{}` cannot be cut off; use `eu` or `us`, with at least two regions", region_id(*region))
+            }
+            StoreError::AlreadyJoining => f.write_str("one node joins at a time; wait until the other has joined"),
+        }
+    }
+}
+
+impl std::error::Error for StoreError {}

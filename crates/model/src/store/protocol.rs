@@ -1,0 +1,269 @@
+//! The store as messages on the simulator.
+//!
+//! Each region is a site, whose first replica is a coordinator that stores nothing and never fails. Coordinators have a
+//! perfect failure detector, and learn of a new member at once. There are no hints, read repair or retries. With one
+//! writer, the id of a write orders it.
+
+use std::fmt;
+use std::rc::Rc;
+
+use super::cluster::Cluster;
+use super::level::{Client, Plan};
+use super::scenario::Key;
+use super::topology::{nodes_max, set_of};
+use crate::history::{Command, Outcome, ReadValue};
+use crate::ids::{OpId, ShortStr};
+use crate::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
+use crate::quorum_system::members;
+use crate::tick::Tick;
+
+/// How long a coordinator waits for replies.
+pub const TIMEOUT: Tick = Tick(200_000);
+/// How late a write is sent to the nodes that a scenario delays.
+pub const WRITE_DELAY: Tick = Tick(150_000);
+
+/// The numbering of coordinators and nodes as the simulator's replicas.
+#[derive(Clone, Copy)]
+pub(super) struct Addresses {
+    nodes_per_site: u8,
+}
+
+impl Addresses {
+    pub fn new(n_regions: u8) -> Addresses {
+        Addresses { nodes_per_site: nodes_max(n_regions, 1) }
+    }
+
+    pub fn site_size(self) -> u8 {
+        self.nodes_per_site + 1
+    }
+
+    pub fn coordinator(self, region: u8) -> u8 {
+        region * self.site_size()
+    }
+
+    pub fn of_node(self, node: u8) -> u8 {
+        node + node / self.nodes_per_site + 1
+    }
+
+    /// Returns the node at an address that is not a coordinator's.
+    pub fn node_at(self, address: u8) -> u8 {
+        address - address / self.site_size() - 1
+    }
+}
+
+/// A batch that one node streams to a joining node.
+pub(super) struct Batch {
+    pub sent: Tick,
+    pub from: u8,
+    pub to: u8,
+    /// The keys that the sender loses.
+    pub keys: Vec<ShortStr>,
+}
+
+/// The protocol for one membership.
+pub(super) struct Store {
+    pub cluster: Rc<Cluster>,
+    pub keys: Rc<[Key]>,
+    pub delayed: u32,
+    pub batches: Rc<[Batch]>,
+}
+
+#[derive(Clone)]
+pub(super) enum Message {
+    Write(ShortStr, ReadValue),
+    Ack(OpId),
+    Read(OpId, ShortStr),
+    Reply(OpId, Option<ReadValue>),
+    Stream(Vec<(ShortStr, ReadValue)>),
+}
+
+pub(super) enum Note {
+    Planned(OpId, Plan),
+    /// This node's reply counts towards a quota.
+    Counted(OpId, u8),
+    Stored(ShortStr, ReadValue),
+}
+
+pub(super) enum Timer {
+    Timeout(OpId),
+    Send(u8, Message),
+    /// The index of a batch.
+    Stream(usize),
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Replica {
+    /// Sorted by key. They survive a crash.
+    values: Vec<(ShortStr, ReadValue)>,
+    /// A coordinator's open request. The clients take turns, so there is at most one.
+    open: Option<OpenRequest>,
+}
+
+#[derive(Clone)]
+struct OpenRequest {
+    request: Request,
+    plan: Plan,
+    replied: u32,
+    newest: Option<ReadValue>,
+}
+
+impl Store {
+    fn addresses(&self) -> Addresses {
+        Addresses::new(self.cluster.topology().n_regions())
+    }
+
+    fn on_reply(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        (op, value): (OpId, &Option<ReadValue>),
+        out: &mut Outbox<Self>,
+    ) {
+        let Some(open) = replica.open.as_mut().filter(|open| open.request.op == op) else { return };
+        let node = self.addresses().node_at(from);
+        if !open.plan.quotas.iter().any(|quota| quota.among >> node & 1 == 1 && !quota.quorum().is_met(open.replied)) {
+            return;
+        }
+        out.note(Note::Counted(op, node));
+        open.replied |= 1 << node;
+        if value.as_ref().map(|it| it.write) > open.newest.as_ref().map(|it| it.write) {
+            open.newest.clone_from(value);
+        }
+        if open.plan.quorum().is_met(open.replied) {
+            answer(&open.request, Outcome::Done(open.newest.take().into_iter().collect()), out);
+            replica.open = None;
+        }
+    }
+}
+
+fn answer(request: &Request, outcome: Outcome, out: &mut Outbox<Store>) {
+    out.answer(request.client, Answer { op: request.op, outcome, context: request.context });
+}
+
+impl Replica {
+    fn get(&self, key: ShortStr) -> Option<&ReadValue> {
+        self.values.iter().find(|(other, _)| *other == key).map(|(_, value)| value)
+    }
+
+    /// Stores a value, unless the replica has a newer one.
+    fn merge(&mut self, key: ShortStr, value: &ReadValue, out: &mut Outbox<Store>) {
+        if self.get(key).is_none_or(|old| old.write < value.write) {
+            self.values.retain(|(other, _)| *other != key);
+            self.values.insert(self.values.partition_point(|(other, _)| *other < key), (key, value.clone()));
+            out.note(Note::Stored(key, value.clone()));
+        }
+    }
+}
+
+impl Protocol for Store {
+    type Message = Message;
+    type Note = Note;
+    type Timer = Timer;
+    type Replica = Replica;
+
+    fn replica(&self, _: u8) -> Replica {
+        Replica::default()
+    }
+
+    fn on_start(&self, _: &mut Replica, out: &mut Outbox<Self>) {
+        for (index, batch) in self.batches.iter().enumerate() {
+            if self.addresses().of_node(batch.from) == out.me && batch.sent >= out.clock {
+                out.timer(batch.sent - out.clock, Timer::Stream(index));
+            }
+        }
+    }
+
+    fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
+        let (&Request { op, key, .. }, addresses) = (request, self.addresses());
+        let position = self.keys.iter().find(|it| it.name == key).map_or(0, |it| it.position);
+        let (client, message) = match &request.action {
+            Command::Write(value) => {
+                (Client::Writer, Message::Write(key, ReadValue { value: value.clone(), write: op }))
+            }
+            _ => (Client::Reader, Message::Read(op, key)),
+        };
+        let nodes = self.cluster.topology().all_nodes().map(|node| node.id);
+        let reachable = set_of(nodes.filter(|node| out.can_reach(addresses.of_node(*node))));
+        let plan = self.cluster.plan_among(client, position, reachable, self.cluster.pending(position));
+        out.note(Note::Planned(op, plan.clone()));
+        if let Some(quota) = plan.shortfall() {
+            let n_answers = (quota.among & reachable).count_ones() as u8;
+            return answer(request, Outcome::Refused { n_answers, n_needed: quota.needed }, out);
+        }
+        for node in members(plan.contacts) {
+            match client == Client::Writer && self.delayed >> node & 1 == 1 {
+                true => out.timer(WRITE_DELAY, Timer::Send(addresses.of_node(node), message.clone())),
+                false => out.send(addresses.of_node(node), message.clone()),
+            }
+        }
+        out.timer(TIMEOUT, Timer::Timeout(op));
+        replica.open = Some(OpenRequest { request: request.clone(), plan, replied: 0, newest: None });
+    }
+
+    fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
+        match message {
+            Message::Write(key, value) => {
+                replica.merge(*key, value, out);
+                out.send(from, Message::Ack(value.write));
+            }
+            Message::Read(op, key) => out.send(from, Message::Reply(*op, replica.get(*key).cloned())),
+            Message::Ack(op) => self.on_reply(replica, from, (*op, &None), out),
+            Message::Reply(op, value) => self.on_reply(replica, from, (*op, value), out),
+            Message::Stream(values) => values.iter().for_each(|(key, value)| replica.merge(*key, value, out)),
+        }
+    }
+
+    fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
+        match timer {
+            Timer::Send(to, message) => out.send(to, message),
+            Timer::Stream(index) => {
+                let batch = &self.batches[index];
+                let values = replica.values.iter().filter(|(key, _)| batch.keys.contains(key)).cloned().collect();
+                out.send(self.addresses().of_node(batch.to), Message::Stream(values));
+            }
+            Timer::Timeout(op) => {
+                if let Some(open) = replica.open.take_if(|open| open.request.op == op) {
+                    let (n_answers, n_needed) = (open.replied.count_ones() as u8, open.plan.n_needed());
+                    answer(&open.request, Outcome::Failed { n_answers, n_needed }, out);
+                }
+            }
+        }
+    }
+
+    fn on_crash(&self, replica: &mut Replica) {
+        replica.open = None;
+    }
+
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let stored = |&(key, ReadValue { ref value, write }): &(ShortStr, ReadValue)| StoredValue {
+            key,
+            value: value.clone(),
+            write,
+            about: String::new(),
+            is_hint: false,
+        };
+        replica.values.iter().map(stored).collect()
+    }
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Message::Write(..) => "Write",
+            Message::Ack(_) => "Ack",
+            Message::Read(..) => "Read",
+            Message::Reply(..) => "Reply",
+            Message::Stream(_) => "Stream",
+        })
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Note::Planned(..) => "plans a request",
+            Note::Counted(..) => "counts a reply",
+            Note::Stored(..) => "stores a value",
+        })
+    }
+}

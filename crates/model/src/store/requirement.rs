@@ -1,0 +1,81 @@
+//! The requirements of a design brief, and the drills that test them.
+
+use super::cluster::Cluster;
+use super::faults::{FaultKind, Faults};
+use super::level::Client;
+use super::scenario::{Key, Scenario};
+use crate::maths::probability::Probability;
+use crate::maths::store::{PartAvailability, weaker_client};
+use crate::tick::Tick;
+
+/// The size of a node's disk.
+pub const NODE_CAPACITY_GB: u32 = 1_000;
+
+/// Something that a design must achieve.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Requirement {
+    /// It has at least this many regions.
+    Regions(u8),
+    /// This many gigabytes, spread evenly over the ring, fit on the fullest node.
+    Fits(u32),
+    /// After any single fault of this kind, every request is served within this time.
+    Survives(FaultKind, Tick),
+    NoStaleReads,
+    /// Without faults, a read takes at most this long.
+    ReadsWithin(Tick),
+    /// Both writes and reads are at least this available.
+    Available(Probability),
+}
+
+/// Evidence that a design misses a requirement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Failure {
+    /// The design under the drill that it fails.
+    pub drill: Scenario,
+    /// The client whose first request shows the failure. `None` if only a figure shows it.
+    pub witness: Option<Client>,
+}
+
+impl Requirement {
+    /// Tests a design, and returns its failure if there is one. `cluster` must be that of `design`, which should have no
+    /// faults and no joining node.
+    pub fn test(self, design: &Scenario, cluster: &Cluster, parts: PartAvailability) -> Option<Failure> {
+        let fails_if = |has_failed: bool, witness| has_failed.then(|| Failure { drill: design.clone(), witness });
+        match self {
+            Requirement::Regions(n) => fails_if(cluster.topology().n_regions() < n, None),
+            Requirement::Fits(gb) => {
+                let (n_stored, n_positions) = (cluster.fullest_node().1, cluster.topology().positions().count());
+                let capacity = u64::from(NODE_CAPACITY_GB) * u64::from(n_positions);
+                fails_if(u64::from(gb) * u64::from(n_stored) > capacity, None)
+            }
+            Requirement::Survives(FaultKind::Partition, _) if cluster.topology().n_regions() == 1 => {
+                fails_if(true, None)
+            }
+            Requirement::Survives(kind, limit) => {
+                let keys = std::iter::once(design.selected_key()).chain(design.keys.iter().copied());
+                let outage = cluster.first_outage(kind, limit, &keys.map(|key| key.position).collect::<Vec<_>>())?;
+                Some(Failure { drill: probing(design, outage.position, outage.faults), witness: Some(outage.client) })
+            }
+            Requirement::NoStaleReads => {
+                let mut failure = fails_if(!cluster.overlap().is_guaranteed(), Some(Client::Reader))?;
+                failure.drill.delayed = cluster.healthy_plan(Client::Reader, design.selected_key().position).contacts;
+                Some(failure)
+            }
+            Requirement::ReadsWithin(limit) => fails_if(cluster.latency(Client::Reader) > limit, Some(Client::Reader)),
+            Requirement::Available(target) => fails_if(!weaker_client(cluster, parts).1.reaches(target), None),
+        }
+    }
+}
+
+/// Returns a design under faults, following a key at this position. If it has none, one is added.
+fn probing(design: &Scenario, position: i32, faults: Faults) -> Scenario {
+    let mut drill = Scenario { faults, ..design.clone() };
+    drill.selected = drill.keys.iter().position(|key| key.position == position).unwrap_or_else(|| {
+        drill.keys.truncate(super::KEYS_MAX - 1);
+        drill.keys.extend(Key::parse(&position.to_string(), design.topology.positions()));
+        drill.keys.len() - 1
+    });
+    drill
+}

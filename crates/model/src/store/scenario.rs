@@ -1,0 +1,227 @@
+//! The inputs of a run, and the states that its timed changes lead through.
+
+use std::rc::Rc;
+
+use super::cluster::{Cluster, Replication};
+use super::faults::{Faults, Part};
+use super::level::{Client, LOCAL_ROUND_TRIP};
+use super::notation::StoreError;
+use super::topology::{NewNode, Positions, Topology};
+use crate::ids::ShortStr;
+use crate::quorum_system::members;
+use crate::tick::Tick;
+
+/// Maximum number of named keys.
+pub const KEYS_MAX: usize = 8;
+/// Maximum number of timed changes.
+pub const EVENTS_MAX: usize = 200;
+/// The number of batches in which a joining node receives its data.
+pub const N_BATCHES: u8 = 6;
+/// The time from the writer's result to the read.
+pub(super) const READ_PAUSE: Tick = Tick(10_000);
+/// The time from the reader's result to the next write.
+pub(super) const WRITE_PAUSE: Tick = Tick(40_000);
+/// The time that a message takes inside a region.
+pub(super) const LOCAL_DELAY: Tick = Tick(LOCAL_ROUND_TRIP.0 / 2);
+
+/// A key with the position to which it hashes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Key {
+    pub name: ShortStr,
+    pub position: i32,
+}
+
+impl Key {
+    /// Returns four keys that are spread over a ring.
+    pub fn examples(positions: Positions) -> Vec<Key> {
+        let key = |(name, degrees): (&str, u32)| {
+            let position = positions.advance(positions.first(), degrees * positions.count() / 360);
+            Some(Key { name: name.parse().ok()?, position })
+        };
+        [("cart", 125), ("likes", 200), ("order", 310), ("photo", 20)].into_iter().filter_map(key).collect()
+    }
+}
+
+/// Something that happens to a running store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Change {
+    Crash(Part),
+    Restart(Part),
+    /// Cuts a region off from all others.
+    Cut(u8),
+    Heal(u8),
+    /// The clients turn to this key, from the next write on.
+    Follow(ShortStr),
+    Join(NewNode),
+}
+
+/// A design, its state at the start of a run, and what happens to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Scenario {
+    pub topology: Topology,
+    pub replication: Replication,
+    /// At least one, with distinct names.
+    pub keys: Vec<Key>,
+    /// Index of the key that the clients use.
+    pub selected: usize,
+    pub faults: Faults,
+    /// The set of nodes to which every write is sent [`WRITE_DELAY`](super::WRITE_DELAY) late.
+    pub delayed: u32,
+    /// Sorted by time.
+    pub events: Vec<(Tick, Change)>,
+}
+
+/// The state of a store from a time on, apart from its data.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Epoch {
+    pub from: Tick,
+    pub cluster: Rc<Cluster>,
+    pub faults: Faults,
+    pub key: Key,
+    /// The batches that the joining node has received.
+    pub n_batches: u8,
+    /// The change with which it begins. Without one, it begins with the run or with the arrival of a batch.
+    pub change: Option<Change>,
+}
+
+impl Epoch {
+    /// Returns a node that stops the joining node's data from being streamed, because it is down.
+    pub fn stream_blocker(&self) -> Option<u8> {
+        let topology = self.cluster.topology();
+        let ends = std::iter::once(topology.joiner()?)
+            .chain(members(self.cluster.sources()).filter_map(|id| topology.node(id)));
+        ends.into_iter().find(|node| self.faults.is_down(node)).map(|node| node.id)
+    }
+
+    fn changed(&self, at: Tick, change: &Change, keys: &[Key]) -> Result<Epoch, StoreError> {
+        let mut next = Epoch { from: at, change: Some(change.clone()), ..self.clone() };
+        let (topology, n_regions) = (self.cluster.topology(), self.cluster.topology().n_regions());
+        match *change {
+            Change::Crash(part) | Change::Restart(part) if !topology.has(part) => {
+                return Err(StoreError::NoSuchPart(part));
+            }
+            Change::Cut(region) | Change::Heal(region) if region > 1 || n_regions == 1 => {
+                return Err(StoreError::CannotCut(region));
+            }
+            Change::Crash(part) => next.faults.crash(part),
+            Change::Restart(part) => next.faults.restart(part),
+            Change::Cut(region) => next.faults.cut_off(region),
+            Change::Heal(region) => next.faults.heal(region, n_regions),
+            Change::Follow(name) => {
+                next.key = *keys.iter().find(|key| key.name == name).ok_or(StoreError::NoSuchKey(name))?
+            }
+            Change::Join(ref node) => {
+                next.cluster = Rc::new(Cluster::new(topology.with_joiner(node)?, self.cluster.replication()));
+            }
+        }
+        Ok(next)
+    }
+
+    fn after_batch(&self, at: Tick) -> Epoch {
+        let mut next = Epoch { from: at, change: None, n_batches: (self.n_batches + 1) % N_BATCHES, ..self.clone() };
+        if next.n_batches == 0 {
+            next.cluster = Rc::new(Cluster::new(self.cluster.topology().joined(), self.cluster.replication()));
+        }
+        next
+    }
+}
+
+impl Scenario {
+    /// Creates a scenario with the example keys, the default replication and no faults.
+    pub fn new(topology: Topology) -> Scenario {
+        let mut replication = Replication::default();
+        replication.n = replication.n.min(topology.smallest_region());
+        let keys = Key::examples(topology.positions());
+        Scenario { topology, replication, keys, selected: 0, faults: Faults::default(), delayed: 0, events: Vec::new() }
+    }
+
+    /// # Panics
+    /// If [`Self::selected`] is not an index into the keys.
+    pub fn selected_key(&self) -> Key {
+        self.keys[self.selected]
+    }
+
+    /// Returns the cluster at the start.
+    pub fn cluster(&self) -> Cluster {
+        Cluster::new(self.topology.clone(), self.replication)
+    }
+
+    /// Returns the design alone: without faults, delays, events or a joining node.
+    pub fn design(&self) -> Scenario {
+        let (replication, selected, keys) = (self.replication, self.selected, self.keys.clone());
+        Scenario { replication, keys, selected, ..Scenario::new(self.topology.without_joiner()) }
+    }
+
+    /// Returns a scenario that starts in the state that this one has at a time. A node that is joining starts again.
+    pub fn resumed_at(&self, at: Tick) -> Scenario {
+        let Some(epoch) = self.epochs().into_iter().take_while(|epoch| epoch.from <= at).last() else {
+            return self.clone();
+        };
+        Scenario {
+            topology: epoch.cluster.topology().clone(),
+            selected: self.keys.iter().position(|key| *key == epoch.key).unwrap_or_default(),
+            faults: epoch.faults,
+            events: Vec::new(),
+            ..self.clone()
+        }
+    }
+
+    /// Checks that every event can happen at its time.
+    ///
+    /// # Errors
+    /// Describes the first that cannot.
+    pub fn check(&self) -> Result<(), StoreError> {
+        self.schedule().1.map_or(Ok(()), Err)
+    }
+
+    /// Returns the successive states, beginning at time zero. An event that cannot happen is skipped.
+    pub fn epochs(&self) -> Vec<Epoch> {
+        self.schedule().0
+    }
+
+    /// Merges the events with the arrivals of a joining node's batches.
+    ///
+    /// One batch is due every half round, so a join lasts about six requests. It arrives if both ends were up for its
+    /// whole journey. The last one leaves after every write that began before the join has ended, so that it misses
+    /// none of them.
+    fn schedule(&self) -> (Vec<Epoch>, Option<StoreError>) {
+        let (cluster, key) = (Rc::new(self.cluster()), self.selected_key());
+        let round =
+            Client::BOTH.iter().fold(READ_PAUSE + WRITE_PAUSE, |round, client| round + cluster.latency(*client));
+        let interval = Tick(round.0 / 2);
+        let mut now = Epoch { from: Tick::ZERO, cluster, faults: self.faults.clone(), key, n_batches: 0, change: None };
+        let (mut epochs, mut error, mut events) = (Vec::new(), None, self.events.iter().peekable());
+        let (mut arrival, mut is_lost) = (interval + LOCAL_DELAY, false);
+        loop {
+            let is_joining = now.cluster.topology().joiner().is_some();
+            let is_blocked = now.stream_blocker().is_some();
+            // A node may join in the instant in which the one before it has finished.
+            let comes_first = |(at, change): &&(Tick, Change)| match change {
+                Change::Join(_) => *at < arrival,
+                _ => *at <= arrival,
+            };
+            let next = match events.next_if(|event| !is_joining || comes_first(event)) {
+                Some((at, change)) => {
+                    is_lost |= is_blocked && *at + LOCAL_DELAY > arrival;
+                    if !is_joining {
+                        (arrival, is_lost) = (*at + interval + LOCAL_DELAY, false);
+                    }
+                    now.changed(*at, change, &self.keys).map_err(|invalid| error.get_or_insert(invalid).clone()).ok()
+                }
+                None if !is_joining || is_blocked && events.peek().is_none() => break,
+                None => {
+                    let next = (!is_blocked && !is_lost).then(|| now.after_batch(arrival));
+                    (arrival, is_lost) = (arrival + interval, false);
+                    next
+                }
+            };
+            epochs.extend(next.map(|next| std::mem::replace(&mut now, next)));
+        }
+        epochs.push(now);
+        (epochs, error)
+    }
+}

@@ -30,7 +30,7 @@ const WHOLE_TOPIC: &str = "all";
 const LAB_DEFAULT: &str = "quorum";
 
 /// The builder's own query keys, excluding the scenario's.
-const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "still", "aim", "height", "place"];
+const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "still", "aim", "height", "platform"];
 /// Query keys of an iframe URL, excluding the scenario's. They are documented in EMBEDDING.md.
 #[cfg(test)]
 const IFRAME_KEYS: [&str; 12] =
@@ -171,7 +171,11 @@ impl EmbedConfig {
         config.is_motion_off = take_choice(&mut params, "still", false, &[("no", false), ("yes", true)]);
         config.allows_storage = take_choice(&mut params, "kept", false, &[("no", false), ("yes", true)]);
         config.height = params.take("height", config.height, parse_height);
-        config.platform = take_choice(&mut params, "place", HostPlatform::Html, platforms::PLATFORMS);
+        // Released links say `place`, which is also a setting of one lab.
+        if config.lab().is_none_or(|lab| lab_keys(lab.id).all(|key| key != "place")) {
+            params.rename("place", "platform", |_| true);
+        }
+        config.platform = take_choice(&mut params, "platform", HostPlatform::Html, platforms::PLATFORMS);
         if config.lab().is_some() {
             config.goal = params.take_text("aim").unwrap_or_default();
             config.locked = take_names(&mut params, "locked", config.lockable());
@@ -230,7 +234,7 @@ impl EmbedConfig {
             ("aim", self.goal.clone()),
             ("height", if self.height == default_height { String::new() } else { self.height.to_string() }),
             (
-                "place",
+                "platform",
                 if self.platform == HostPlatform::Html { "" } else { choice_name(self.platform, platforms::PLATFORMS) }
                     .to_owned(),
             ),
@@ -443,7 +447,7 @@ mod tests {
                 height: expected a height from 200 to 2000 pixels, not `9`; used 600 instead
                 locked: the lab has no `x`; it was left out
                 hidden: the lab has no `everything`; it was left out
-                colour: this page has no such setting and ignored it; it knows lab, card, preset, locked, hidden, look, still, aim, height, place
+                colour: this page has no such setting and ignored it; it knows lab, card, preset, locked, hidden, look, still, aim, height, platform
             "#]],
         );
     }
@@ -492,6 +496,13 @@ mod tests {
                 assert_eq!(n, 1, "{}: {name}", lab.id);
             }
         }
+    }
+
+    #[test]
+    fn place_names_the_platform_unless_the_lab_has_that_setting() {
+        let rewritten = |query| EmbedConfig::from_query(query).0.to_query();
+        assert_eq!(rewritten("lab=quorum&place=moodle"), "lab=quorum&platform=moodle");
+        assert_eq!(rewritten("lab=store&place=ring&platform=moodle"), "lab=store&place=ring&platform=moodle");
     }
 
     #[test]

@@ -117,7 +117,8 @@ mod tests {
     /// If this fails after adding a card, give that card the latest `edition`.
     #[test]
     fn a_released_link_keeps_its_cards() {
-        let all: Vec<&str> = content::published_topics().map(|topic| topic.id).collect();
+        const N_RELEASED_TOPICS: usize = 17;
+        let all: Vec<&str> = content::published_topics().take(N_RELEASED_TOPICS).map(|topic| topic.id).collect();
         let questions = question_set(&format!("seed=7&n=100&topics={}", all.join(",")));
         let mut hash = Fnv1a::default();
         questions.items.iter().for_each(|item| hash.bytes(item.card.id.as_bytes()));

@@ -45,7 +45,6 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
 /// run has its own pace.
 pub fn segment(lab: &str, mode: &Mode) -> Option<PlaySegment> {
     let (exercise, (_, phase)) = (mode.shown()?, mode.exercise()?);
-    let is_live = exercise.scene.query.contains("live=");
     let lasts_ms = match (mode, phase) {
         (&Mode::Story { index, step, .. }, _) => {
             let before = index.checked_sub(1).map(|before| &content::exercises(lab).story[before]);
@@ -58,7 +57,7 @@ pub fn segment(lab: &str, mode: &Mode) -> Option<PlaySegment> {
         _ => return None,
     };
     let until = scene::end_time(&exercise.scene);
-    Some(PlaySegment { from: Some(start_time(exercise)), until, lasts_ms: (!is_live).then_some(lasts_ms) })
+    Some(PlaySegment { from: Some(start_time(exercise)), until, lasts_ms: Some(lasts_ms) })
 }
 
 /// Returns whether the run has played as far as an exercise shows it. A picture without playback always has.

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::challenges::{RunStatus, prediction_panel};
+use super::challenges::{OwnGoal, RunStatus, prediction_panel};
 use super::control_row::ControlRow;
 use super::controls::{BroughtControls, undo_keys};
 use super::medium_bar::bar_title;
@@ -67,6 +67,8 @@ pub struct LabLayout {
     pub(super) mode_query: String,
     /// Why the run cannot be shared as a link, if so.
     pub(super) no_link: Option<&'static str>,
+    /// The open goal, if the lab judges and renders it itself.
+    pub(super) own_goal: Option<OwnGoal>,
     pub(super) brought: BroughtControls,
     pub(super) site: Site,
     pub(super) copied: UseStateHandle<CopyStatus>,
@@ -133,6 +135,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         state_id: Rc::as_ptr(state) as usize,
         mode_query: state.mode_query(),
         no_link: None,
+        own_goal: None,
         brought: BroughtControls::new(session),
         site: use_site(),
         copied: use_state(CopyStatus::default),
@@ -186,8 +189,13 @@ impl LabLayout {
         LabLayout { no_link: reason, ..self.clone() }
     }
 
+    /// Returns a layout in which `own_goal`, if there is one, takes the place of the open goal's usual panel.
+    pub fn with_own_goal(&self, own_goal: Option<OwnGoal>) -> LabLayout {
+        LabLayout { own_goal, ..self.clone() }
+    }
+
     /// Renders a button that makes a move.
-    pub(super) fn move_button(&self, class: &'static str, name: &str, pressed: Move) -> Html {
+    pub fn move_button(&self, class: &'static str, name: &str, pressed: Move) -> Html {
         let onclick = self.on_move.reform(move |_| pressed.clone());
         html! { <button type="button" {class} {onclick}>{ dynamic_text(name.to_owned()) }</button> }
     }

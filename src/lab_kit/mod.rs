@@ -21,7 +21,7 @@
 pub mod address_bar;
 pub mod autoplay;
 pub mod challenges;
-mod choices;
+pub mod choices;
 pub mod clip;
 pub(crate) mod cluster_page;
 mod control_row;

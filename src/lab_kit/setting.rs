@@ -194,7 +194,7 @@ pub trait Config: Clone + PartialEq + Default + 'static {
 }
 
 /// The query key of the fingerprint.
-const FINGERPRINT_KEY: &str = "trace";
+pub const FINGERPRINT_KEY: &str = "trace";
 
 /// Counts the lockable settings.
 pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {

@@ -201,8 +201,8 @@ impl<'a> Checker<'a, '_> {
         for story in &content.stories {
             let at = SourceSpan::new(file, &story.lab);
             self.lab(&at, story.lab.get_ref());
-            if !(1..=7).contains(&story.steps.len()) {
-                self.error(&at, "needs one to seven steps");
+            if !(1..=8).contains(&story.steps.len()) {
+                self.error(&at, "needs one to eight steps");
             }
             let ids = || content.presets.iter().map(|it| &it.id).chain(content.challenges.iter().map(|it| &it.id));
             for id in story.listed.iter().filter(|id| ids().all(|other| other.get_ref() != *id)) {

@@ -13,8 +13,8 @@ use crate::platform::embed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 
-const HINT: &str = "Give me a hint";
-const SHOW: &str = "Show me";
+pub const HINT: &str = "Give me a hint";
+pub const SHOW: &str = "Show me";
 const SHOWN: &str = "One way to do it";
 const RESTART: &str = "Restart challenge";
 const TRY: &str = "Try it myself";

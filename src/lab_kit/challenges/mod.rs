@@ -9,8 +9,10 @@ mod list;
 mod panel;
 mod prediction;
 
+pub use goal::{HINT, SHOW};
 pub use judge::{Condition, Judge};
-pub use panel::{RunStatus, challenge_panel};
+pub use list::{heading, onward};
+pub use panel::{OwnGoal, RunStatus, challenge_panel};
 pub use prediction::prediction_panel;
 
 /// The name of the mode, and of its goals in the embed builder.

@@ -29,6 +29,13 @@ pub struct RunStatus {
     pub is_estimating: bool,
 }
 
+/// An open goal that its lab has judged and rendered, because the student hands in an answer.
+#[derive(Clone)]
+pub struct OwnGoal {
+    pub is_met: bool,
+    pub view: Html,
+}
+
 /// Renders the panel. `sections` are the lab's own additions to an open goal.
 pub fn challenge_panel(layout: &LabLayout, judge: Judge, sections: Html) -> Html {
     html! { <Panel layout={layout.clone()} {judge} {sections} /> }
@@ -51,9 +58,10 @@ impl PartialEq for PanelProps {
 #[component]
 fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let status = use_context::<RunStatus>().unwrap_or_default();
-    let judgement = use_judgement(judge, layout.mode.goal(), status);
+    let judgement = use_judgement(judge, layout.mode.goal().filter(|_| layout.own_goal.is_none()), status);
     // New settings with the old run could meet a goal that neither meets alone, and the picture must show it first.
-    let is_met = judgement.is_met() && !status.is_stale && !status.is_playing;
+    let is_met = layout.own_goal.as_ref().map_or(judgement.is_met(), |own| own.is_met);
+    let is_met = is_met && !status.is_stale && !status.is_playing;
     let is_reached = layout.mode.is_goal_reached();
     let on_move = layout.on_move.clone();
     // An edit can reopen a goal and meet it again in one render.
@@ -79,9 +87,10 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let list = ChallengeList::new(layout, &saved);
     let controls = || goal_controls(layout, sections.clone());
     let has_row = layout.viewport.is_medium && layout.mode.is_challenges() && layout.mode.goal().is_some();
-    let content = match &layout.mode {
-        Mode::ChallengeList => list.view(),
-        Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } } => {
+    let content = match (&layout.mode, &layout.own_goal) {
+        (Mode::ChallengeList, _) => list.view(),
+        (_, Some(own)) => own.view.clone(),
+        (Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } }, None) => {
             let is_reached = is_reached || is_met;
             let is_pending = status.is_stale || status.is_estimating;
             GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(if has_row {

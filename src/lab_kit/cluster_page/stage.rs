@@ -13,18 +13,16 @@ use crate::ui::icon::{self, icon};
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::history_chart::action_icon;
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::names::Names;
+use crate::viz::playback::transport::{Progress, transport};
 use crate::viz::playback::{Playhead, animated};
 
 const NOW: &str = "Back to now";
-/// The playback speeds in the order in which the button offers them: quarters of the normal speed, and their label.
-const SPEEDS: [(u64, &str); 5] = [(4, "1×"), (8, "2×"), (16, "4×"), (1, "¼×"), (2, "½×")];
 
 /// A visit to an earlier moment of the run.
 #[derive(Clone, Copy, Default)]
@@ -66,7 +64,10 @@ pub struct StageSlots {
 
 impl Stage {
     pub fn view(self, slots: StageSlots) -> Html {
-        let (transport, playhead) = (self.transport(slots.scrubber, slots.tools), self.playhead.clone());
+        let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());
+        let on_press = self.on_advance.reform(move |()| rewind.set(Rewind { selected: None, ..rewind.get() }));
+        let progress = slots.scrubber.map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
+        let transport = transport(&playhead, progress, slots.tools, on_press);
         let stage = Rc::new(self);
         let sheet = animated(&playhead, move |at| {
             let class = classes!("playing-area", (at < stage.rewind.get().from).then_some("past"));
@@ -105,44 +106,6 @@ impl Stage {
                 </div>
             }
         })
-    }
-
-    fn transport(&self, scrubber: Option<Html>, tools: Html) -> Html {
-        let button = |class: &'static str, name: &'static str, path: &'static str, act: fn(&Playhead)| {
-            let (playhead, rewind, on_advance) = (self.playhead.clone(), self.rewind.clone(), self.on_advance.clone());
-            let onclick = Callback::from(move |_: MouseEvent| {
-                rewind.set(Rewind { selected: None, ..rewind.get() });
-                act(&playhead);
-                on_advance.emit(());
-            });
-            html! { <button type="button" {class} aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
-        };
-        let (name, path) = if self.playhead.is_playing { ("Pause", icon::PAUSE) } else { ("Run", icon::PLAY) };
-        let back =
-            scrubber.is_some().then(|| button("", "Step back", icon::STEP_BACK, |playhead| playhead.step(false)));
-        html! {
-            <div class={classes!("controls-row", (!self.playhead.is_playing).then_some("paused"))}>
-                <div class="timeline" role="group" aria-label="Playback">
-                    { button("play", name, path, Playhead::toggle) }
-                    <span>{ for back }</span>
-                    { button("", "Step forward", icon::STEP_FORWARD, |playhead| playhead.step(true)) }
-                    { self.speed_button() }
-                    { scrubber.unwrap_or_else(|| self.tally()) }
-                </div>
-                <div class="tools">{ tools }</div>
-            </div>
-        }
-    }
-
-    fn speed_button(&self) -> Html {
-        let (playhead, normal) = (self.playhead.clone(), self.playhead.normal_speed());
-        let nth = SPEEDS.iter().position(|(quarters, _)| normal * quarters / 4 == playhead.speed).unwrap_or_default();
-        let onclick = Callback::from(move |_: MouseEvent| match SPEEDS.get(nth + 1) {
-            Some((quarters, _)) => playhead.set_speed(normal * quarters / 4),
-            None => playhead.reset_speed(),
-        });
-        let label = SPEEDS[nth].1;
-        html! { <button type="button" aria-label={format!("Speed: {label}")} title="Speed" {onclick}>{ dynamic_text(label) }</button> }
     }
 
     fn tally(&self) -> Html {

@@ -121,32 +121,9 @@ pub fn buttons(
     suggested: Option<usize>,
     on_press: &Callback<Press>,
 ) -> Html {
-    let positions: Vec<Point> = all.iter().map(|hit| hit.at).collect();
-    let onkeydown = {
-        let (presses, on_press): (Vec<Press>, _) =
-            (all.iter().map(|hit| hit.press.clone()).collect(), on_press.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let Some((element, pressed)) = event_target(&event) else { return };
-            let direction = match event.key().as_str() {
-                "Enter" | " " => {
-                    event.prevent_default();
-                    return presses.get(pressed).into_iter().for_each(|press| on_press.emit(press.clone()));
-                }
-                "ArrowLeft" => (-1.0, 0.0),
-                "ArrowRight" => (1.0, 0.0),
-                "ArrowUp" => (0.0, -1.0),
-                "ArrowDown" => (0.0, 1.0),
-                _ => return,
-            };
-            event.prevent_default();
-            // Search the same picture, because systems side by side have the same indices.
-            let sibling = |next| element.parent_element()?.query_selector(&format!("[data-hand='{next}']")).ok()?;
-            nearest_in_direction(&positions, pressed, direction)
-                .and_then(sibling)
-                .iter()
-                .for_each(browser::focus_element);
-        })
-    };
+    let presses: Vec<Press> = all.iter().map(|hit| hit.press.clone()).collect();
+    let onkeydown =
+        roving_keys(all.iter().map(|hit| hit.at).collect(), on_press.reform(move |nth: usize| presses[nth].clone()));
     let is_first = |hit: &HitTarget| matches!(hit.id, TargetId::Server(_) | TargetId::Partition);
     let first = all.iter().position(is_first).unwrap_or(0);
     let button = |(index, hit): (usize, &HitTarget)| {
@@ -158,6 +135,29 @@ pub fn buttons(
         })
     };
     html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
+}
+
+/// Returns the key handler for a group of targets, each of which has its index in `data-hand`. The arrow keys move
+/// between their positions, and Enter presses one.
+pub fn roving_keys(positions: Vec<Point>, on_press: Callback<usize>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let Some((element, pressed)) = event_target(&event).filter(|(_, nth)| *nth < positions.len()) else { return };
+        let direction = match event.key().as_str() {
+            "Enter" | " " => {
+                event.prevent_default();
+                return on_press.emit(pressed);
+            }
+            "ArrowLeft" => (-1.0, 0.0),
+            "ArrowRight" => (1.0, 0.0),
+            "ArrowUp" => (0.0, -1.0),
+            "ArrowDown" => (0.0, 1.0),
+            _ => return,
+        };
+        event.prevent_default();
+        // Search the same picture, because systems side by side have the same indices.
+        let sibling = |next| element.parent_element()?.query_selector(&format!("[data-hand='{next}']")).ok()?;
+        nearest_in_direction(&positions, pressed, direction).and_then(sibling).iter().for_each(browser::focus_element);
+    })
 }
 
 /// Renders one target. `is_first` puts it in the tab order, and `is_suggested` highlights it.

@@ -43,7 +43,7 @@ pub struct PlaySegment {
     pub from: Option<Tick>,
     /// The end; `None` for the end of the run.
     pub until: Option<Tick>,
-    /// Wall-clock duration in milliseconds; `None` for the run's default speed.
+    /// Wall-clock duration in milliseconds; `None` for the run's default speed, which an open-ended run always keeps.
     pub lasts_ms: Option<u64>,
 }
 
@@ -131,6 +131,7 @@ impl PlaybackClock {
         self.at.set(ends);
         if from < ends && !browser::prefers_reduced_motion() {
             self.at.set(from);
+            let lasts_ms = lasts_ms.filter(|_| !self.timeline().is_open_ended());
             let pace = lasts_ms.map_or_else(|| self.timeline().speed(), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
             // A longer run may arrive later.
             self.segment.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
@@ -346,7 +347,7 @@ impl PlaybackClock {
         let us = self.remainder_us.get() + passed_ms * self.pace() as f64 / 1_000.0;
         let whole = us as u64;
         self.remainder_us.set(us - whole as f64);
-        at + Tick(whole)
+        self.timeline().after(at, Tick(whole))
     }
 
     /// Like [`Self::next`] under reduced motion, which jumps from event to event.

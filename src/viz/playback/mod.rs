@@ -15,6 +15,7 @@ pub mod reveal;
 mod speed;
 mod timeline;
 pub mod trace_index;
+pub mod transport;
 
 use std::rc::Rc;
 

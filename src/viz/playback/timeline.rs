@@ -22,6 +22,11 @@ pub trait Timeline {
         default_speed(self.end())
     }
 
+    /// Returns the time that playback reaches from `at` in `span`. A run with a pace of its own stretches some parts.
+    fn after(&self, at: Tick, span: Tick) -> Tick {
+        at + span
+    }
+
     /// Returns whether the run goes on for as long as the user watches it.
     fn is_open_ended(&self) -> bool {
         false

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 pub use self::clients::{Utterance, clients, clients_saying};
 pub use self::messages::{message_glyph, messages, messages_where, trail};
-pub use self::servers::value_area;
+pub use self::servers::{hatching, value_area};
 pub use self::topology::topology;
 use super::layout::Point;
 use super::view_model::{Participant, ValueCard, ValueStyle};

@@ -133,7 +133,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
 }
 
 /// Returns the path of diagonal lines that fill a rectangle. A pattern would need an id that is unique on the page.
-fn hatching(rect: Rect) -> String {
+pub fn hatching(rect: Rect) -> String {
     const SPACING: f64 = 7.0;
     let (width, height) = rect.size;
     let line = |nth: u32| {

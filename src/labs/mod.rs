@@ -25,6 +25,7 @@ pub mod rebalancing;
 pub mod replication_log;
 pub mod saved;
 pub mod single_leader;
+pub mod store;
 pub mod storm;
 #[cfg(test)]
 mod tests;

@@ -55,6 +55,7 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<availability::Spec>();
     check::<commit::Spec>();
     check::<crate::labs::placement::Spec>();
+    check::<crate::labs::store::Spec>();
 }
 
 fn slide(state: &PageState<quorum::Spec>, key: &'static str, value: &str) -> PageState<quorum::Spec> {

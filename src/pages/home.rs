@@ -15,8 +15,7 @@ use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::{CardCounts, use_progress};
 
-const MORE_LABS: [&Lab; 6] =
-    [&rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED, &rows::BALANCING];
+const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED];
 
 #[component]
 pub fn Home() -> Html {

@@ -27,6 +27,7 @@ mod real_systems;
 mod report_labels;
 mod reports;
 mod source;
+mod store_cases;
 mod syllabus;
 mod term_links;
 mod verdicts;

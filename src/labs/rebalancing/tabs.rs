@@ -20,8 +20,13 @@ use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Offload;
+use crate::platform::navigation::Link;
+use crate::platform::query::encode_query;
+use crate::platform::route::Route;
 use crate::ui::memo::Memo;
-use crate::ui::widgets::{client_only, panel};
+use crate::ui::widgets::{client_only, panel, paragraph};
+
+const OWN_RING: &str = "Your own ring";
 
 type RebalancingSession = Session<RebalancingConfig>;
 
@@ -55,6 +60,7 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
         section(Tab::Settings, "Keys · Data · Weights", |props| {
             client_only(|| panel("more", strings::MORE, vec![more(&props.session)]))
         }),
+        section(Tab::Settings, OWN_RING, |_| own_ring()),
     ],
     condition: |props, name, value| condition(name, value, &props.displayed, &props.run),
     report: |props| strings::report(&props.displayed, &props.run),
@@ -72,6 +78,15 @@ pub fn render_tabs(props: &RebalancingTabProps) -> Html {
     props
         .layout
         .render_tabs(props, &TABS, &memo_key, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
+}
+
+/// Renders the way to the store lab, which takes a ring with given positions.
+fn own_ring() -> Html {
+    const EXAMPLE: &str = "ring=-8..23&tokens=5/8,11/15,-2/12,-5/20&keys=-1&join=eu:9/-4&at=0s";
+    let text = "This lab draws its tokens at random. For an exercise with given positions, a replication factor and a \
+                joining node, use “Your own ring” under Settings in the store lab.";
+    let link = html! { <Link class="button" to={Route::lab("store")} query={encode_query(EXAMPLE)}>{ "Open a textbook ring" }</Link> };
+    panel("textbook-ring", OWN_RING, vec![paragraph(text), html! { <p class="actions">{ link }</p> }])
 }
 
 fn comparison_tab(RebalancingTabProps { session, displayed, run, .. }: &RebalancingTabProps) -> Html {

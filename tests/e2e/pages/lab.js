@@ -263,7 +263,7 @@ function challenges(page) {
     conditions: region.locator(".checks > li:is(:not([data-kept]), .broken)"),
     metConditions: region.locator(".checks > :is(.met, .kept)"),
     /** The announcement that the goal is reached, by the student or by "Show me". */
-    reached: region.getByText(/^(Goal reached\.|One way to do it)$/),
+    reached: region.getByText(/^(Goal reached|One way to do it$|One of the cheapest designs|(Right: n|N)o design can do this)/),
     /** Opens the step editor that a goal has brought beside the picture. */
     openStepEditor: () => region.getByText("Edit the requests and faults").click(),
     /** A prediction's choices, and the verdict on the one that was made. */
@@ -271,7 +271,7 @@ function challenges(page) {
     verdict: region.locator(".verdict"),
     /** Asks for the hint, if there is one, and then for the solution. Returns whether a solution was offered. */
     async showSolution() {
-      await expect(button("Restart challenge")).toBeVisible();
+      await expect(button("Restart challenge").or(button("Test my design"))).toBeVisible();
       if (await button("Give me a hint").count()) await button("Give me a hint").click();
       const isOffered = (await button("Show me").count()) > 0;
       if (isOffered) await button("Show me").click();

@@ -1,0 +1,138 @@
+//! Design briefs: the conditions that they can set, and the drills that test a design against them.
+
+use std::rc::Rc;
+
+use faultline_model::maths::store::{from_percent, weaker_client};
+use faultline_model::store::{
+    Client, Cluster, Failure, FaultKind, NODE_CAPACITY_GB, REMOTE_ROUND_TRIP, Requirement, Scenario, node_name,
+};
+use faultline_model::tick::Tick;
+
+use super::exhibit::{Drills, Exhibit};
+use super::settings::{StoreConfig, Test};
+use super::words::{self, stored_gb, terabytes};
+use crate::content::{self, Exercise};
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::page_state::scene;
+use crate::platform::query_values::{parse_duration_in, parse_percent};
+use crate::ui::format::{pluralise, with_percent_sign};
+
+/// Parses a condition into a requirement and its text.
+pub fn requirement(name: &str, value: &str) -> Option<(Requirement, String)> {
+    let limit = || parse_duration_in(value, Tick::MILLISECOND, Tick::SECOND).ok();
+    if let Some(kind) = FaultKind::ALL.into_iter().find(|kind| name.strip_prefix("survives_") == Some(kind.name())) {
+        let text = match (kind, value) {
+            (FaultKind::Partition, "on") => "Serves both sides of a partition".to_owned(),
+            (FaultKind::Partition, _) => format!("Within {} on both sides of a partition", words::ms(limit()?)),
+            (_, "on") => format!("Survives the loss of any {}", kind.name()),
+            _ => format!("Within {} with any {} down", words::ms(limit()?), kind.name()),
+        };
+        return Some((Requirement::Survives(kind, limit().unwrap_or(REMOTE_ROUND_TRIP)), text));
+    }
+    Some(match name {
+        "regions_min" => {
+            let n = value.parse().ok()?;
+            (Requirement::Regions(n), format!("Runs in at least {}", pluralise(n.into(), "region")))
+        }
+        "data_gb" => {
+            let gb: u32 = value.parse().ok()?;
+            (
+                Requirement::Fits(gb),
+                format!("{} of data fits on {} nodes", terabytes(gb.into()), terabytes(NODE_CAPACITY_GB.into())),
+            )
+        }
+        "no_stale_reads" => (Requirement::NoStaleReads, "No stale reads".to_owned()),
+        "read_latency_max" => {
+            (Requirement::ReadsWithin(limit()?), format!("Reads take at most {}", words::ms(limit()?)))
+        }
+        "availability_min" => {
+            let percent = parse_percent(value).ok()?;
+            (
+                Requirement::Available(from_percent(percent)),
+                format!("At least {} available", with_percent_sign(percent)),
+            )
+        }
+        _ => return None,
+    })
+}
+
+/// Evaluates one condition. Returns `None` if its name is unknown or its value is invalid.
+pub fn condition(name: &str, value: &str, config: &StoreConfig) -> Option<Condition> {
+    let ((requirement, text), design) = (requirement(name, value)?, config.resumed().scenario.design());
+    Some(Condition { text, is_met: requirement.test(&design, &design.cluster(), config.parts).is_none() })
+}
+
+/// Returns the fewest nodes with which a brief can be met, or `None` if it is impossible. A test checks that the
+/// brief's solution is such a design.
+pub fn par(brief: &Exercise) -> Option<usize> {
+    let solution: StoreConfig = scene::parse(brief.solution.as_deref()?);
+    (solution.test != Test::Impossible).then(|| solution.scenario.topology.nodes().len())
+}
+
+/// Tests a design against each of a brief's conditions.
+pub fn run_drills((config, conditions): &(StoreConfig, Vec<content::Requirement>)) -> Drills {
+    let design = config.scenario.design();
+    let (cluster, mut drills) = (design.cluster(), Drills { tour: Vec::new(), failures: Vec::new() });
+    for (index, condition) in conditions.iter().enumerate() {
+        let Some((requirement, text)) = requirement(&condition.name, &condition.value) else {
+            drills.failures.push(None);
+            continue;
+        };
+        if !condition.is_kept {
+            drills.tour.push((index, Rc::new(tour_stop(requirement, &text, &design))));
+        }
+        let failure = requirement.test(&design, &cluster, config.parts);
+        drills.failures.push(failure.map(|Failure { drill, witness, .. }| {
+            let note = explain(requirement, &drill, witness, &cluster, config);
+            Rc::new(Exhibit { scenario: drill, note, witness, data_gb: data_gb(requirement) })
+        }));
+    }
+    drills
+}
+
+fn data_gb(requirement: Requirement) -> Option<u32> {
+    if let Requirement::Fits(gb) = requirement { Some(gb) } else { None }
+}
+
+/// Returns the picture for a requirement that is being tested: the design, under the first of its faults.
+fn tour_stop(requirement: Requirement, text: &str, design: &Scenario) -> Exhibit {
+    let mut scenario = design.clone();
+    if let Requirement::Survives(kind, _) = requirement {
+        scenario.faults = kind.instances(&design.topology).into_iter().next().unwrap_or_default();
+    }
+    Exhibit { scenario, note: format!("Checking: {text}."), witness: None, data_gb: data_gb(requirement) }
+}
+
+/// Says why a design fails, as far as its run does not.
+fn explain(
+    requirement: Requirement,
+    drill: &Scenario,
+    witness: Option<Client>,
+    cluster: &Cluster,
+    config: &StoreConfig,
+) -> String {
+    match requirement {
+        Requirement::Fits(gb) => {
+            let (node, n_stored) = cluster.fullest_node();
+            let share = words::share(n_stored, cluster.topology().positions().count());
+            let (needed, disk) = (terabytes(stored_gb(cluster, node, gb)), terabytes(NODE_CAPACITY_GB.into()));
+            format!("{} would store {share} of the keys. That is {needed} on a {disk} disk.", node_name(node))
+        }
+        Requirement::Available(target) => {
+            let (client, available) = weaker_client(cluster, config.parts);
+            let (available, target) = (words::availability(available), with_percent_sign(target.percent()));
+            words::capitalised(format!(
+                "{}s succeed {available} of the time, which is below {target}.",
+                words::operation(client)
+            ))
+        }
+        Requirement::NoStaleReads => "Drill: Ana’s write to Ben’s replicas is delayed.".to_owned(),
+        Requirement::ReadsWithin(_) => "Too slow:".to_owned(),
+        Requirement::Survives(..) if drill.faults != Default::default() => {
+            let is_served = witness.is_some_and(|it| cluster.serves(it, drill.selected_key().position, &drill.faults));
+            let verdict = if is_served { " Too slow:" } else { "" };
+            format!("Drill: {}.{verdict}", words::faults(&drill.faults, &drill.topology))
+        }
+        _ => "This brief has users on more than one continent. Add a region.".to_owned(),
+    }
+}

@@ -1,0 +1,135 @@
+//! An open brief: its requirements with the results of their drills, and the student's two possible answers.
+
+use yew::prelude::*;
+
+use super::brief::{par, requirement};
+use super::exhibit::Testing;
+use super::settings::{StoreConfig, Test};
+use crate::content::{Exercise, Requirement};
+use crate::lab_kit::challenges::{CHALLENGES, HINT, OwnGoal, SHOW, heading, onward};
+use crate::lab_kit::choices::praise;
+use crate::lab_kit::layout::{LabLayout, STAGE_ID};
+use crate::lab_kit::page_state::{Help, Move, Phase};
+use crate::lab_kit::session::Session;
+use crate::platform::{browser, embed};
+use crate::ui::format::pluralise;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+
+struct Brief<'a> {
+    session: &'a Session<StoreConfig>,
+    layout: &'a LabLayout,
+    testing: &'a Testing,
+    goal: &'a Exercise,
+    help: Help,
+    /// The fewest nodes that can meet it.
+    par: Option<usize>,
+}
+
+/// Judges and renders the open brief, if there is one.
+pub fn open_brief(session: &Session<StoreConfig>, layout: &LabLayout, testing: &Testing) -> Option<OwnGoal> {
+    let (goal, Phase::Attempt { help, .. }) = session.mode().exercise()? else { return None };
+    let brief = Brief { session, layout, testing, goal, help, par: par(goal) };
+    let is_met = match testing.drills.as_ref() {
+        Some(drills) => testing.touring().is_none() && drills.failures.iter().all(Option::is_none),
+        None => session.config.test == Test::Impossible && brief.par.is_none(),
+    };
+    Some(OwnGoal { is_met, view: brief.view(is_met) })
+}
+
+impl Brief<'_> {
+    fn view(&self, is_met: bool) -> Html {
+        let checks = self.goal.requirements().iter().enumerate().filter_map(|(index, it)| self.check(index, it));
+        let (words, buttons) = if is_met { self.success() } else { (self.advice(), self.answers()) };
+        html! {
+            <section key="goal" class="guide challenges goal design-brief" aria-label={CHALLENGES}>
+                { heading(self.layout, self.goal) }
+                <p class="say" tabindex="-1">{ with_terms(&self.goal.prompt) }</p>
+                <ul class="checks" hidden={is_met && self.par.is_none()}>{ for checks }</ul>
+                <div class="words" aria-live="polite">{ words }</div>
+                <div class="moves">{ for buttons }</div>
+            </section>
+        }
+    }
+
+    /// Returns a handler that gives an answer, and plays its run even if the answer is the same as before.
+    fn on_answer(&self, test: Test, has_tour: bool) -> Callback<MouseEvent> {
+        let (session, stop) = (self.session.clone(), self.testing.stop.setter());
+        Callback::from(move |_| {
+            stop.set((has_tour && !browser::prefers_reduced_motion()).then_some(0));
+            session.restart(StoreConfig { test, trace: None, ..session.config.resumed() });
+            if test != Test::Impossible {
+                browser::scroll_up_to(&format!("#{STAGE_ID}"));
+            }
+        })
+    }
+
+    fn check(&self, index: usize, condition: &Requirement) -> Option<Html> {
+        let (_, text) = requirement(&condition.name, &condition.value)?;
+        let is_done = self.testing.touring().is_none_or(|(current, _)| index < *current);
+        let result = self.testing.drills.as_ref().as_ref().filter(|_| is_done).and_then(|it| it.failures.get(index));
+        let (class, sign, state) = match result {
+            Some(Some(_)) => ("broken", "✗", "Failed: "),
+            _ if condition.is_kept => ("kept", "✓", ""),
+            Some(None) => ("met", "✓", "Passed: "),
+            None => ("open", "○", "Not tested: "),
+        };
+        let replay = result.and_then(Option::as_ref).map(|failure| {
+            let name = if failure.witness.is_some() { "Replay" } else { "Show" };
+            let onclick = self.on_answer(Test::On(Some(index as u8)), false);
+            html! { <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>{ dynamic_text(name) }</button> }
+        });
+        Some(html! {
+            <li key={condition.name.clone()} {class} hidden={class == "kept"} data-kept={condition.is_kept.then_some("")}
+                data-condition={condition.to_option()}>
+                <span aria-hidden="true">{ sign }</span>
+                <span><span class="hidden-name">{ state }</span>{ dynamic_text(text) }</span>
+                { for replay }
+            </li>
+        })
+    }
+
+    fn advice(&self) -> Html {
+        let text = match self.par {
+            Some(par) if self.session.config.test == Test::Impossible => format!("It can be done, with {par} nodes."),
+            _ if self.help == Help::None => "Use as few nodes as you can.".to_owned(),
+            _ => self.goal.hint.clone(),
+        };
+        let help = match self.help {
+            Help::None => Some(self.layout.move_button("plain", HINT, Move::Hint)),
+            // An embed's locks would bend the solution.
+            _ => (!embed::has_locks()).then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution)),
+        };
+        html! { <p class="advice">{ with_terms(&text) }{ " " }{ for help }</p> }
+    }
+
+    fn answers(&self) -> Vec<Html> {
+        let name = if self.testing.touring().is_some() { "Testing …" } else { "Test my design" };
+        vec![
+            html! { <button type="button" class="primary" data-setting="test" onclick={self.on_answer(Test::On(None), true)}>{ dynamic_text(name) }</button> },
+            html! { <button type="button" onclick={self.on_answer(Test::Impossible, false)}>{ "It is impossible" }</button> },
+        ]
+    }
+
+    fn success(&self) -> (Html, Vec<Html>) {
+        let cost = self.session.config.scenario.topology.nodes().len();
+        let (nodes, cheaper) = (pluralise(cost, "node"), self.par.filter(|par| *par < cost));
+        let verdict = match (self.par, self.help) {
+            (None, Help::Solution) => "No design can do this.".to_owned(),
+            (None, _) => "Right: no design can do this.".to_owned(),
+            (Some(par), _) if par != cost => format!("Goal reached with {nodes}."),
+            (_, Help::Solution) => format!("One of the cheapest designs: {nodes}."),
+            _ => format!("Goal reached with the minimum, {nodes}."),
+        };
+        let text = cheaper.map(|par| format!("The cheapest design that passes has {par} nodes. Can you find it?"));
+        let words = html! { <div class="takeaway">{ praise(&verdict) }<p>{ with_terms(text.as_ref().unwrap_or(&self.goal.takeaway)) }</p></div> };
+        let other = match cheaper {
+            _ if embed::has_locks() => None,
+            Some(_) => Some(self.layout.move_button("", "Show the cheapest", Move::ShowSolution)),
+            None => {
+                (self.help == Help::Solution).then(|| self.layout.move_button("", "Try it myself", Move::StartAgain))
+            }
+        };
+        (words, [onward(self.layout, self.goal)].into_iter().chain(other).collect())
+    }
+}

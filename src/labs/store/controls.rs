@@ -1,0 +1,87 @@
+//! The controls beside the picture: the cluster's sizes, the placement, the consistency levels, and their rule.
+
+use faultline_model::store::{Cluster, Overlap};
+use yew::prelude::*;
+
+use super::query::{PLACEMENTS, value};
+use super::settings::StoreConfig;
+use super::words;
+use crate::lab_kit::controls::{basic_fields, wrapper_classes};
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::switch_field::setting_switch;
+use crate::ui::format::pluralise;
+use crate::ui::term::with_terms;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::dynamic_text;
+
+const STEPPERS: [(&str, &str); 4] = [("regions", "Regions"), ("zones", "Zones"), ("nodes", "Nodes"), ("n", "Replicas")];
+
+pub fn controls(session: &Session<StoreConfig>) -> Html {
+    let placements: Vec<(&str, &str)> = PLACEMENTS.iter().map(|(id, it)| (*id, words::placement(*it))).collect();
+    html! {
+        <div class="store-controls inline-switches">
+            <div class="steppers">
+                <p aria-hidden="true">{ "in each region" }</p>
+                { for STEPPERS.map(|(key, name)| stepper(session, key, name)) }
+            </div>
+            <div class="policies">
+                { basic_fields(session, "levels", &["w", "r"]) }
+                { setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place")) }
+                { rule(&session.config.scenario.cluster()) }
+            </div>
+        </div>
+    }
+}
+
+fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str) -> Html {
+    let (config, size) = (&session.config, session.config.size(key));
+    let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map(|row| row.label);
+    let button = |sign: &'static str, verb: &str, next: u8| {
+        let (session, is_enabled) = (session.clone(), (1..=config.size_max(key)).contains(&next));
+        let onclick = Callback::from(move |_| {
+            if is_enabled {
+                session.set(key, InputValue { text: next.to_string(), is_gesture: false });
+            }
+        });
+        let name = format!("{verb} {}", name.to_ascii_lowercase());
+        html! { <button type="button" aria-label={name} aria-disabled={(!is_enabled).to_string()} {onclick}>{ sign }</button> }
+    };
+    let is_uneven =
+        key == "nodes" && config.scenario.topology.nodes().len() > usize::from(size * config.size("regions"));
+    html! {
+        <div class={classes!("size-stepper", wrapper_classes(session, key))} role="group" aria-label={label} data-setting={key}>
+            <span aria-hidden="true">{ name }</span>
+            <div>
+                { button("−", "Fewer", size - 1) }
+                <output>{ dynamic_text(format!("{size}{}", if is_uneven { "+" } else { "" })) }</output>
+                { button("+", "More", size + 1) }
+            </div>
+        </div>
+    }
+}
+
+/// Renders R + W > N for the design, counted inside one region if that is where the quorums overlap.
+fn rule(cluster: &Cluster) -> Html {
+    let (overlap, per_region, n_regions) = (cluster.overlap(), cluster.replication().n, cluster.topology().n_regions());
+    let (Overlap { n, w, r, .. }, majority) = (overlap, per_region / 2 + 1);
+    let sign = if overlap.is_guaranteed() { ">" } else { "≤" };
+    let replicas = pluralise(per_region.into(), "replica")
+        + &if n_regions > 1 { format!(" × {n_regions} regions") } else { String::new() };
+    let ((r, w, n), text) = match overlap.shared_region {
+        Some(region) => (
+            (majority, majority, per_region),
+            format!("Counted inside {}, where reads and writes [overlap](term:quorum-overlap).", words::region(region)),
+        ),
+        None if overlap.is_guaranteed() => {
+            ((r, w, n), format!("N = {replicas}. Reads and writes [overlap](term:quorum-overlap)."))
+        }
+        None => ((r, w, n), format!("N = {replicas}. A read can be [stale](term:stale-read).")),
+    };
+    html! {
+        <p class={classes!("working", overlap.is_guaranteed().then_some("lit"))}>
+            <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
+            <span>{ with_terms(&text) }</span>
+        </p>
+    }
+}

@@ -1,0 +1,234 @@
+//! Where everything is. Regions are columns and zones are rows. Nodes lie on both sides of their region's cable, so
+//! that no message crosses a box.
+
+use faultline_model::store::{Client, Epoch, NewNode, Node, Part};
+
+use crate::ui::viewport::Viewport;
+use crate::viz::cluster::layout::{Point, Rect};
+
+/// The picture's format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Size {
+    Wide,
+    Medium,
+    /// Several regions have their rings below them, unless the text needs the room.
+    Narrow {
+        is_short: bool,
+    },
+}
+
+impl Size {
+    pub fn new(viewport: Viewport, has_long_text: bool) -> Size {
+        match viewport {
+            Viewport { is_narrow: true, is_medium } => Size::Narrow { is_short: has_long_text || is_medium },
+            Viewport { is_medium: true, .. } => Size::Medium,
+            _ => Size::Wide,
+        }
+    }
+}
+
+/// The measurements of a format. Arrays are indexed by the number of regions, less one.
+pub struct Metrics {
+    pub width: f64,
+    /// The width of the ring's panel on the left.
+    pub panel: f64,
+    /// The heights of the link between the regions, and of their upper and lower edges.
+    pub link: f64,
+    pub top: f64,
+    pub bottom: f64,
+    /// The heights of a region's and a zone's title.
+    pub titles: (f64, f64),
+    pub padding: f64,
+    pub gaps: [f64; 3],
+    /// The space around a region's cable.
+    aisles: [f64; 3],
+    /// The distance of Ana and Ben from the edges.
+    pub inset: f64,
+    /// The size of small text.
+    pub font: f64,
+}
+
+const WIDE: Metrics = Metrics {
+    width: 856.0,
+    panel: 268.0,
+    link: 110.0,
+    top: 130.0,
+    bottom: 390.0,
+    titles: (29.0, 19.0),
+    padding: 6.0,
+    gaps: [0.0, 36.0, 16.0],
+    aisles: [84.0, 60.0, 28.0],
+    inset: 46.0,
+    font: 14.0,
+};
+const MEDIUM: Metrics = Metrics {
+    width: 686.0,
+    panel: 204.0,
+    link: 69.0,
+    top: 83.0,
+    bottom: 248.0,
+    titles: (19.0, 15.0),
+    padding: 3.0,
+    gaps: [0.0, 26.0, 12.0],
+    aisles: [70.0, 44.0, 22.0],
+    inset: 28.0,
+    font: 12.5,
+};
+const NARROW: Metrics = Metrics {
+    width: 390.0,
+    panel: 0.0,
+    link: 69.0,
+    top: 83.0,
+    bottom: 262.0,
+    titles: (21.0, 15.0),
+    padding: 3.0,
+    gaps: [0.0, 16.0, 8.0],
+    aisles: [40.0, 28.0, 14.0],
+    inset: 26.0,
+    font: 12.2,
+};
+/// On a phone, the room for one ring beside its region, and for several below theirs.
+pub const RING_BESIDE: f64 = 146.0;
+pub const RING_BELOW: f64 = 108.0;
+
+/// A node's box.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct NodeBox {
+    pub id: u8,
+    pub region: u8,
+    pub rect: Rect,
+    /// Where its cable meets it.
+    pub port: Point,
+}
+
+pub struct Layout {
+    pub format: Size,
+    pub metrics: &'static Metrics,
+    pub size: Point,
+    /// The upper edge of the bars.
+    pub bars_top: f64,
+    pub regions: Vec<Rect>,
+    pub zones: Vec<(Part, Rect)>,
+    pub nodes: Vec<NodeBox>,
+    /// The places where a node can be added.
+    pub slots: Vec<(NewNode, Rect)>,
+    /// The regions that can be cut off, each with the x of its link.
+    pub cuts: Vec<(u8, f64)>,
+}
+
+/// Returns a region's column, from the left. Asia lies between the two regions that have a client.
+pub fn column(region: u8, n_regions: u8) -> u8 {
+    if n_regions == 3 { [0, 2, 1][usize::from(region)] } else { region }
+}
+
+impl Layout {
+    pub fn new(format: Size, epoch: &Epoch, can_join: bool) -> Layout {
+        let (topology, n_regions) = (epoch.cluster.topology(), epoch.cluster.topology().n_regions());
+        let (metrics, left, below) = match format {
+            Size::Wide => (&WIDE, WIDE.panel + 12.0, 10.0),
+            Size::Medium => (&MEDIUM, MEDIUM.panel + 7.0, 5.0),
+            Size::Narrow { .. } if n_regions == 1 => (&NARROW, RING_BESIDE, 5.0),
+            Size::Narrow { is_short } => (&NARROW, 5.0, if is_short { 5.0 } else { RING_BELOW }),
+        };
+        let (right, gap, n) =
+            (metrics.width - 2.0 * metrics.padding, metrics.gaps[usize::from(n_regions) - 1], f64::from(n_regions));
+        let (width, middle) = (((right - left - gap * (n - 1.0)) / n).min(380.0), f64::midpoint(left, right));
+        let region = |region: u8| {
+            let x = middle + (f64::from(column(region, n_regions)) - (n - 1.0) / 2.0) * (width + gap);
+            Rect::new((x, f64::midpoint(metrics.top, metrics.bottom)), (width, metrics.bottom - metrics.top))
+        };
+        let cut = |region: u8| (region, middle + (f64::from(region) - (n - 2.0) / 2.0) * (width + gap));
+        let bars_top = metrics.bottom + below;
+        let mut layout = Layout {
+            format,
+            metrics,
+            size: (metrics.width, (bars_top + metrics.font * 2.9).round()),
+            bars_top,
+            regions: (0..n_regions).map(region).collect(),
+            zones: Vec::new(),
+            nodes: Vec::new(),
+            slots: Vec::new(),
+            cuts: (0..n_regions - 1).map(cut).collect(),
+        };
+        // A free place is kept while another node joins, so that nothing moves.
+        let settled = topology.without_joiner();
+        for region in 0..n_regions {
+            let has_place = can_join && topology.joiner().is_none_or(|joiner| joiner.region != region);
+            let newcomer = settled.newcomer(region, epoch.key.position).filter(|_| has_place);
+            let nodes: Vec<&Node> = topology.all_nodes().filter(|node| node.region == region).collect();
+            layout.fill_region(region, &nodes, newcomer, topology.n_zones());
+        }
+        layout.slots.retain(|_| topology.joiner().is_none());
+        layout
+    }
+
+    fn fill_region(&mut self, region: u8, nodes: &[&Node], newcomer: Option<NewNode>, n_zones: u8) {
+        let (metrics, outer) = (self.metrics, self.regions[usize::from(region)]);
+        let (aisle, (head, title), padding) = (metrics.aisles[self.regions.len() - 1], metrics.titles, metrics.padding);
+        let in_zone = |zone: u8| {
+            let free = newcomer.as_ref().filter(|new| new.zone == zone).map(|_| None);
+            (
+                zone,
+                nodes.iter().filter(|node| node.zone == zone).map(|node| Some(node.id)).chain(free).collect::<Vec<_>>(),
+            )
+        };
+        let zones: Vec<(u8, Vec<Option<u8>>)> = (0..n_zones).map(in_zone).filter(|(_, ids)| !ids.is_empty()).collect();
+        let n_rows = |ids: &[Option<u8>]| ids.len().div_ceil(2) as f64;
+        let step = (outer.size.1 - head - zones.len() as f64 * (title + padding))
+            / zones.iter().map(|(_, ids)| n_rows(ids)).sum::<f64>();
+        let widest = if self.regions.len() > 1 { 86.0 } else { 112.0 };
+        let size = (((outer.size.0 - aisle) / 2.0 - 2.0 * padding - 1.0).min(widest), (step - padding - 4.0).min(52.0));
+        let (x, mut y) = (outer.centre.0, outer.top() + head);
+        for (zone, ids) in zones {
+            let height = title + n_rows(&ids) * step;
+            self.zones.push((
+                Part::Zone(region, zone),
+                Rect::new((x, y + height / 2.0), (outer.size.0 - 2.0 * padding, height)),
+            ));
+            for (nth, id) in ids.into_iter().enumerate() {
+                let (side, middle) =
+                    (if nth % 2 == 0 { -0.5 } else { 0.5 }, y + title + ((nth / 2) as f64 + 0.5) * step - 2.0);
+                let rect = Rect::new((x + side * (aisle + size.0), middle), size);
+                match id {
+                    Some(id) => self.nodes.push(NodeBox { id, region, rect, port: (x + side * aisle, middle) }),
+                    None => self.slots.extend(newcomer.clone().map(|new| (new, rect))),
+                }
+            }
+            y += height + padding;
+        }
+    }
+
+    pub fn is_wide(&self) -> bool {
+        self.format == Size::Wide
+    }
+
+    pub fn node(&self, id: u8) -> Option<&NodeBox> {
+        self.nodes.iter().find(|node| node.id == id)
+    }
+
+    /// Returns where a client's cable begins.
+    pub fn client(&self, client: Client) -> Point {
+        let Metrics { width, panel, inset, link, .. } = self.metrics;
+        (
+            if client == Client::Writer { panel + inset } else { width - inset },
+            link - if self.is_wide() { 12.0 } else { 9.0 },
+        )
+    }
+
+    /// Returns where a region's coordinator is.
+    pub fn coordinator(&self, region: u8) -> Point {
+        (self.regions[usize::from(region)].centre.0, self.metrics.link)
+    }
+
+    /// Returns the cable from a node's coordinator to the node.
+    pub fn drop(&self, node: &NodeBox) -> [Point; 3] {
+        let top = self.coordinator(node.region);
+        [top, (top.0, node.port.1), node.port]
+    }
+
+    /// Returns the way from a client to a node.
+    pub fn route(&self, client: Client, node: &NodeBox) -> [Point; 5] {
+        let (start, [top, corner, port]) = (self.client(client), self.drop(node));
+        [start, (start.0, top.1), top, corner, port]
+    }
+}

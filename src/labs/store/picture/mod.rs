@@ -1,0 +1,118 @@
+//! The picture: where a key lives on the ring, the same nodes in their zones, and the share of the keys that can be
+//! written and read. Yellow always marks the selected key.
+//!
+//! Everything but the `messages` is drawn from a [`Frame`], and so changes only on events.
+
+mod bars;
+mod layout;
+mod messages;
+mod people;
+mod ring;
+mod ring_panel;
+mod shapes;
+mod sites;
+mod targets;
+
+use std::rc::Rc;
+
+use faultline_model::store::{Change, Client, Key};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::layout::Layout;
+pub use self::layout::Size;
+pub use self::ring::rings;
+use super::caption::caption;
+use super::frame::Frame;
+use super::playable::Playable;
+use super::settings::StoreConfig;
+use crate::platform::browser::IS_BROWSER;
+use crate::ui::format::pluralise;
+use crate::ui::memo::memo;
+use crate::ui::viewport::Viewport;
+use crate::viz::cluster::draw::view_box;
+
+/// How the picture responds to presses.
+#[derive(Clone, PartialEq)]
+pub struct Input {
+    pub on_press: Callback<Change>,
+    /// The press that the story suggests.
+    pub suggested: Option<Change>,
+    /// Whether to offer "Add node".
+    pub can_join: bool,
+}
+
+/// How to draw a run.
+#[derive(Clone, PartialEq)]
+pub struct Picture {
+    pub size: Size,
+    pub keys: Rc<[Key]>,
+    /// Whether a question is open, whose answer the bars would give away.
+    pub is_asking: bool,
+    /// The size of the data set in gigabytes, if each node is to show its part.
+    pub data_gb: Option<u32>,
+    /// `None` if nothing can be pressed.
+    pub input: Option<Input>,
+}
+
+impl Picture {
+    fn layout(&self, frame: &Frame) -> Layout {
+        Layout::new(self.size, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
+    }
+
+    /// Renders the picture on the lab's page.
+    pub fn view(&self, playable: &Playable, frame: Rc<Frame>, at: Tick) -> Html {
+        let (layout, topology) = (self.layout(&frame), frame.epoch.cluster.topology());
+        let name = format!(
+            "A cluster of {} in {}, with its hash ring.{}",
+            pluralise(topology.nodes().len(), "node"),
+            pluralise(topology.n_regions().into(), "region"),
+            if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" }
+        );
+        let (messages, deps) = (messages::view(playable, &frame, &layout, at), (self.clone(), frame));
+        html! {
+            <svg class="people-picture store-picture" role="group" aria-label={name} viewBox={view_box(layout.size)} data-setting="do key">
+                { memo(deps.clone(), |(picture, frame)| picture.scenery(frame, &picture.layout(frame))) }
+                { messages }
+                { memo(deps, |(picture, frame)| picture.controls(frame)) }
+            </svg>
+        }
+    }
+
+    fn scenery(&self, frame: &Frame, layout: &Layout) -> Html {
+        html! {
+            <g>
+                { ring_panel::view(&frame.epoch, &self.keys, layout) }
+                { sites::view(frame, layout, self.data_gb) }
+                { people::view(frame, layout) }
+                { bars::view(&frame.epoch, layout, self.is_asking) }
+            </g>
+        }
+    }
+
+    /// Renders what can be pressed, which is nothing in a prerendered page.
+    fn controls(&self, frame: &Frame) -> Html {
+        let layout = self.layout(frame);
+        let targets =
+            self.input.as_ref().filter(|_| IS_BROWSER).map(|it| targets::view(&frame.epoch, &self.keys, &layout, it));
+        html! { <g><g>{ for targets }</g>{ people::labels(frame, &layout, true) }</g> }
+    }
+}
+
+/// Renders a run at its playhead or, without one, at the first read after its last event.
+pub fn still(config: &StoreConfig, is_narrow: bool) -> Html {
+    let playable = Playable::new(&config.scenario, config.now() + Tick::SECOND);
+    let at = config.at.unwrap_or_else(|| playable.next_result(Client::Reader, config.last_event()));
+    let size = Size::new(Viewport { is_narrow, is_medium: !is_narrow }, false);
+    let picture =
+        Picture { size, keys: config.scenario.keys.as_slice().into(), is_asking: false, data_gb: None, input: None };
+    let frame = Frame::at(&playable, at);
+    let layout = picture.layout(&frame);
+    html! {
+        <svg class="people-picture store-picture" role="img" aria-label={caption(&playable, &frame, at, true)} viewBox={view_box(layout.size)}>
+            { picture.scenery(&frame, &layout) }
+            { messages::view(&playable, &frame, &layout, at) }
+            { people::labels(&frame, &layout, false) }
+        </svg>
+    }
+}

@@ -1,0 +1,102 @@
+//! Ana and Ben with their speech bubbles, and the labels that name what is happening.
+
+use faultline_model::store::{Client, LOCAL_ROUND_TRIP, Status};
+use yew::prelude::*;
+
+use super::layout::Layout;
+use super::shapes::{path, point, rect, text};
+use crate::labs::store::frame::{Bubble, Frame};
+use crate::labs::store::words;
+use crate::viz::avatar::{Expression, avatar};
+use crate::viz::cluster::draw::card;
+use crate::viz::cluster::labels::{PARTITION, STALE_READ, TIMEOUT, Term, Tone, pill};
+use crate::viz::cluster::layout::Rect;
+use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
+
+const UNAVAILABLE: Term = Term { text: "unavailable", id: "refused-request", tone: Tone::Anomaly };
+const STREAMING: Term = Term { text: "streaming", id: "streaming", tone: Tone::Plain };
+
+/// Returns 1 if a client's bubble is on its right, and −1 otherwise.
+fn side(client: Client) -> f64 {
+    if client == Client::Writer { 1.0 } else { -1.0 }
+}
+
+fn bubble_place(client: Client, layout: &Layout) -> Rect {
+    let (gap, y, size) = if layout.is_wide() { (44.0, 36.0, (126.0, 52.0)) } else { (30.0, 22.0, (102.0, 37.0)) };
+    Rect::new((layout.client(client).0 + side(client) * (gap + size.0 / 2.0), y), size)
+}
+
+fn status(bubble: &Option<Bubble>) -> Option<Status> {
+    Some(bubble.as_ref()?.result?.0)
+}
+
+pub fn view(frame: &Frame, layout: &Layout) -> Html {
+    let person = |client: Client| {
+        let ((x, feet), bubble) = (layout.client(client), &frame.bubbles[client as usize]);
+        let expression = match status(bubble) {
+            None => Expression::Calm,
+            Some(Status::Ok) => Expression::Good,
+            Some(_) => Expression::Bad,
+        };
+        let (y, scale, font) = if layout.is_wide() { (40, "0.76", 16.0) } else { (22, "0.48", 13.0) };
+        html! {
+            <g>
+                { avatar(client as u8, [x as i32, y], scale, expression) }
+                { text("", (x, feet - font * 0.65), font, words::client(client)) }
+                <g>{ for bubble.as_ref().map(|bubble| speech(client, bubble, bubble_place(client, layout), expression)) }</g>
+            </g>
+        }
+    };
+    html! { <g>{ for Client::BOTH.map(person) }</g> }
+}
+
+fn speech(client: Client, &Bubble { value, result, .. }: &Bubble, place: Rect, expression: Expression) -> Html {
+    let (Rect { centre: (x, y), size: (width, height) }, side) = (place, side(client));
+    let (font, is_write) = (height * 0.28 + 4.5, client == Client::Writer);
+    let (card_at, words_x) = ((x + font * 1.75, y), x + font * 0.6);
+    let value_card = |style| card(card_at, ValueCard { value, style }, font * 1.6);
+    let content = match result {
+        Some((Status::Refused, _)) => text("", (x, y), font, "Refused"),
+        Some((Status::TimedOut, _)) => text("", (x, y), font, "No answer"),
+        Some((status, took)) => html! {
+            <>
+                { text("end", (words_x, y - font * 0.45), font, if is_write { "Saved" } else { "Got" }) }
+                { text(if took > LOCAL_ROUND_TRIP { "end slow" } else { "end soft" }, (words_x, y + font * 0.55), font * 0.76, format!("in {}", words::ms(took))) }
+                { value_card(if status == Status::Stale { ValueStyle::Anomalous } else { ValueStyle::Latest }) }
+            </>
+        },
+        None if is_write => {
+            html! { <>{ text("end", (words_x, y), font, "Write") }{ value_card(ValueStyle::Latest) }</> }
+        }
+        None => text("", (x, y), font, "Read …"),
+    };
+    let edge = x - side * (width / 2.0 - 1.0);
+    let tail = format!("M{}l{}l{}", point((edge, y - 7.0)), point((-side * 10.0, 7.0)), point((side * 10.0, 7.0)));
+    html! { <g class={classes!("bubble", expression.class())}>{ rect("", place, 7.0) }{ path("", tail) }<g>{ content }</g></g> }
+}
+
+/// Renders the labels. Unless `is_interactive`, they are plain text.
+pub fn labels(frame: &Frame, layout: &Layout, is_interactive: bool) -> Html {
+    let (epoch, metrics) = (&frame.epoch, layout.metrics);
+    let label = |term, at| html! { <g>{ pill(term, at, metrics.font, metrics.width, is_interactive) }</g> };
+    // In a small picture of three regions, these labels would cover the buttons that cut the links.
+    let has_room = layout.is_wide() || layout.regions.len() < 3;
+    let of_client = |client: Client| {
+        let term = match status(&frame.bubbles[client as usize])? {
+            Status::Ok => return None,
+            Status::Stale => &STALE_READ,
+            Status::Refused => &UNAVAILABLE,
+            _ => &TIMEOUT,
+        };
+        let place = bubble_place(client, layout);
+        Some(label(term, (place.centre.0, place.bottom() + metrics.font)))
+    };
+    // A phone has no room between the two bubbles.
+    let middle = Some(f64::midpoint(metrics.panel, metrics.width)).filter(|_| metrics.panel > 0.0);
+    let is_streaming = epoch.cluster.topology().joiner().is_some() && epoch.stream_blocker().is_none();
+    let partition = middle
+        .filter(|_| !epoch.faults.cut().is_empty())
+        .map(|x| label(&PARTITION, (x, metrics.link - metrics.font * 2.2)));
+    let streaming = middle.filter(|_| is_streaming).map(|x| label(&STREAMING, (x, metrics.link - metrics.font * 4.3)));
+    html! { <g>{ for Client::BOTH.into_iter().filter(|_| has_room).filter_map(of_client).chain(partition).chain(streaming) }</g> }
+}

@@ -1,0 +1,117 @@
+//! The ring's part of the picture: the keys, one track for each region, and the selected key's preference list.
+
+use faultline_model::store::{Epoch, Key};
+use yew::prelude::*;
+
+use super::layout::{Layout, RING_BELOW, RING_BESIDE, Size, column};
+use super::ring::{RingView, Track, token};
+use super::shapes::{path, rect, text};
+use crate::labs::store::words;
+use crate::viz::cluster::draw::{coord, shorten};
+use crate::viz::cluster::layout::Rect;
+
+const CHIPS_PER_ROW: usize = 4;
+
+/// Returns the place of the chip of the key with this index. A phone has no chips.
+pub fn chip(nth: usize, layout: &Layout) -> Option<Rect> {
+    let (panel, font) = (layout.metrics.panel, layout.metrics.font);
+    let (step, height) = ((panel - font) / CHIPS_PER_ROW as f64, font * 2.0);
+    let centre = (
+        font / 2.0 + ((nth % CHIPS_PER_ROW) as f64 + 0.5) * step,
+        (font - 9.0) * 2.0 + ((nth / CHIPS_PER_ROW) as f64 + 0.5) * (height + 3.0),
+    );
+    (panel > 0.0).then(|| Rect::new(centre, (step - 3.0, height)))
+}
+
+/// Returns the height of one line of the preference list.
+fn line_height(layout: &Layout) -> f64 {
+    if layout.is_wide() { 26.0 } else { 21.0 }
+}
+
+/// Returns each region's track, or none if there is no room for them.
+pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
+    let (metrics, n) = (layout.metrics, layout.regions.len());
+    if let Some(last_chip) = chip(n_keys - 1, layout) {
+        let n_lines = if layout.is_wide() { n.max(2) } else { usize::from(n == 1) };
+        let (top, bottom) = (last_chip.bottom() + 4.0, metrics.bottom - n_lines as f64 * line_height(layout));
+        let token_radius = if layout.is_wide() { [15.0, 13.0, 11.0] } else { [12.0, 10.5, 9.5] }[n - 1];
+        let outer = (bottom - top).min(metrics.panel - 16.0) / 2.0 - token_radius - 3.0;
+        let track = |region: u8| Track {
+            centre: (metrics.panel / 2.0, f64::midpoint(top, bottom)),
+            radius: outer - f64::from(column(region, n as u8)) * (2.0 * token_radius + if n == 2 { 5.0 } else { 1.5 }),
+            token_radius,
+            numbers_at: (n == 1).then_some(-token_radius - 15.0),
+        };
+        return (0..n as u8).map(track).collect();
+    }
+    let small = |centre, radius| Track { centre, radius, token_radius: 9.5, numbers_at: None };
+    match layout.format {
+        _ if n == 1 => vec![small((RING_BESIDE / 2.0, metrics.top + 64.0), 54.0)],
+        Size::Narrow { is_short: true } => Vec::new(),
+        _ => layout.regions.iter().map(|it| small((it.centre.0, metrics.bottom + RING_BELOW / 2.0), 41.0)).collect(),
+    }
+}
+
+pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
+    let (metrics, tracks) = (layout.metrics, tracks(layout, keys.len()));
+    let ring = RingView { cluster: &epoch.cluster, faults: &epoch.faults, key: epoch.key, shows_walk: true };
+    let innermost =
+        tracks.iter().map(|it| it.radius - it.token_radius + it.numbers_at.map_or(0.0, |_| -26.0)).fold(45.0, f64::min);
+    let n_hubs = if metrics.panel > 0.0 { 1 } else { tracks.len() };
+    let key_chip = |(nth, key): (usize, &Key)| {
+        let place = chip(nth, layout)?;
+        Some(html! {
+            <g class={classes!("key", (*key == epoch.key).then_some("taken"))}>
+                { rect("", place, place.size.1 / 2.0) }{ text("", place.centre, metrics.font, shorten(key.name.as_str(), 6)) }
+            </g>
+        })
+    };
+    let panel = Rect::new((metrics.panel / 2.0, layout.bars_top / 2.0), (metrics.panel, layout.bars_top));
+    html! {
+        <g>
+            { rect("margin", panel, 4.0) }
+            { path("divide", if metrics.panel > 0.0 { format!("M{} 0V{}", coord(metrics.panel), coord(layout.bars_top)) } else { String::new() }) }
+            <g>{ for (0..).zip(&tracks).map(|(region, track)| ring.circle(*track, region)) }</g>
+            <g>{ for tracks.iter().take(n_hubs).map(|track| ring.hub(*track, (innermost - 5.0).max(21.0))) }</g>
+            <g>{ for (0..).zip(&tracks).map(|(region, track)| ring.tokens(*track, region)) }</g>
+            { preference_list(epoch, layout) }
+            <g>{ for keys.iter().enumerate().filter_map(key_chip) }</g>
+        </g>
+    }
+}
+
+/// Renders the replicas in the order of the walk, where there is room.
+fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout) -> Html {
+    let (metrics, n_regions, line) = (layout.metrics, layout.regions.len() as u8, line_height(layout));
+    let (radius, n) = (line / 2.0 - 1.5, f64::from(cluster.replication().n));
+    let list = |region: u8, (left, y): (f64, f64)| {
+        let nodes = cluster.replicas_in(region, key.position).iter().filter_map(|id| cluster.topology().node(*id));
+        (0..)
+            .zip(nodes)
+            .map(move |(nth, node)| token(node, "taken", faults, (left + (f64::from(nth) + 0.5) * line, y), radius))
+    };
+    let (middle, last) = (metrics.panel.max(RING_BESIDE) / 2.0, metrics.bottom - line / 2.0);
+    let row = |region: u8| {
+        let column = column(region, n_regions);
+        let (left, y) = (middle + 58.0 - n * line / 2.0, last - f64::from(n_regions - 1 - column) * line);
+        let place = if column == 0 {
+            "outer"
+        } else if column + 1 == n_regions {
+            "inner"
+        } else {
+            "middle"
+        };
+        html! { <g>{ text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", words::region(region))) }{ for list(region, (left, y)) }</g> }
+    };
+    match layout.format {
+        Size::Medium if n_regions == 1 => {
+            let left = middle + 30.0 - n * line / 2.0;
+            html! { <g>{ text("soft end", (left - 5.0, last), metrics.font, "Stored on") }{ for list(0, (left, last)) }</g> }
+        }
+        _ if n_regions == 1 => {
+            let title = text("soft", (middle, last - line), metrics.font * 1.1, format!("“{}” is stored on", key.name));
+            html! { <g>{ title }{ for list(0, (middle - n * line / 2.0, last)) }</g> }
+        }
+        _ => html! { <g>{ for (0..n_regions).filter(|_| layout.is_wide()).map(row) }</g> },
+    }
+}

@@ -1,0 +1,141 @@
+//! A run with its pace on screen. Playback slows down while a message is inside a region, and rests after each result,
+//! so that both 2 ms and 82 ms can be watched.
+
+use faultline_model::store::{Client, Epoch, Hop, RequestRecord, Scenario, Status, StoreRun};
+use faultline_model::tick::Tick;
+
+use crate::viz::playback::Timeline;
+
+/// Screen time for one simulated millisecond, in milliseconds: by default, with a message inside a region, and at
+/// either end of a journey between regions.
+const QUICK: u16 = 12;
+const LOCAL: u16 = 700;
+const REMOTE: u16 = 330;
+/// The same after a request has succeeded, and after one has not.
+const REST: u16 = 800;
+const LONG_REST: u16 = 1_400;
+const MS: u64 = Tick::MILLISECOND.0;
+
+pub struct Playable {
+    pub run: StoreRun,
+    /// The set of nodes to which writes are sent late.
+    pub delayed: u32,
+    end: Tick,
+    /// Screen time for each millisecond.
+    pace: Vec<u16>,
+    /// Whether something happens at the start of each millisecond.
+    has_event: Vec<bool>,
+}
+
+impl Playable {
+    /// Simulates a scenario up to `end`.
+    pub fn new(scenario: &Scenario, end: Tick) -> Playable {
+        let n = (end.0 / MS + 1) as usize;
+        let mut playable = Playable {
+            run: StoreRun::new(scenario, end),
+            delayed: scenario.delayed,
+            end,
+            pace: Vec::new(),
+            has_event: Vec::new(),
+        };
+        let (mut pace, mut has_event) = (vec![QUICK; n], vec![false; n]);
+        let mut mark = |at: Tick, slow: Tick, screen_ms: u16| {
+            has_event.get_mut((at.0 / MS) as usize).into_iter().for_each(|it| *it = true);
+            pace.get_mut((slow.0 / MS) as usize).into_iter().for_each(|it| *it = screen_ms.max(*it));
+        };
+        for hop in playable.run.hops() {
+            let screen_ms = if hop.due - hop.sent > Tick::MILLISECOND { REMOTE } else { LOCAL };
+            for (at, slow) in [(hop.sent, hop.sent), (hop.due, hop.due - Tick::MILLISECOND)] {
+                if playable.is_drawn(hop, slow) {
+                    mark(at, slow, screen_ms);
+                }
+            }
+        }
+        for request in playable.run.requests() {
+            mark(request.invoked, request.invoked, QUICK);
+            if let Some((at, status)) = request.result.filter(|(at, _)| playable.is_followed(request, *at)) {
+                mark(at, at, if status == Status::Ok { REST } else { LONG_REST });
+            }
+        }
+        playable.run.epochs().iter().for_each(|epoch| mark(epoch.from, epoch.from, QUICK));
+        (playable.pace, playable.has_event) = (pace, has_event);
+        playable
+    }
+
+    /// Returns the states up to a time, ending with the one in force.
+    pub fn epochs_until(&self, at: Tick) -> &[Epoch] {
+        let epochs = self.run.epochs();
+        &epochs[..epochs.partition_point(|epoch| epoch.from <= at)]
+    }
+
+    pub fn epoch(&self, at: Tick) -> &Epoch {
+        &self.run.epochs()[self.epochs_until(at).len() - 1]
+    }
+
+    /// Returns the requests that have been sent by a time.
+    pub fn requests_until(&self, at: Tick) -> &[RequestRecord] {
+        let requests = self.run.requests();
+        &requests[..requests.partition_point(|request| request.invoked <= at)]
+    }
+
+    /// Returns whether a request is for the key that is selected at a time.
+    pub fn is_followed(&self, request: &RequestRecord, at: Tick) -> bool {
+        request.key == self.epoch(at).key.name
+    }
+
+    /// Returns whether a message is in the picture. One that is lost, or that nobody waits for any more, is not.
+    pub fn is_drawn(&self, hop: &Hop, at: Tick) -> bool {
+        let (request, epoch) = (&self.run.requests()[hop.request], self.epoch(at));
+        let topology = epoch.cluster.topology();
+        let home = request.client.home(topology.n_regions());
+        let is_linked = topology.node(hop.node).is_some_and(|node| epoch.faults.are_linked(home, node.region));
+        let is_awaited = request.result.is_none_or(|(returned, _)| at < returned);
+        let is_write = request.client == Client::Writer && !hop.is_reply;
+        at < hop.due && is_linked && (is_awaited || is_write) && self.is_followed(request, at)
+    }
+
+    /// Returns the time of the first result of this client's that comes after a time.
+    pub fn next_result(&self, client: Client, after: Tick) -> Tick {
+        let request = self.run.requests().iter().find(|it| it.client == client && it.invoked > after);
+        request.and_then(|it| it.result).map_or(self.end, |(at, _)| at)
+    }
+
+    fn stops(&self, ms: std::ops::Range<u64>) -> impl DoubleEndedIterator<Item = Tick> {
+        ms.filter(|ms| self.has_event.get(*ms as usize) == Some(&true)).map(|ms| Tick(ms * MS))
+    }
+}
+
+impl Timeline for Playable {
+    fn end(&self) -> Tick {
+        self.end
+    }
+
+    fn stop_after(&self, at: Tick) -> Option<Tick> {
+        self.stops(at.0 / MS + 1..self.has_event.len() as u64).next()
+    }
+
+    fn stop_before(&self, at: Tick) -> Option<Tick> {
+        self.stops(0..at.0.div_ceil(MS)).next_back()
+    }
+
+    /// Spans of time are screen time here.
+    fn speed(&self) -> u64 {
+        Tick::SECOND.0
+    }
+
+    fn after(&self, mut at: Tick, span: Tick) -> Tick {
+        let mut left = span.0;
+        while let Some(&pace) = self.pace.get((at.0 / MS) as usize) {
+            let (rest, pace) = (MS - at.0 % MS, u64::from(pace));
+            if left < rest * pace {
+                return at + Tick(left.div_ceil(pace));
+            }
+            (at, left) = (at + Tick(rest), left - rest * pace);
+        }
+        at
+    }
+
+    fn is_open_ended(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,104 @@
+//! The lab's report, as text and as numbers. Cards, lessons and stories cite its lines, so they must not change.
+
+use faultline_model::maths::store::availability;
+use faultline_model::quorum_system::members;
+use faultline_model::store::{Client, Cluster, Epoch, FaultKind, Key, node_name};
+use faultline_model::tick::Tick;
+
+use super::playable::Playable;
+use super::settings::StoreConfig;
+use super::words;
+use crate::labs::Numbers;
+use crate::ui::format::fixed;
+
+/// Describes the design at the playhead and, if the run has begun, what has happened so far.
+pub fn report(config: &StoreConfig) -> String {
+    let playable = Playable::new(&config.scenario, config.now());
+    let mut lines = design(config, playable.epoch(config.now()));
+    if config.now() > Tick::ZERO {
+        lines.push(format!("Run up to {}:", config.now().compact()));
+        lines.extend(log(&playable, config.now()).into_iter().map(|(at, text)| format!("  {} {text}", at.compact())));
+    }
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// Returns the changes and the results up to a time, in order.
+pub fn log(playable: &Playable, until: Tick) -> Vec<(Tick, String)> {
+    let ended = playable.requests_until(until).iter().enumerate().filter_map(|(index, it)| Some((it.result?.0, index)));
+    let mut lines: Vec<(Tick, String)> =
+        ended.filter(|(at, _)| *at <= until).map(|(at, index)| (at, words::result(playable, index))).collect();
+    for pair in playable.epochs_until(until).windows(2).rev() {
+        let place = lines.partition_point(|(at, _)| *at < pair[1].from);
+        lines.splice(place..place, words::change(&pair[0], &pair[1]).map(|sentence| (pair[1].from, sentence)));
+    }
+    lines
+}
+
+fn letters(ids: impl Iterator<Item = u8>) -> String {
+    ids.map(node_name).collect::<Vec<_>>().join(" ")
+}
+
+fn key_line(cluster: &Cluster, &Key { name, position, .. }: &Key) -> String {
+    let regions = 0..cluster.topology().n_regions();
+    let lists: Vec<String> = regions.map(|it| letters(cluster.replicas_in(it, position).iter().copied())).collect();
+    let pending: String = members(cluster.pending(position)).map(|id| format!("; pending {}", node_name(id))).collect();
+    format!("Key {name} at {position}: {}{pending}", lists.join(" | "))
+}
+
+fn design(config: &StoreConfig, Epoch { cluster, faults, .. }: &Epoch) -> Vec<String> {
+    let (topology, overlap, (fullest, n_stored)) = (cluster.topology(), cluster.overlap(), cluster.fullest_node());
+    let share = |n: u32| format!("{n} of {} positions", topology.positions().count());
+    let mut lines = vec![
+        format!("Nodes: {}", topology.nodes().len()),
+        format!("Quorums: N = {}, W = {}, R = {}", overlap.n, overlap.w, overlap.r),
+    ];
+    lines.extend(config.scenario.keys.iter().map(|key| key_line(cluster, key)));
+    lines.extend(topology.joiner().map(|joiner| {
+        let received = share(cluster.n_positions(|range| range.leaving.is_some()));
+        format!("Joining: {} receives {received} from {}", node_name(joiner.id), letters(members(cluster.sources())))
+    }));
+    let noun = |client| words::capitalised(words::operation(client).to_owned());
+    lines.extend(Client::BOTH.map(|it| {
+        format!("{} can {}: {}", words::client(it), words::operation(it), share(cluster.n_served(it, faults)))
+    }));
+    lines.extend(Client::BOTH.map(|it| {
+        format!("{} availability: {} %", noun(it), fixed(100.0 * availability(cluster, it, config.parts).up, 6))
+    }));
+    lines.extend(Client::BOTH.map(|it| format!("{} latency: {}", noun(it), words::ms(cluster.latency(it)))));
+    lines.push(format!("Stale reads: {}", if overlap.is_guaranteed() { "never" } else { "possible" }));
+    let survived = FaultKind::ALL.into_iter().filter(|kind| cluster.survives(*kind) == Some(true));
+    let survived = survived.map(FaultKind::name).collect::<Vec<_>>().join(", ");
+    lines.push(format!("Survives: {}", if survived.is_empty() { "nothing" } else { &survived }));
+    lines.push(format!("Fullest node: {} stores {}", node_name(fullest), share(n_stored)));
+    lines
+}
+
+/// Returns the design's figures at the playhead, for `faultline report --json`.
+pub fn numbers(config: &StoreConfig) -> Numbers {
+    let scenario = config.resumed().scenario;
+    let (cluster, n_positions) = (scenario.cluster(), f64::from(scenario.topology.positions().count()));
+    let overlap = cluster.overlap();
+    let design = [
+        ("nodes", scenario.topology.nodes().len() as f64),
+        ("n", overlap.n.into()),
+        ("w", overlap.w.into()),
+        ("r", overlap.r.into()),
+        ("stale_reads_possible", u8::from(!overlap.is_guaranteed()).into()),
+        ("fullest_node_share", f64::from(cluster.fullest_node().1) / n_positions),
+    ];
+    let of_client = |client| {
+        [
+            ("share", f64::from(cluster.n_served(client, &scenario.faults)) / n_positions),
+            ("availability", availability(&cluster, client, config.parts).up),
+            ("latency_ms", cluster.latency(client).0 as f64 / 1_000.0),
+        ]
+        .map(|(name, value)| (format!("{}_{name}", words::operation(client)), value))
+    };
+    let survives =
+        |kind: FaultKind| Some((format!("survives_{}", kind.name()), u8::from(cluster.survives(kind)?).into()));
+    let design = design.into_iter().map(|(name, value)| (name.to_owned(), value));
+    design
+        .chain(Client::BOTH.into_iter().flat_map(of_client))
+        .chain(FaultKind::ALL.into_iter().filter_map(survives))
+        .collect()
+}

@@ -1,0 +1,139 @@
+//! Lazy-loaded chunk of the lab: the tabs below the picture, and the open brief.
+
+use std::rc::Rc;
+
+use faultline_model::store::{Epoch, node_name};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::brief::condition;
+use super::brief_view::open_brief;
+use super::exhibit::Testing;
+use super::playable::Playable;
+use super::ring_form::{self, RingForm};
+use super::settings::StoreConfig;
+use super::{LAB, report, theory, words, working};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::history_link;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::theory::MAIN_IDEA;
+use crate::ui::format::time_in_ms;
+use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{dynamic_text, hint, panel};
+
+pub const LOG: &str = "Log";
+pub const RATES: &str = "Failure rates";
+const DATA: &str = "Data on each node";
+/// The number of lines that the log keeps.
+const LOG_LINES: usize = 10;
+
+#[derive(Clone)]
+pub struct StoreTabProps {
+    pub session: Session<StoreConfig>,
+    /// The session as the controls see it, at the playhead.
+    pub current: Session<StoreConfig>,
+    pub layout: LabLayout,
+    /// The run in the picture, which may be a drill.
+    pub playable: Rc<Playable>,
+    pub at: Tick,
+    pub testing: Testing,
+}
+
+impl StoreTabProps {
+    pub fn epoch(&self) -> &Epoch {
+        self.playable.epoch(self.at)
+    }
+
+    /// Returns the configuration that shows this moment.
+    fn moment(&self) -> StoreConfig {
+        let at = Some(self.at).filter(|_| self.testing.exhibit().is_none());
+        StoreConfig { at: at.filter(|at| *at > Tick::ZERO), ..self.session.config.clone() }
+    }
+
+    /// Returns the latest state in which a node was joining, or else the current one.
+    fn latest_join(&self) -> &Epoch {
+        let mut epochs = self.playable.epochs_until(self.at).iter();
+        epochs.rfind(|epoch| epoch.cluster.topology().joiner().is_some()).unwrap_or(self.epoch())
+    }
+}
+
+static TABS: TabSet<StoreTabProps> = TabSet {
+    sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.epoch(), props.layout.viewport.is_narrow)),
+        section(Tab::Theory, theory::LEVELS, |props| theory::levels(props.epoch(), props.session.config.parts)),
+        section(Tab::Theory, "", |props| theory::availability(props.epoch(), props.session.config.parts)),
+        dynamic_section(Tab::Run, LOG, log),
+        section(Tab::Run, DATA, |props| data(props.epoch())),
+        section(Tab::Settings, ring_form::TITLE, own_ring),
+        section(Tab::Settings, RATES, rates),
+    ],
+    condition: |props, name, value| condition(name, value, &props.moment()),
+    report: |props| report::report(&props.moment()),
+};
+
+pub fn render_tabs(props: &StoreTabProps) -> Html {
+    let layout = props.layout.with_own_goal(open_brief(&props.session, &props.layout, &props.testing));
+    let n_epochs = props.playable.epochs_until(props.at).len();
+    layout.render_tabs(
+        props,
+        &TABS,
+        &format!("{} {n_epochs} {}", props.session.memo_key(), props.epoch().key),
+        |props| props.moment().to_permalink_query(&props.session.config.run_fingerprint()),
+    )
+}
+
+fn log(props: &StoreTabProps) -> Html {
+    let lines = report::log(&props.playable, props.at);
+    let line = |(at, text): &(Tick, String)| {
+        html! { <li><span class="time">{ dynamic_text(time_in_ms(*at)) }</span>{ dynamic_text(text.clone()) }</li> }
+    };
+    let list = match lines.is_empty() {
+        true => hint("No request has ended yet."),
+        false => {
+            html! { <ol class="live-log">{ for lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(line) }</ol> }
+        }
+    };
+    panel("log-panel", LOG, vec![list, history_link::links(LAB.id, &[("", props.playable.run.operations())], props.at)])
+}
+
+fn data(Epoch { cluster, .. }: &Epoch) -> Html {
+    let n_positions = cluster.topology().positions().count();
+    let rows = cluster.topology().nodes().iter().map(|node| {
+        let tokens: Vec<String> = node.tokens.iter().map(|token| words::position(*token)).collect();
+        let n_stored = cluster.n_stored(node.id);
+        let share = format!("{} ({n_stored} of {n_positions} positions)", words::share(n_stored, n_positions));
+        row(
+            node_name(node.id),
+            vec![words::capitalised(words::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
+        )
+    });
+    let note = "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
+                their tokens are evenly spaced.";
+    panel(
+        "held",
+        DATA,
+        vec![table(DATA, &head(&["Node", "Zone", "Tokens", "Share of the keys"]), rows.collect()), hint(note)],
+    )
+}
+
+fn own_ring(props: &StoreTabProps) -> Html {
+    let form = match props.session.mode().goal() {
+        Some(_) => hint("A brief spaces the tokens evenly. To enter your own ring, open Play."),
+        None => html! { <RingForm session={props.session.clone()} /> },
+    };
+    // The working would answer an open question.
+    let working = (!props.layout.is_asking())
+        .then(|| working::view(&props.latest_join().cluster, &props.session.config.scenario.keys));
+    panel("own-ring", ring_form::TITLE, vec![form, html! { <div>{ for working }</div> }])
+}
+
+fn rates(props: &StoreTabProps) -> Html {
+    let content = match props.session.mode().goal() {
+        Some(_) => hint("A brief has fixed failure rates. To change them, open Play."),
+        None => fields(&props.current, "inline", &["node", "zone", "region"]),
+    };
+    panel("failure-rates", RATES, vec![content])
+}

@@ -1,0 +1,215 @@
+use expect_test::expect;
+use faultline_model::store::{Client, Level, Placement, Requirement, Scenario, Status, Topology, nodes_max};
+use faultline_model::tick::Tick;
+
+use super::brief::{par, requirement, run_drills};
+use super::caption::caption;
+use super::frame::Frame;
+use super::playable::Playable;
+use super::settings::StoreConfig;
+use super::{LAB, problem, report, ring_form, working};
+use crate::content;
+use crate::lab_kit::page_state::scene;
+use crate::lab_kit::problem::Expected;
+use crate::lab_kit::problem::testing::{self, check_answers, check_generated};
+use crate::lab_kit::setting::Config;
+use crate::platform::query::encode_query;
+use crate::viz::playback::Timeline;
+
+fn config(query: &str) -> StoreConfig {
+    let (config, warnings) = StoreConfig::from_query(&encode_query(query));
+    assert_eq!(warnings, [], "{query}");
+    config
+}
+
+fn set(query: &str, key: &str, text: &str) -> String {
+    let (mut config, row) = (config(query), StoreConfig::SETTINGS.iter().find(|row| row.key == key).unwrap());
+    row.value.read(&mut config, text).unwrap();
+    config.to_query()
+}
+
+/// Returns every design that the controls allow.
+fn all_designs() -> Vec<Scenario> {
+    let mut all = Vec::new();
+    for (regions, zones) in (1..=3).flat_map(|regions| (1..=3).map(move |zones| (regions, zones))) {
+        for (nodes, n) in
+            (zones..=nodes_max(regions, zones)).flat_map(|nodes| (1..=nodes.min(5)).map(move |n| (nodes, n)))
+        {
+            for (placement, write) in
+                [Placement::Ring, Placement::Zone].into_iter().flat_map(|it| Level::ALL.map(|w| (it, w)))
+            {
+                all.extend(Level::ALL.map(|read| {
+                    let mut design = Scenario::new(Topology::even(regions, zones, nodes));
+                    let replication = &mut design.replication;
+                    (replication.n, replication.placement, replication.write, replication.read) =
+                        (n, placement, write, read);
+                    design
+                }));
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn enumeration_finds_each_briefs_par() {
+    let (designs, parts) = (all_designs(), StoreConfig::default().parts);
+    let clusters: Vec<_> = designs.iter().map(Scenario::cluster).collect();
+    assert_eq!(designs.len(), 9_400);
+    let row = |brief: &content::Exercise| {
+        let needs: Vec<Requirement> =
+            brief.requirements().iter().map(|it| requirement(&it.name, &it.value).unwrap().0).collect();
+        let passing = designs
+            .iter()
+            .zip(&clusters)
+            .filter(|(design, cluster)| needs.iter().all(|it| it.test(design, cluster, parts).is_none()));
+        let costs: Vec<usize> = passing.map(|(design, _)| design.topology.nodes().len()).collect();
+        assert_eq!(costs.iter().min().copied(), par(brief), "{}", brief.id);
+        format!("{}: {} designs, par {:?}\n", brief.title, costs.len(), par(brief))
+    };
+    expect![[r#"
+        Photo thumbnails: 713 designs, par Some(4)
+        User accounts: 27 designs, par Some(6)
+        Shopping cart: 164 designs, par Some(4)
+        Price list: 18 designs, par Some(6)
+        Concert tickets: 0 designs, par None
+        Payment ledger: 48 designs, par Some(9)
+    "#]]
+    .assert_eq(&content::exercises(LAB.id).goals().map(row).collect::<String>());
+}
+
+#[test]
+fn each_failed_requirement_has_a_drill_that_shows_why() {
+    let mut text = String::new();
+    for brief in content::exercises(LAB.id).goals() {
+        let drills = run_drills(&(scene::parse(&brief.scene.query), brief.requirements().to_vec()));
+        for exhibit in drills.failures.iter().flatten() {
+            let playable = Playable::new(&exhibit.scenario, Tick::SECOND);
+            let result = exhibit.witness.map(|client| super::words::result(&playable, client as usize));
+            text += &format!("{}: {} {}\n", brief.id, exhibit.note, result.unwrap_or_default()).replace(" \n", "\n");
+        }
+    }
+    expect![[r#"
+        photo-thumbnails: Drill: node B is down. Ana’s write is refused: the only node that stores “cat” is down.
+        user-accounts: Drill: zone 1 is down. Ana’s write is refused: the only node that stores “login” is down.
+        shopping-cart: Drill: node A is down. Too slow: B and H confirmed the 1, so Ana’s write is saved after 82 ms.
+        shopping-cart: Drill: Europe is cut off. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only B.
+        shopping-cart: Drill: Europe is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
+        price-list: Too slow: Ben asked B and H for “tea” and got the latest value, 1, after 82 ms.
+        price-list: Drill: zone 1 in Europe is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
+        concert-tickets: Drill: node B is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
+        concert-tickets: Drill: Europe is cut off. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only B.
+        payment-ledger: Writes succeed 98.89 % of the time, which is below 99.999 %.
+        payment-ledger: Drill: Europe is down. Ana’s write is refused: the only node that stores “rent” is down.
+    "#]].assert_eq(&text.replace('\u{a0}', " "));
+}
+
+#[test]
+fn a_control_starts_a_new_run_in_the_state_that_the_old_one_has_reached() {
+    assert_eq!(
+        set("do=5 crash C;9 cut eu;12 follow likes;20 restart C&at=15ms", "w", "One"),
+        "w=one&key=likes&down=C&cut=eu"
+    );
+    assert_eq!(set("regions=1&zones=1&nodes=3&do=0 join eu:140&at=1s", "n", "2"), "n=2&tokens=80,200,320,140");
+    assert_eq!(set("regions=1&nodes=2&down=A", "n", "4"), "regions=1&zones=2&nodes=4&n=4");
+    assert_eq!(set("regions=1&zones=1&nodes=10&n=5", "regions", "2"), "zones=1&nodes=6&n=5");
+    assert_eq!(set("ring=64&tokens=1,8&keys=10", "nodes", "1"), "regions=1&nodes=1");
+}
+
+#[test]
+fn invalid_values_are_named_and_the_rest_is_kept() {
+    for (query, key, message) in [
+        ("ring=64", "ring", "needs valid `tokens`; used 360 instead"),
+        ("nodes=7", "nodes", "from 1 to 6"),
+        ("tokens=1,2&n=3", "n", "from 1 to 2"),
+        ("down=C,Z", "down", "not `Z`; ignored"),
+        ("regions=1&cut=eu", "cut", "at least two regions"),
+        ("keys=a:1,a:2", "keys", "appears twice"),
+        ("node=40", "node", "from 50 to 100"),
+        ("do=5 join eu:1;6 join us:2", "do", "one node joins at a time"),
+    ] {
+        let (config, warnings) = StoreConfig::from_query(&encode_query(&format!("{query}&w=all")));
+        assert!(
+            matches!(&warnings[..], [it] if it.key == key && it.message.contains(message)),
+            "{query}: {warnings:?}"
+        );
+        assert_eq!(config.scenario.replication.write, Level::All);
+    }
+}
+
+#[test]
+fn a_textbook_exercise_can_be_entered_as_it_is_printed() {
+    let texts = ["−8..23", "A: 5 8; B: 11 15; C: −2 12; D: −5 20", "3", "−1", "9, −4"].map(str::to_owned);
+    let entered = ring_form::entered(&config("down=H&cut=eu"), &texts).unwrap();
+    let cluster = entered.scenario.cluster();
+    assert!(report::report(&entered).contains("Key -1 at -1: A B C; pending E"));
+    assert_eq!(working::walk(&cluster, 0, -1), "5 (A) → 8 (A again: skip) → 11 (B) → 12 (C)");
+    assert_eq!(cluster.primary_handovers().iter().map(working::range).collect::<Vec<_>>(), ["(−5, −4]", "(8, 9]"]);
+    let joined = StoreConfig { at: Some(Tick::SECOND), ..entered };
+    assert!(report::report(&joined).contains("Key -1 at -1: A E B\n"));
+}
+
+#[test]
+fn bubbles_bars_and_caption_agree_at_every_stop() {
+    let scenario = config("w=quorum&r=local_quorum&do=20.5 cut eu;260 heal eu;400 crash us;560 follow likes;700 restart us;720 join eu:188@3").scenario;
+    let playable = Playable::new(&scenario, Tick(2_000_000));
+    let mut seen = Vec::new();
+    for at in std::iter::successors(Some(Tick::ZERO), |at| playable.stop_after(*at)) {
+        let frame = Frame::at(&playable, at);
+        let (text, epoch) = (caption(&playable, &frame, at, false), &frame.epoch);
+        let statuses = frame.bubbles.each_ref().map(|bubble| Some(bubble.as_ref()?.result?.0));
+        for (client, status) in Client::BOTH.into_iter().zip(statuses) {
+            let is_served = epoch.cluster.serves(client, epoch.key.position, &epoch.faults);
+            assert!(status != Some(Status::Refused) || !is_served, "{at}: {text}");
+            seen.extend(status.filter(|status| !seen.contains(status)));
+        }
+        assert!(!text.contains("refused") || statuses.contains(&Some(Status::Refused)), "{at}: {text}");
+        assert!(!text.contains("timed out") || statuses.contains(&Some(Status::TimedOut)), "{at}: {text}");
+    }
+    assert!([Status::Ok, Status::Refused, Status::TimedOut].iter().all(|status| seen.contains(status)));
+}
+
+#[test]
+fn playback_spends_longer_on_a_millisecond_inside_a_region_than_on_the_ocean() {
+    let playable = Playable::new(&config("").scenario, Tick::SECOND);
+    let after_half_a_second = |ms: u64| playable.after(Tick(ms * 1_000), Tick(250_000)).0 / 1_000 - ms;
+    assert_eq!([1, 10].map(after_half_a_second), [0, 20]);
+}
+
+#[test]
+fn a_number_keeps_its_problem() {
+    expect![[r#"
+        Problem: A ring has the positions 0 to 99. The nodes are A at 3; B at 45; C at 67; D at 76. The store keeps 3 replicas of a key, on the next nodes clockwise. “cart” hashes to 98.
+        Question a: Which nodes store “cart” before E joins?
+        Answer a: A, B and C
+        Question b: For how many positions is A a replica before E joins?
+        Answer b: 58
+        Question c: E joins at 99. For how many positions does it become the first replica?
+        Answer c: 23
+        Question d: Ana writes “cart” at QUORUM while E is joining. How many confirmations does she wait for?
+        Answer d: 3
+        Problem: A ring has the positions 0 to 99. The nodes in Europe are A at 14 in zone 1; B at 28 in zone 2; C at 50 in zone 3; D at 72 in zone 2; E at 86 in zone 1. Each of the 2 regions keeps 3 replicas of a key, walking clockwise and using as many zones as it can. Ana writes in Europe, and Ben reads in America. “cart” hashes to 19.
+        Question a: Which nodes in Europe store “cart”?
+        Answer a: B, C and E
+        Question b: For how many positions is B a replica?
+        Answer b: 56
+        Question c: Ana writes “cart” at LOCAL_QUORUM. How many confirmations does she wait for?
+        Answer c: 2
+        Question d: Ben then reads at LOCAL_QUORUM. Can his read be stale?
+        Answer d: Yes: the read can miss the write
+    "#]]
+        .assert_eq(&[1, 2].map(|number| testing::report(&problem::SOURCE, &format!("exam={number}"))).concat());
+}
+
+#[test]
+fn generated_problems_accept_only_the_preference_list() {
+    check_generated(&problem::SOURCE, 200, |config, problem| {
+        let Expected::Set(set) = &problem.parts[0].expected else { panic!("no set") };
+        assert_eq!(config.scenario.topology.positions().count(), 100);
+        assert_eq!(config.scenario.topology.joiner().is_some(), config.scenario.topology.n_regions() == 1);
+        assert_eq!((0..64).filter(|it| (set.judge)(*it).is_none()).collect::<Vec<_>>(), [set.example]);
+    });
+    for query in ["", "regions=1&nodes=1", "regions=3&nodes=5&join=asia:7&down=C", "ring=-8..23&tokens=5/8,11&join=9"] {
+        check_answers::<StoreConfig>(&(problem::SOURCE.ask)(&config(query)).unwrap(), query);
+    }
+}

@@ -1,0 +1,188 @@
+//! The lab's page: the picture with its caption, scorecard and player, the guide and the controls, and the tabs.
+
+use std::rc::Rc;
+
+use faultline_model::store::Change;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::caption::{caption, situation, tally};
+use super::controls::controls;
+use super::exhibit::{Exhibit, use_testing};
+use super::frame::Frame;
+use super::picture::{Input, Picture, Size};
+use super::playable::Playable;
+use super::playback::use_playback;
+use super::scorecard::{Reveal, scorecard};
+use super::settings::{SIZES, StoreConfig};
+use super::tabs::{self, StoreTabProps};
+use crate::lab_kit::cluster_page::dispatch::next_tenth;
+use crate::lab_kit::controls::session_tools;
+use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::page_state::{Mode, Move};
+use crate::lab_kit::session::{Session, use_session};
+use crate::platform::embed;
+use crate::ui::icon::{self, icon};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::memo::{Memo, memo, use_stable_callback};
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::transport::{Progress, transport};
+use crate::viz::playback::{Playhead, animated};
+
+pub const CONTROLS: &str = "Guide and controls";
+/// The keys of the settings whose controls start a new run from the state at the playhead.
+const DESIGN_KEYS: &[&str] = &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region"];
+
+lazy_view! { static TABS: StoreTabProps = store_tabs::load_tabs(tabs::render_tabs); }
+
+/// The page's state, as of the current render.
+#[derive(Clone)]
+struct Page {
+    session: Session<StoreConfig>,
+    playhead: Playhead,
+    exhibit: Option<Rc<Exhibit>>,
+}
+
+/// The lab's root component.
+#[component]
+pub fn StoreLab() -> Html {
+    let session = use_session::<StoreConfig>();
+    let (layout, tabs, testing) = (use_layout(&session), use_lazy_idle(&TABS), use_testing(&session));
+    let exhibit = testing.exhibit();
+    let (playable, playhead) = use_playback(&session, &exhibit);
+    let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
+    let (on_press, on_set) =
+        (use_stable_callback(page.handler(Page::press)), use_stable_callback(page.handler(Page::set)));
+    let (mode, epoch) = (session.mode(), playable.epoch(playhead.at));
+    let mut current = session.config.clone();
+    current.scenario.topology = epoch.cluster.topology().clone();
+    let current = session.at_playhead(current, DESIGN_KEYS, on_set);
+    let size = Size::new(layout.viewport, mode.is_scripted() || mode.goal().is_some());
+    let can_act = !embed::locks("do") && !(mode.is_asking() && mode.is_challenges());
+    let picture = Picture {
+        size,
+        keys: page.scenario_keys(),
+        is_asking: mode.is_asking(),
+        data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
+        input: can_act.then(|| Input {
+            on_press,
+            suggested: page.suggestion().map(|(_, it)| it),
+            can_join: mode.goal().is_none(),
+        }),
+    };
+    let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, Reveal::new(mode)), scorecard);
+    let (score_in_stage, score_under) =
+        if layout.viewport.is_narrow { (None, Some(score)) } else { (Some(score), None) };
+    let tally = html! { <p class="felt">{ dynamic_text(tally(&playable, playhead.at)) }</p> };
+    let player = transport(&playhead, Progress::Tally(tally), session_tools(&session, "Start again"), Callback::noop());
+    let memo_key = current.memo_key();
+    let props = StoreTabProps {
+        session: session.clone(),
+        current: current.clone(),
+        layout: layout.clone(),
+        playable: playable.clone(),
+        at: playhead.at,
+        testing,
+    };
+    let slots = PageSlots {
+        class: "simulated store",
+        aria_labels: ["The system", CONTROLS],
+        fingerprint: Some(&|| session.config.run_fingerprint()),
+        stage: html! { <div class="living">{ page.sheet(playable, picture) }{ for score_in_stage }{ player }</div> },
+        playhead: Some(playhead),
+        play: legend(),
+        controls: html! { <Memo {memo_key} view={Callback::from(move |()| controls(&current))} /> },
+        under: score_under.unwrap_or_default(),
+        below: tabs.render(&props),
+        ..PageSlots::default()
+    };
+    layout.view(&session, slots)
+}
+
+impl Page {
+    fn handler<T: 'static>(&self, handle: fn(&Page, T)) -> Callback<T> {
+        let page = self.clone();
+        Callback::from(move |value| handle(&page, value))
+    }
+
+    fn scenario_keys(&self) -> Rc<[faultline_model::store::Key]> {
+        self.exhibit.as_ref().map_or(&self.session.config.scenario, |exhibit| &exhibit.scenario).keys.as_slice().into()
+    }
+
+    /// Returns the story's next step, if a press in the picture opens it, and that press.
+    fn suggestion(&self) -> Option<(usize, Change)> {
+        let (index, next) = self.session.state.next_step()?;
+        Some((index, next.opened_by.parse().ok()?))
+    }
+
+    /// Records the playhead, so that Undo returns to it and a new run starts from there. A drill has its own time.
+    fn record_time(&self) -> Tick {
+        let at = self.playhead.now();
+        if self.exhibit.is_none() {
+            self.session.update_view_state(move |config| config.at = Some(at));
+        }
+        at
+    }
+
+    /// Applies a press in the picture. In a drill, the student takes its run over.
+    fn press(&self, change: Change) {
+        if let Some((next, _)) = self.suggestion().filter(|(_, suggested)| *suggested == change) {
+            return self.session.go(Move::OpenStep(next));
+        }
+        let (at, drill) = (next_tenth(self.record_time()), self.exhibit.clone());
+        self.session.change(false, move |config| {
+            if let Some(drill) = drill {
+                config.scenario = drill.scenario.clone();
+                config.scenario.delayed = 0;
+            }
+            config.add_event(at, change);
+        });
+    }
+
+    fn set(&self, (key, input): (&'static str, InputValue)) {
+        self.record_time();
+        self.session.set(key, input);
+    }
+
+    /// Renders the picture and its caption, both from the same frame.
+    fn sheet(&self, playable: Rc<Playable>, picture: Picture) -> Html {
+        let (mode, exhibit): (&Mode, _) = (self.session.mode(), self.exhibit.clone());
+        let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
+        let tells_all = !self.playhead.is_playing || mode.is_scripted();
+        animated(&self.playhead, move |at| {
+            let frame = Rc::new(Frame::at(&playable, at));
+            let text = match (&exhibit, &scripted) {
+                (Some(exhibit), _) if exhibit.witness.is_none() => exhibit.note.clone(),
+                (Some(exhibit), _) => {
+                    let latest =
+                        frame.bubbles.iter().flatten().max_by_key(|it| it.request).filter(|it| it.result.is_some());
+                    format!(
+                        "{} {}",
+                        exhibit.note,
+                        latest.map(|it| super::words::result(&playable, it.request)).unwrap_or_default()
+                    )
+                }
+                (None, Some(text)) => text.clone(),
+                (None, None) if picture.is_asking => situation(&frame.epoch),
+                (None, None) => caption(&playable, &frame, at, tells_all),
+            };
+            html! {
+                <div class="playing-area">
+                    <div class="pictures"><div class="scene">{ picture.view(&playable, frame, at) }</div></div>
+                    <div class="caption"><p aria-live="polite">{ dynamic_text(text) }</p></div>
+                </div>
+            }
+        })
+    }
+}
+
+/// Renders what can be pressed in the picture.
+fn legend() -> Html {
+    let rows = [
+        (icon::CRASH, "Press a node, zone or region to crash it."),
+        (icon::SCISSORS, "Cut the link between regions."),
+        (icon::ARROW, "Press a key to see where it is stored."),
+    ];
+    html! { <ul class="how-to">{ for rows.map(|(path, text)| html! { <li>{ icon(path) }{ text }</li> }) }</ul> }
+}

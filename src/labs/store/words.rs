@@ -1,0 +1,199 @@
+//! Names and sentences for the parts of a store, its changes and its requests.
+
+use faultline_model::maths::probability::Probability;
+use faultline_model::quorum_system::members;
+use faultline_model::store::{
+    Change, Client, Cluster, Epoch, Faults, Part, Placement, RequestRecord, Status, Topology, node_name, set_of,
+};
+use faultline_model::tick::Tick;
+
+use super::playable::Playable;
+use crate::ui::format::{fixed, from_millionths, join_words, pluralise, with_percent_sign};
+
+pub fn region(region: u8) -> &'static str {
+    ["Europe", "America", "Asia"][usize::from(region)]
+}
+
+pub fn client(client: Client) -> &'static str {
+    ["Ana", "Ben"][client as usize]
+}
+
+/// Returns what a client does: `write` or `read`.
+pub fn operation(client: Client) -> &'static str {
+    ["write", "read"][client as usize]
+}
+
+pub fn placement(placement: Placement) -> &'static str {
+    if placement == Placement::Ring { "Next on the ring" } else { "One per zone" }
+}
+
+pub fn part(part: Part, topology: &Topology) -> String {
+    match part {
+        Part::Zone(_, zone) if topology.n_regions() == 1 => format!("zone {}", zone + 1),
+        Part::Zone(of, zone) => format!("zone {} in {}", zone + 1, region(of)),
+        Part::Region(itself) => region(itself).to_owned(),
+        node => format!("node {node}"),
+    }
+}
+
+pub fn capitalised(mut text: String) -> String {
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}
+
+/// Lists nodes in the order given: `C, E and A`.
+pub fn listed(ids: impl IntoIterator<Item = u8>) -> String {
+    join_words(&ids.into_iter().map(|id| node_name(id).to_owned()).collect::<Vec<_>>(), "and")
+}
+
+/// Lists a set of replicas, or counts a large one.
+pub fn replicas(set: u32) -> String {
+    if set.count_ones() > 6 { pluralise(set.count_ones() as usize, "replica") } else { listed(members(set)) }
+}
+
+/// Formats a position, with a typographic minus.
+pub fn position(position: i32) -> String {
+    format!("{}{}", if position < 0 { "−" } else { "" }, position.unsigned_abs())
+}
+
+pub fn ms(span: Tick) -> String {
+    format!("{}\u{a0}ms", span.0 / 1_000)
+}
+
+/// Formats a share of the keys as a whole percentage, which is 0 or 100 only if the share is.
+pub fn share(part: u32, whole: u32) -> String {
+    let rounded = (200 * part / whole).div_ceil(2);
+    with_percent_sign(if part.is_multiple_of(whole) { rounded } else { rounded.clamp(1, 99) })
+}
+
+/// Formats an availability. It is truncated, so that a design never seems to meet a target that it misses.
+pub fn availability(availability: Probability) -> String {
+    let decimals = (availability.nines() as u32).clamp(2, 7);
+    let unit = 10_u64.pow(decimals) as f64;
+    match availability.down {
+        ..=0.0 => with_percent_sign(100),
+        ..1e-9 => with_percent_sign("> 99.9999999"),
+        _ => with_percent_sign(fixed((availability.up * 100.0 * unit + 1e-6).floor() / unit, decimals)),
+    }
+}
+
+/// Formats gigabytes as terabytes, rounded up so that a full disk never seems to have room.
+pub fn terabytes(gb: u64) -> String {
+    format!("{}\u{a0}TB", from_millionths(gb.div_ceil(10) as i64 * 10_000))
+}
+
+/// Returns the gigabytes of a data set that a node stores.
+pub fn stored_gb(cluster: &Cluster, node: u8, data_gb: u32) -> u64 {
+    (u64::from(data_gb) * u64::from(cluster.n_stored(node))).div_ceil(cluster.topology().positions().count().into())
+}
+
+/// Lists the faults in force, as one clause: `node C is down and Europe is cut off`.
+pub fn faults(faults: &Faults, topology: &Topology) -> String {
+    let clause = |names: Vec<String>, state: &str| {
+        let verb = if names.len() > 1 { "are" } else { "is" };
+        (!names.is_empty()).then(|| format!("{} {verb} {state}", join_words(&names, "and")))
+    };
+    let down = clause(faults.down().iter().map(|it| part(*it, topology)).collect(), "down");
+    let cut = clause(faults.cut().iter().map(|it| region(*it).to_owned()).collect(), "cut off");
+    down.into_iter().chain(cut).collect::<Vec<_>>().join(", and ")
+}
+
+/// Says where the selected key is stored.
+pub fn key_placement(Epoch { cluster, key, .. }: &Epoch) -> String {
+    let (name, at, ids) = (key.name, position(key.position), &cluster.range(key.position).replicas);
+    let on = if ids.len() > 9 { pluralise(ids.len(), "node") } else { listed(ids.iter().copied()) };
+    format!("“{name}” hashes to {at}, so it is stored on {on}.")
+}
+
+/// Names the press that makes a change.
+pub fn press(change: &Change, topology: &Topology) -> String {
+    match change {
+        Change::Crash(it) => format!("Crash {}", part(*it, topology)),
+        Change::Restart(it) => format!("Restart {}", part(*it, topology)),
+        Change::Cut(it) => format!("Cut off {}", region(*it)),
+        Change::Heal(it) => format!("Reconnect {}", region(*it)),
+        Change::Follow(key) => format!("Follow the key “{key}”"),
+        Change::Join(node) => format!("Add a node in {}", region(node.region)),
+        other => other.to_string(),
+    }
+}
+
+/// Describes how an epoch begins. Returns `None` if only another batch of data has arrived.
+pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
+    let topology = epoch.cluster.topology();
+    Some(match &epoch.change {
+        Some(Change::Crash(it)) => capitalised(format!("{} is down.", part(*it, topology))),
+        Some(Change::Restart(it)) => {
+            capitalised(format!("{} is running again, with the data that it had before.", part(*it, topology)))
+        }
+        Some(Change::Cut(it)) => format!("The network is partitioned: {} is cut off.", region(*it)),
+        Some(Change::Heal(it)) => format!("The link to {} works again.", region(*it)),
+        Some(Change::Join(_)) => format!("{} begins to join.", node_name(topology.joiner()?.id)),
+        Some(_) => key_placement(epoch),
+        None => {
+            let joined = before.cluster.topology().joiner().filter(|_| topology.joiner().is_none())?;
+            let (name, sources) = (node_name(joined.id), listed(members(before.cluster.sources())));
+            format!("{name} has joined. It now serves the ranges that it took over from {sources}.")
+        }
+    })
+}
+
+/// Describes a request that has been sent and has no result yet.
+pub fn pending(request: &RequestRecord) -> String {
+    let (asked, n_needed) = (replicas(request.plan.contacts), request.plan.n_needed().into());
+    match request.client == Client::Writer {
+        true => format!(
+            "Ana sends the {} to {asked}, and waits for {}.",
+            request.value,
+            pluralise(n_needed, "confirmation")
+        ),
+        false => format!("Ben asks {asked} for “{}”.", request.key),
+    }
+}
+
+/// Explains the result of the request with this index, or describes it if it has none.
+pub fn result(playable: &Playable, index: usize) -> String {
+    let request = &playable.run.requests()[index];
+    let Some((returned, status)) = request.result else { return pending(request) };
+    let RequestRecord { value, key, plan, .. } = request;
+    let (is_write, took) = (request.client == Client::Writer, ms(returned - request.invoked));
+    let subject = format!("{}’s {}", client(request.client), operation(request.client));
+    let by = replicas(set_of(request.counted.iter().map(|(_, node)| *node)));
+    match status {
+        Status::Refused => format!("{subject} is refused: {}.", refusal(request, playable.epoch(request.invoked))),
+        Status::TimedOut => format!(
+            "{subject} timed out after {took}, with {} of the {} that it needs.{}",
+            request.counted.len(),
+            pluralise(plan.n_needed().into(), if is_write { "confirmation" } else { "answer" }),
+            if is_write { " It may still take effect." } else { "" }
+        ),
+        Status::Stale => {
+            format!("Ben got the old {value} from {by}, a stale read: Ana’s saved write had not arrived there.")
+        }
+        _ if is_write => format!("{by} confirmed the {value}, so Ana’s write is saved after {took}."),
+        _ => format!("Ben asked {by} for “{key}” and got the latest value, {value}, after {took}."),
+    }
+}
+
+fn refusal(request: &RequestRecord, Epoch { cluster, .. }: &Epoch) -> String {
+    let Some(quota) = request.plan.shortfall() else { return String::new() };
+    let topology = cluster.topology();
+    let is_raised = topology.joiner().is_some_and(|joiner| quota.among >> joiner.id & 1 == 1);
+    if cluster.n_replicas() == 1 && !is_raised {
+        return format!("the only node that stores “{}” is down", request.key);
+    }
+    let place = quota.region.filter(|_| topology.n_regions() > 1).map(|it| format!(" in {}", region(it)));
+    let reached = match quota.among & request.plan.reachable {
+        0 => "none".to_owned(),
+        set if set.count_ones() > 3 => format!("only {}", set.count_ones()),
+        set => format!("only {}", replicas(set)),
+    };
+    format!(
+        "{} needs {}{}{}, but {} can reach {reached}",
+        cluster.level(request.client).name(),
+        pluralise(quota.needed.into(), "replica"),
+        place.unwrap_or_default(),
+        if is_raised { " while a node joins" } else { "" },
+        ["she", "he"][request.client as usize]
+    )
+}

@@ -1,0 +1,109 @@
+// The store lab: pressing its picture, meeting a brief, entering a textbook's ring, and its links to other labs.
+import { labPage, openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
+import { expectNoViolations } from "../support/look.js";
+
+test.use(STILL);
+
+/** Opens the lab at `query`. Without one, a link has opened it. */
+async function openStore(page, query) {
+  const lab = labPage(page, "store");
+  if (query) await lab.open(query);
+  await lab.waitUntilLoaded();
+  const press = async (...names) => {
+    for (const name of names) await lab.button(name, { exact: true }).click();
+  };
+  return { ...lab, pressAll: press, score: page.getByRole("group", { name: "Scorecard" }) };
+}
+
+test("a zone's crash stops a third of the keys until the replicas are spread, and survives a reload", async ({ page }) => {
+  const lab = await openStore(page, "regions=1&nodes=6&place=ring");
+  await expect(lab.score).toContainText("zone: no");
+  await lab.press(/^Crash .*zone 2/);
+  await lab.playback.stepUntil(() => expect(lab.caption).toContainText("refused", { timeout: 50 }));
+  await page.reload();
+  await lab.waitUntilLoaded();
+  await expect(lab.picture).toContainText(/67\s%/);
+
+  await lab.controls.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
+  await expect(lab.score).toContainText("zone: yes");
+  await expect(lab.picture).not.toContainText(/67\s%/);
+  await expect(lab.target(/^Restart .*zone 2/)).toBeAttached();
+  await lab.undo.click();
+  await expect(lab.picture).toContainText(/67\s%/);
+});
+
+test("the picture is one tab stop, whose arrow keys reach the other nodes", async ({ page }) => {
+  const lab = await openStore(page, "regions=1&nodes=6");
+  const stops = lab.stage.locator(".hands [tabindex='0']");
+  await expect(stops).toHaveCount(1);
+  await stops.focus();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await expect(page.locator(":focus")).toHaveAccessibleName(/^Restart .*B$/);
+});
+
+test("a brief replays the drill that fails, and names a cheaper design", async ({ page }) => {
+  const lab = await openStore(page, "challenge=user-accounts");
+  const { region, reached } = lab.challenges;
+  await lab.pressAll("Test my design");
+  await expect(region.locator(".checks .broken")).toHaveCount(1);
+  await expect(lab.caption).toContainText(/^Drill: .*refused/);
+  await expectNoViolations(page);
+
+  await lab.pressAll("It is impossible");
+  await expect(region).toContainText("It can be done, with 6 nodes.");
+  await lab.pressAll("More zones", "More zones", "More nodes", "More nodes", "More nodes", "More replicas", "More replicas");
+  await lab.controls.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
+  await expect(reached).toBeHidden();
+  await lab.pressAll("Test my design");
+  await expect(reached).toHaveText(/the minimum, 6 nodes/);
+
+  await lab.pressAll("More regions", "Test my design");
+  await expect(region).toContainText("The cheapest design that passes has 6 nodes");
+});
+
+test("saying so is the answer to the impossible brief", async ({ page }) => {
+  const lab = await openStore(page, "challenge=concert-tickets");
+  await lab.pressAll("It is impossible");
+  await expect(lab.challenges.reached).toHaveText(/^Right: no design/);
+  await expect(lab.modes.button("Challenges")).toContainText("1/8");
+});
+
+test("a textbook's ring is entered in the form, which keeps what it cannot read", async ({ page }) => {
+  const rebalancing = await openLab(page, "rebalancing", "seed=1");
+  await rebalancing.tabs.open("Settings");
+  await page.locator("#tab-settings a[href*='labs/store/']").click();
+  await expect(page).toHaveURL(/labs\/store\//);
+  const lab = await openStore(page);
+  await lab.tabs.open("Settings");
+  const panel = lab.region("Your own ring");
+  const fill = async (values) => {
+    for (const [label, text] of Object.entries(values)) await panel.getByLabel(label, { exact: true }).fill(text);
+    await lab.pressAll("Use this ring");
+  };
+  await fill({ Positions: "-8..23", Tokens: "5/8, 11/15, -2/12, -5/40", "Replication factor": "3", Keys: "-1" });
+  await expect(panel.getByLabel("Tokens", { exact: true })).toBeFocused();
+  await expect(panel.getByLabel("Tokens", { exact: true })).toHaveAccessibleDescription(/40/);
+  await fill({ Tokens: "5/8, 11/15, -2/12, -5/20", "Joining node": "9/-4" });
+  await lab.expectParameter("ring", "-8..23");
+  await expect(panel).toContainText("(8, 9]");
+  await expect(panel).toContainText("(−5, −4]");
+  await expectNoViolations(page);
+});
+
+test("the availability opens as a block diagram, and the run as a history", async ({ page }) => {
+  const lab = await openStore(page, "w=local_quorum&r=local_quorum&at=15ms");
+  const link = lab.score.getByRole("link", { name: /open as a block diagram/ });
+  const [figure] = /[\d.]+/.exec(await link.textContent());
+  await link.click();
+  await expect(page).toHaveURL(/labs\/availability\//);
+  await expect(page.locator("#picture")).toContainText(figure.slice(0, 5));
+
+  await page.goBack();
+  await lab.waitUntilLoaded();
+  await lab.tabs.open("This run");
+  await lab.region("Log").getByRole("link").click();
+  await expect(page).toHaveURL(/labs\/history\//);
+  await expect(page.locator("main")).toContainText(/not linearizable/i);
+});

@@ -1,0 +1,34 @@
+//! Compares the store lab's report with `store-cases.json`.
+//!
+//! A separate program computed its lines by brute force. Its replica sets equal those of the token map in
+//! `cassandra-driver` 3.30.1.
+
+use faultline::labs;
+use faultline::platform::query::encode_query;
+use serde_json::Value;
+
+/// Returns the percentage in a line about availability.
+fn percentage(line: &str) -> Option<f64> {
+    line.split_once(" availability: ")?.1.strip_suffix(" %")?.parse().ok()
+}
+
+#[test]
+fn the_report_agrees_with_a_brute_force_oracle() {
+    let cases: Vec<Value> = serde_json::from_str(include_str!("store-cases.json")).expect("valid JSON");
+    assert_eq!(cases.len(), 25);
+    for case in cases {
+        let query = case["query"].as_str().expect("a query");
+        let report = (labs::descriptor("store").expect("the lab").report)(&encode_query(query));
+        let expected = case["expect"].as_array().expect("lines");
+        assert_eq!((report.warnings, report.text.lines().count()), (vec![], expected.len()), "{query}");
+        for (found, expected) in report.text.lines().zip(expected.iter().filter_map(Value::as_str)) {
+            match percentage(found).zip(percentage(expected)) {
+                // The last of six decimals may differ by one.
+                Some((found, expected)) => {
+                    assert!((found - expected).abs() < 1.5e-6, "{query}: {found}, not {expected}")
+                }
+                None => assert_eq!(found, expected, "{query}"),
+            }
+        }
+    }
+}

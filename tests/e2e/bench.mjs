@@ -10,6 +10,7 @@
 //   node bench.mjs search <name> <address> <guarantee>
 //                                            until a run is found that violates the guarantee, and frames a second meanwhile
 //   node bench.mjs trials <name> <address>   the same for Raft's thousand runs, once a rule is taken away
+//   node bench.mjs brief <name> <address>    the same for the verdict on a design that meets a brief of the store lab
 //   node bench.mjs play <name> <address>     frames while the quorum lab plays a run: per second, share of late ones in
 //                                            percent, messages in flight
 //   node bench.mjs press <name> <address> <selector>
@@ -396,6 +397,11 @@ async function trials() {
   await pressAndWait(page.getByLabel("The term and vote survive a crash"), ".trials-said.lost");
 }
 
+async function brief() {
+  const page = await settled(target);
+  await pressAndWait(page.getByRole("button", { name: "Test my design" }), ".design-brief .takeaway");
+}
+
 async function play() {
   for (const slowdown of SLOWDOWNS) {
     const { page } = await quorumLab(target);
@@ -659,6 +665,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, play, press, live };
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, brief, play, press, live };
 await { ...measures, beside: besides, frames: course6, deck: decks }[kind]();
 await browser.close();

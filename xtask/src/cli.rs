@@ -310,7 +310,7 @@ mod tests {
         assert!(matches!(parsed(line), Command::Test(options) if options.groups.len() == 14));
 
         let dir = crate::files::TempDir::new(&[("index.html", ""), ("test_data/jepsen/etcd.log", "")]);
-        let groups = "bytes start labs problems model programs search";
+        let groups = "bytes start labs problems store model programs search";
         let options = bench::Options {
             groups: groups.split(' ').map(String::from).collect(),
             compare_with: Some(dir.0.clone()),

@@ -12,7 +12,7 @@ use std::{collections::BTreeMap, path::PathBuf};
 /// For each throttling level: its key, its label, and the input latency budget in milliseconds.
 const THROTTLING: [(&str, &str, f64); 2] = [("1x", "", 16.0), ("4x", ", 4× CPU throttling", 50.0)];
 /// The target frame rate during playback.
-const FPS_TARGET: f64 = 60.0;
+pub(super) const FPS_TARGET: f64 = 60.0;
 /// The number of messages that should be in flight while frames are counted.
 const IN_FLIGHT_TARGET: f64 = 100.0;
 

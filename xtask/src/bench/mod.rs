@@ -18,6 +18,7 @@ mod porcupine;
 mod problems;
 mod programs;
 mod search;
+mod store;
 
 use crate::{build, files, setup, shell, sizes::kilobytes};
 use anyhow::{Context, Result, bail};
@@ -39,11 +40,12 @@ struct Row {
 type Benchmark = fn(&Path) -> Result<Vec<Row>>;
 
 /// The benchmark groups, by their name on the command line.
-const GROUPS: [(&str, Benchmark); 7] = [
+const GROUPS: [(&str, Benchmark); 8] = [
     ("bytes", page_load::size_rows),
     ("start", startup_rows),
     ("labs", |dist| labs::rows(dist.to_path_buf())),
     ("problems", problems::rows),
+    ("store", store::rows),
     ("model", model_rows),
     ("programs", programs::rows),
     ("search", |_| search::rows()),
@@ -182,7 +184,7 @@ mod tests {
             let options = Options { groups, compare_with: compare_with.map(PathBuf::from), ..Options::default() };
             GROUPS.iter().map(|(name, _)| *name).filter(|name| options.includes(name)).collect()
         };
-        assert_eq!(selected(&[], None), ["bytes", "start", "labs", "problems", "model", "programs", "search"]);
+        assert_eq!(selected(&[], None), ["bytes", "start", "labs", "problems", "store", "model", "programs", "search"]);
         assert_eq!(selected(&["search", "labs"], Some("other")), ["labs", "search"]);
         assert!(selected(&[], Some("other")).is_empty());
     }

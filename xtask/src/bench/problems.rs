@@ -22,17 +22,18 @@ pub fn rows(dist: &Path) -> Result<Vec<Row>> {
     let site = serve::serve_dir(dist.to_path_buf())?;
     let times = in_chromium(&["slide", "slide", &format!("{site}labs/quorum/?live=on&n=12&w=6&r=7&show=pairs")])?;
     let mut rows = vec![
-        row("12 replicas with their legal pairs: slider R", "slide-r", &times)?,
-        row("12 replicas with their legal pairs: slider N", "slide-n", &times)?,
+        edit_row("12 replicas with their legal pairs: slider R", "slide-r", &times)?,
+        edit_row("12 replicas with their legal pairs: slider N", "slide-n", &times)?,
     ];
     for (label, query) in DIAGRAMS {
         let times = in_chromium(&["press", "press", &format!("{site}labs/availability/?{query}"), REPAIR])?;
-        rows.push(row(&format!("{label}: switch repair off and on"), "press", &times)?);
+        rows.push(edit_row(&format!("{label}: switch repair off and on"), "press", &times)?);
     }
     Ok(rows)
 }
 
-fn row(label: &str, name: &str, times: &BTreeMap<String, f64>) -> Result<Row> {
+/// Compares the measurement `name`, a time from input to paint, with the budget for an edit.
+pub(super) fn edit_row(label: &str, name: &str, times: &BTreeMap<String, f64>) -> Result<Row> {
     let [median, worst] = ["", "-worst"].map(|metric| measurement(times, &format!("{name}-1x{metric}")));
     let (median, worst) = (median?, worst?);
     Ok(Row {

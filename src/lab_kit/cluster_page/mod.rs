@@ -169,19 +169,24 @@ fn use_playback<C: LiveLab>(
 ) -> (Option<ClusterRun>, Result<FiniteRun, Html>, Playhead) {
     let (config, scenario) = (&session.config, session.config.scenario());
     let (until, past) = (scenario.live.until, scenario.live.until.and(scenario.at));
+    let lazy_simulate = use_lazy_fn(spec.simulate, config.first_simulate().is_none());
+    let simulate = config.first_simulate().or_else(|| lazy_simulate.as_ref().ok().map(|get| get(&())));
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let position = Some((until, past, session.state.n_cues, user_actions(config).len()));
+    let position = Some((until, past, session.state.n_cues, user_actions(config).len(), simulate.is_some()));
     let has_moved = use_mut_ref(|| None).replace(position) != position;
     if has_moved {
         rewind.set(Rewind { from: past.and(until).unwrap_or_default(), selected: None });
     }
     let previous = use_mut_ref(|| None::<Playhead>);
     let reached = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now).max(until).unwrap_or_default();
-    let live = use_live_run(config, reached, session.is_user_edit);
+    let live = use_live_run(simulate, config, reached, session.is_user_edit);
     let run_finite = use_lazy_fn(spec.finite, live.is_none());
     let finite_key = (finite_config(config, reached), layout.viewport.is_narrow);
     let finite = use_memo((run_finite.is_ok(), finite_key), |(_, key)| run_finite.as_ref().ok().map(|run| run(key)));
-    let finite = (*finite).clone().ok_or_else(|| run_finite.err().unwrap_or_default());
+    let finite = match lazy_simulate {
+        Err(loading) if until.is_some() && live.is_none() => Err(loading),
+        _ => (*finite).clone().ok_or_else(|| run_finite.err().unwrap_or_default()),
+    };
     let timeline: Rc<dyn Timeline> = match (&live, &finite) {
         (Some(run), _) => {
             let (run, is_coarse) = (run.clone(), browser::prefers_reduced_motion());

@@ -4,7 +4,7 @@ use yew::Html;
 
 use super::history_strip::StripProps;
 use super::stage::MenuProps;
-use crate::lab_kit::live::LiveLab;
+use crate::lab_kit::live::{LiveLab, Simulate};
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
@@ -21,6 +21,8 @@ pub struct ClusterSpec<C: LiveLab> {
     pub history: &'static LazyView<StripProps>,
     /// The menu of a server in a live run.
     pub server_menu: &'static LazyView<MenuProps>,
+    /// Returns [`LiveLab::simulate`], for the live runs that the first chunk cannot simulate.
+    pub simulate: &'static LazyView<(), Simulate<C>>,
     /// Runs a finite scenario. The flag selects the narrow layout.
     pub finite: &'static LazyView<(C, bool), FiniteRun>,
     /// Computes the fingerprint of a live run.
@@ -44,10 +46,15 @@ macro_rules! cluster_spec {
         pub static $spec: $crate::lab_kit::cluster_page::ClusterSpec<$config> = {
             use $crate::lab_kit::cluster_page::history_strip::{StripProps, history_strip};
             use $crate::lab_kit::cluster_page::stage::{MenuProps, server_menu};
-            use $crate::lab_kit::live::fingerprint;
+            use $crate::lab_kit::live::{LiveLab, Simulate, fingerprint};
             use $crate::lab_kit::sim::{finite::FiniteRun, page::SimPage};
             use $crate::ui::lazy::lazy_view;
 
+            fn simulate((): &()) -> Simulate<$config> {
+                <$config as LiveLab>::simulate
+            }
+
+            lazy_view! { static SIMULATE: () => Simulate<$config> = $chunk::load_simulate(simulate); }
             lazy_view! { static HISTORY: StripProps = $chunk::load_history(history_strip); }
             lazy_view! { static SERVER_MENU: MenuProps = $chunk::load_server_menu(server_menu); }
             lazy_view! { static FINITE: ($config, bool) => FiniteRun = $chunk::load_finite($finite); }
@@ -60,6 +67,7 @@ macro_rules! cluster_spec {
                 first_history: if $shows_history { Some(history_strip) } else { None },
                 history: &HISTORY,
                 server_menu: &SERVER_MENU,
+                simulate: &SIMULATE,
                 finite: &FINITE,
                 fingerprint: &FINGERPRINT,
                 action_menu: &ACTION_MENU,

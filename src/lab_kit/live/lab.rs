@@ -42,6 +42,9 @@ pub struct LiveStrings {
     pub time_scale: u64,
 }
 
+/// A function like [`LiveLab::simulate`].
+pub type Simulate<C> = fn(&[(Tick, C)], Tick) -> LiveViewModel;
+
 /// A lab with a live mode. The initial configuration is [`SimConfig::LIVE_QUERY`].
 pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
@@ -60,6 +63,12 @@ pub trait LiveLab: SimConfig {
 
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
+
+    /// Returns what simulates this configuration in the lab's first chunk. Without it, the page waits for
+    /// [`Self::simulate`], which then loads with the tabs.
+    fn first_simulate(&self) -> Option<Simulate<Self>> {
+        Some(Self::simulate)
+    }
 
     /// Returns the fingerprint of the traces that [`Self::simulate`] put in its view model.
     fn hash_traces(traces: &[AnyTrace]) -> String;

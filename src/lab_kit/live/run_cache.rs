@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::lab::LiveLab;
+use super::lab::{LiveLab, Simulate};
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
@@ -36,15 +36,15 @@ struct RunCache<C> {
 }
 
 impl<C: LiveLab> RunCache<C> {
-    fn new(config: &C, now: Tick) -> RunCache<C> {
+    fn new(simulate: Simulate<C>, config: &C, now: Tick) -> RunCache<C> {
         let config = cache_key(config);
         let until = now + Tick(LOOKAHEAD.0 * config.strings().time_scale + now.0 / 8);
-        let model = Rc::new(C::simulate(&phases(&config), until));
+        let model = Rc::new(simulate(&phases(&config), until));
         RunCache { actions: Rc::new(user_actions(&config)), computed: config.clone(), config, until, model }
     }
 
     /// Returns the run for `config`. With `allow_stale`, reuses the cached run if only the user actions differ.
-    fn update(&mut self, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
+    fn update(&mut self, simulate: Simulate<C>, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
         let config = cache_key(config);
         if config != self.config {
             (self.actions, self.config) = (Rc::new(user_actions(&config)), config);
@@ -57,24 +57,31 @@ impl<C: LiveLab> RunCache<C> {
                 ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from, kind }
             }
             _ => {
-                *self = RunCache::new(&self.config, now);
+                *self = RunCache::new(simulate, &self.config, now);
                 ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER, kind }
             }
         }
     }
 }
 
-/// Returns the run for `config`, simulated to a little beyond `now`, or `None` if `config` is a finite scenario. With
-/// `allow_stale`, a new user action is painted before the run is recomputed.
+/// Returns the run for `config`, simulated to a little beyond `now`, or `None` if `config` is a finite scenario or
+/// `simulate` has not loaded. With `allow_stale`, a new user action is painted before the run is recomputed.
 #[hook]
-pub fn use_live_run<C: LiveLab>(config: &C, now: Tick, allow_stale: bool) -> Option<ClusterRun> {
+pub fn use_live_run<C: LiveLab>(
+    simulate: Option<Simulate<C>>,
+    config: &C,
+    now: Tick,
+    allow_stale: bool,
+) -> Option<ClusterRun> {
     let run = use_mut_ref(|| None::<RunCache<C>>);
     let has_painted = use_memo((), |()| Cell::new(false));
     let timer = use_mut_ref(|| None::<Timeout>);
     let update = use_force_update();
-    config.scenario().live.until?;
+    let simulate = config.scenario().live.until.and(simulate)?;
     let allow_stale = !has_painted.replace(false) && allow_stale;
-    let live_run = run.borrow_mut().get_or_insert_with(|| RunCache::new(config, now)).update(config, now, allow_stale);
+    let mut run = run.borrow_mut();
+    let live_run =
+        run.get_or_insert_with(|| RunCache::new(simulate, config, now)).update(simulate, config, now, allow_stale);
     let mut timer = timer.borrow_mut();
     if live_run.stale_from == NEVER {
         *timer = None;
@@ -175,10 +182,10 @@ pub mod testing {
             let mut untouched = config.clone();
             untouched.scenario_mut().steps.clear();
             untouched.scenario_mut().live.changes.clear();
-            let mut run = RunCache::new(&untouched, now);
-            let optimistic = run.update(&config, now, true);
+            let mut run = RunCache::new(C::simulate, &untouched, now);
+            let optimistic = run.update(C::simulate, &config, now, true);
             assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.id);
-            let recomputed = run.update(&config, now, false);
+            let recomputed = run.update(C::simulate, &config, now, false);
             assert_eq!(recomputed.stale_from, NEVER);
             assert_eq!(visible_state(&optimistic.model, now), visible_state(&recomputed.model, now), "{}", goal.id);
             let replayed = C::from_query(&config.to_query()).0;

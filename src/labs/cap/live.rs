@@ -13,7 +13,7 @@ use super::{bank, register, rule, staging, strings, triangle};
 use crate::content::Exercise;
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Counter, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
-    combined_fingerprint, streak, trace_fingerprint,
+    Simulate, combined_fingerprint, streak, trace_fingerprint,
 };
 use crate::lab_kit::sim::scenario::Scenario;
 use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
@@ -43,6 +43,15 @@ const BANK: LiveStrings = LiveStrings {
     has_wide_marks: true,
     ..REGISTER
 };
+
+/// A live run has three servers, whatever `nodes` says for finite ones.
+fn with_live_nodes(config: &CapConfig) -> CapConfig {
+    CapConfig { nodes: LIVE_NODES, ..config.clone() }
+}
+
+fn simulate_register(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel {
+    register::simulate(&with_live_nodes(&phases[0].1), until)
+}
 
 impl LiveLab for CapConfig {
     const STRINGS: &'static LiveStrings = &REGISTER;
@@ -80,13 +89,17 @@ impl LiveLab for CapConfig {
     }
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        // A live run has three servers, whatever `nodes` says for finite ones.
-        let phase = |(from, config): &(Tick, Self)| (*from, CapConfig { nodes: LIVE_NODES, ..config.clone() });
-        let phases: Vec<(Tick, Self)> = phases.iter().map(phase).collect();
         match phases[0].1.workload {
-            Workload::Value => register::simulate(&phases[0].1, until),
-            Workload::Bank => bank::simulate(&phases, until),
+            Workload::Value => simulate_register(phases, until),
+            Workload::Bank => {
+                let phases: Vec<_> = phases.iter().map(|(from, config)| (*from, with_live_nodes(config))).collect();
+                bank::simulate(&phases, until)
+            }
         }
+    }
+
+    fn first_simulate(&self) -> Option<Simulate<Self>> {
+        (self.workload == Workload::Value).then_some(simulate_register)
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {

@@ -183,17 +183,17 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
         Corner::Kept => return ("kept", owned(kept)),
         Corner::Lost(client, reply) => (participant_name(Participant::Client(client)), reply),
     };
-    let (ending, second) = match reply {
-        Reply::LostWrite => ("’s", "write is gone"),
-        Reply::Conflicting => ("’s", "result conflicts"),
-        Reply::Refused => ("", "was refused"),
-        Reply::Failed => ("’s", "write failed"),
-        Reply::TimedOut => (" got", "no answer"),
-        Reply::Stale | Reply::Correct => (" got", "a stale value"),
+    let (subject, ending, second) = match reply {
+        Reply::LostWrite => (client, "’s", "write is gone"),
+        Reply::Conflicting => ("answers", "", "disagreed"),
+        Reply::Refused => (client, "", "was refused"),
+        Reply::Failed => (client, "’s", "write failed"),
+        Reply::TimedOut => (client, " got", "no answer"),
+        Reply::Stale | Reply::Correct => (client, " got", "a stale value"),
     };
     let is_new = verdict.is_lost_after_healing && corner == verdict.consistency;
     let when = if network == Network::Healed && !is_new { "earlier" } else { "lost" };
-    ("broken", [format!("{when}: {client}{ending}"), second.to_owned()])
+    ("broken", [format!("{when}: {subject}{ending}"), second.to_owned()])
 }
 
 #[cfg(test)]

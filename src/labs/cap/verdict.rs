@@ -321,11 +321,13 @@ mod tests {
     #[test]
     fn a_finite_run_keeps_what_its_partition_cost() {
         let steps = "0 write c0 r0 x=1;30 partition r0 c0 | r1 r2 c1;40 write c0 r0 x=2;41 write c1 r1 x=3;110 heal;220 read c0 r0 x";
-        let run = super::super::view::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
+        let run = |steps: &str| super::super::view::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
         let cp = (Network::Healed, Kept, Lost(0, Reply::Refused));
-        let ap = (Network::Healed, Lost(0, Reply::LostWrite), Kept);
-        assert_eq!(corners(&run, 300), [cp, ap]);
-        assert_eq!(corners(&run, 100)[1], (Network::Partitioned, Untested, Kept));
+        // One copy would have overwritten the 2 as well. Only a read of it during the partition breaks C.
+        assert_eq!(corners(&run(steps), 300), [cp, (Network::Healed, Kept, Kept)]);
+        assert_eq!(corners(&run(steps), 100)[1], (Network::Partitioned, Untested, Kept));
+        let seen = run(&steps.replace("110 heal", "80 read c0 r0 x;80 read c1 r1 x;110 heal"));
+        assert!(matches!(corners(&seen, 300)[1], (Network::Healed, Lost(_, Reply::Conflicting | Reply::Stale), Kept)));
     }
 
     #[test]

@@ -74,7 +74,9 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id) && !is_blind) {
             responses.push(Response { returned: returned.max(violation.at), reply: Reply::Conflicting, ..response });
         }
-        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && reply == Reply::Correct) {
+        // A single copy also forgets a value that is overwritten, so only a read can show that a plain write broke C.
+        let is_judged = reply == Reply::Correct && !matches!(operation.action, Command::Write(_));
+        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && is_judged) {
             let (reply, at) = match is_read {
                 true => (Reply::Stale, *at),
                 // Finding the moment takes several runs, and the triangle only needs one.

@@ -18,15 +18,18 @@ pub fn utterance(
     state: &ClusterState,
     at: Tick,
 ) -> Utterance {
-    if let Some(lost) = lost_write(cluster, client, holdings, state, at) {
-        let speech = Speech::loss();
-        return Utterance { speech, value: Some((cluster.without_only_key(&lost).to_owned(), ValueStyle::Anomalous)) };
-    }
     let latest = state.clients.get(usize::from(client)).copied().flatten();
     let Some(operation) = latest.and_then(|op| cluster.index.recording().operations().get(op.0 as usize)) else {
         return Utterance::default();
     };
     let is_answered = operation.returned.is_some_and(|returned| returned <= at);
+    let lost = lost_write(cluster, client, holdings, state, at);
+    // A read that follows a loss shows what is left instead.
+    let has_read = is_answered && operation.action == Command::Read && operation.outcome.is_answer();
+    if let Some(lost) = lost.as_ref().filter(|_| !has_read) {
+        let speech = Speech::loss();
+        return Utterance { speech, value: Some((cluster.without_only_key(lost).to_owned(), ValueStyle::Anomalous)) };
+    }
     let (text, value) = if is_answered { response(cluster, operation) } else { request(cluster, operation) };
     let can_be_wrong =
         matches!(operation.action, Command::Read | Command::Withdraw(_)) && operation.outcome.is_answer();
@@ -35,6 +38,7 @@ pub fn utterance(
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
         (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
+        _ if lost.is_some() => (Expression::Failed, Some(&labels::LOST_WRITE)),
         _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
         (outcome, _) if outcome.is_answer() => (Expression::Good, None),
         _ => (Expression::Failed, None),

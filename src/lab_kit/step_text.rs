@@ -12,7 +12,7 @@ use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
 const SHOW_ME: &str = "Show me";
-const TRY_ANOTHER: &str = "Try another slider, and this one goes back.";
+const TRY_ANOTHER: &str = "Try a different slider. This one will snap back.";
 
 /// An open story step.
 pub struct StepView<'a> {

@@ -192,12 +192,12 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
     }
 }
 
-/// If the last of `ops` is a refusal, explains a value that an unconfirmed write before it may have left on a server.
+/// If the last of `ops` is a refused write, explains a value that an unconfirmed write before it may have left on a server.
 fn leftover(ops: &[(CompletedOp, ClientResult)]) -> String {
-    let is_refusal = ops.last().is_some_and(|(_, result)| result.has_refusal);
+    let is_refusal = ops.last().is_some_and(|(op, result)| result.has_refusal && !op.is_read);
     match ops.iter().rfind(|(op, result)| op.status == OpStatus::Ok || !op.is_read && !result.has_refusal) {
         Some((write, _)) if is_refusal && write.status == OpStatus::Failed => {
-            format!(" Any {} is from an earlier write that timed out.", write.value())
+            format!(" A server may still hold the {} of her earlier write, which timed out.", write.value())
         }
         _ => String::new(),
     }
@@ -270,7 +270,7 @@ mod tests {
             live_report(&scene::parse::<CapConfig>(&query)).expect("a live run")
         };
         let (during, before) = (report("60"), report("46"));
-        assert!(during.contains("Any 2 is from an earlier write that timed out"), "{during}");
+        assert!(during.contains("still hold the 2 of her earlier write"), "{during}");
         assert!(before.contains("refused Ana") && !before.contains("earlier write"), "{before}");
     }
 }

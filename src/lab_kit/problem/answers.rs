@@ -62,6 +62,7 @@ mod tests {
         let set = SetQuestion {
             options,
             example: 1,
+            is_only: false,
             may_be_empty: false,
             judge: Rc::new(|set| (set == 3).then(String::new)),
         };

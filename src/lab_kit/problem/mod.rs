@@ -99,6 +99,8 @@ pub struct SetQuestion {
     pub options: Vec<String>,
     /// One of the valid sets.
     pub example: u32,
+    /// Whether no other set is valid.
+    pub is_only: bool,
     /// Whether "None" is on offer.
     pub may_be_empty: bool,
     /// Returns what is wrong with a set, if anything.

@@ -94,7 +94,7 @@ impl Question<'_> {
     pub fn feedback(&self) -> Html {
         let Attempt { wrong, notice, is_solved, is_done, picked, .. } = self.attempt;
         let (answer, is_example) = match &self.part.expected {
-            Expected::Set(set) => (names(&set.options, *picked), !set.may_be_empty),
+            Expected::Set(set) => (names(&set.options, *picked), !set.is_only),
             _ => (self.part.answer.clone(), false),
         };
         let mistake = wrong.last().and_then(|(_, mistake)| mistake.clone());

@@ -295,7 +295,7 @@ fn cut_set_part(structure: &Rc<Structure>) -> Option<Part> {
     let title = "The sets whose failure stops the system, with no component to spare".to_owned();
     Some(Part::new(
         format!("Select a minimal cut set of {}.", pluralise(size, "component")),
-        Expected::Set(SetQuestion { options, example, may_be_empty: false, judge: Rc::new(judge) }),
+        Expected::Set(SetQuestion { options, example, is_only: false, may_be_empty: false, judge: Rc::new(judge) }),
         vec![Equation::new(title, String::new(), listed.join(" "))],
     ))
 }

@@ -205,7 +205,13 @@ fn writable(split: Split) -> Part {
     let working = vec![Equation::new(title, String::new(), names(&options, right))];
     Part::new(
         "Select every server that can still accept a write in the CP system, if there are any.",
-        Expected::Set(SetQuestion { options, example: right, may_be_empty: true, judge: Rc::new(judge) }),
+        Expected::Set(SetQuestion {
+            options,
+            example: right,
+            is_only: true,
+            may_be_empty: true,
+            judge: Rc::new(judge),
+        }),
         working,
     )
 }

@@ -165,6 +165,7 @@ fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
         Expected::Set(SetQuestion {
             options: replica_names(config),
             example,
+            is_only: false,
             may_be_empty: false,
             judge: Rc::new(judge),
         }),

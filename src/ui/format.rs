@@ -11,7 +11,8 @@ use faultline_model::tick::Tick;
 
 /// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
 pub fn fixed(number: f64, decimals: u32) -> String {
-    let unit = 10_u64.pow(decimals.min(6));
+    let decimals = decimals.min(6);
+    let unit = 10_u64.pow(decimals);
     // Rounds to nearest. The cast saturates if the value is out of range.
     let scaled = (number * unit as f64 + 0.5) as u64;
     match decimals {

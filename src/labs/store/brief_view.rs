@@ -80,7 +80,7 @@ impl Brief<'_> {
             html! { <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>{ dynamic_text(name) }</button> }
         });
         Some(html! {
-            <li key={condition.name.clone()} {class} hidden={class == "kept"} data-kept={condition.is_kept.then_some("")}
+            <li key={condition.name.clone()} {class} data-kept={condition.is_kept.then_some("")}
                 data-condition={condition.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span><span class="hidden-name">{ state }</span>{ dynamic_text(text) }</span>
@@ -90,8 +90,10 @@ impl Brief<'_> {
     }
 
     fn advice(&self) -> Html {
+        let is_stacked = self.layout.viewport.is_narrow && !self.layout.viewport.is_medium;
         let text = match self.par {
-            Some(par) if self.session.config.test == Test::Impossible => format!("It can be done, with {par} nodes."),
+            Some(_) if self.session.config.test == Test::Impossible => "No, it can be done.".to_owned(),
+            _ if self.help == Help::None && is_stacked => "Design it below, with few nodes.".to_owned(),
             _ if self.help == Help::None => "Use as few nodes as you can.".to_owned(),
             _ => self.goal.hint.clone(),
         };

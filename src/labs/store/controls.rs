@@ -3,7 +3,7 @@
 use faultline_model::store::{Cluster, Overlap};
 use yew::prelude::*;
 
-use super::query::{PLACEMENTS, value};
+use super::query::{PLACEMENTS, is_even, value};
 use super::settings::StoreConfig;
 use super::words;
 use crate::lab_kit::controls::{basic_fields, wrapper_classes};
@@ -30,6 +30,9 @@ pub fn controls(session: &Session<StoreConfig>) -> Html {
                 { setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place")) }
                 { rule(&session.config.scenario.cluster()) }
             </div>
+            <p class="hint" hidden={is_even(&session.config.scenario.topology)}>
+                { "Changing the regions, zones or nodes replaces these tokens with evenly spaced ones." }
+            </p>
         </div>
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::prng::{SimRng, between, pick};
 use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Cluster, Faults, Key, Node, Placement, node_name, set_of};
+use faultline_model::store::{Client, Cluster, Faults, Key, Level, Node, Placement, node_name, set_of};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -133,7 +133,13 @@ fn replicas(cluster: &Cluster, key: Key) -> Part {
     let options = nodes.map(|node| node_name(node.id).to_owned()).collect();
     Part::new(
         format!("Which nodes{} store “{}”{}?", in_europe(cluster), key.name, before_join(cluster)),
-        Expected::Set(SetQuestion { options, example: right, may_be_empty: false, judge: Rc::new(judge) }),
+        Expected::Set(SetQuestion {
+            options,
+            example: right,
+            is_only: true,
+            may_be_empty: false,
+            judge: Rc::new(judge),
+        }),
         vec![Equation::new(
             format!(
                 "Walk clockwise from {}: {}",
@@ -172,7 +178,10 @@ fn load(cluster: &Cluster, key: Key) -> Part {
         format!("For how many positions is {} a replica{}?", node_name(node), before_join(cluster)),
         Expected::Count { right, unit: "positions", mistakes: vec![mistake] },
         vec![Equation::new(
-            format!("Its walks start at {}", join_words(&stretches.iter().map(span).collect::<Vec<_>>(), "and")),
+            format!(
+                "A walk takes it if the key lies at {}",
+                join_words(&stretches.iter().map(span).collect::<Vec<_>>(), "and")
+            ),
             formula,
             right.to_string(),
         )],
@@ -220,9 +229,16 @@ fn confirmations(cluster: &Cluster, key: Key) -> Part {
         Some(name) => (format!(" while {name} is joining"), format!(". {name} does not count for this write")),
         None => Default::default(),
     };
-    let title = format!("{level} waits for {} of {}{extra}", overlap.w, pluralise(overlap.n.into(), "replica"));
+    let among = match cluster.level(Client::Writer) {
+        Level::LocalQuorum if cluster.topology().n_regions() > 1 => {
+            format!("Europe’s {}", pluralise(cluster.replication().n.into(), "replica"))
+        }
+        _ => pluralise(overlap.n.into(), "replica"),
+    };
+    let title = format!("{level} waits for {} of {among}{extra}", overlap.w);
+    let rule = if meanwhile.is_empty() { "" } else { " A joining replica adds one to what the level needs." };
     Part::new(
-        format!("Ana writes “{}” at {level}{meanwhile}. How many confirmations does she wait for?", key.name),
+        format!("Ana writes “{}” at {level}{meanwhile}.{rule} How many confirmations does she wait for?", key.name),
         Expected::Count { right, unit: "confirmations", mistakes },
         vec![Equation::new(
             title,
@@ -240,14 +256,14 @@ fn stale_reads(cluster: &Cluster) -> Part {
             format!("R + W = {} is not more than N = {n}, but both need a majority in {}", r + w, words::region(region))
         }
         None if is_fresh => format!("R + W = {r} + {w} is more than N = {n}"),
-        None => format!("R + W = {r} + {w} is not more than N = {n}, and no region needs a majority for both"),
+        None => format!("R + W = {r} + {w} is not more than N = {n}, so they can miss each other"),
     };
     let options = [
         (
-            "Yes: the read can miss the write",
+            "Yes, the read can miss the write",
             "Look for a write quorum and a read quorum that share no replica. There are none.",
         ),
-        ("No: the quorums always overlap", "Ben can ask only replicas that have not confirmed the write."),
+        ("No, the quorums always overlap", "Ben can ask only replicas that have not confirmed the write."),
     ];
     let options: Vec<(String, String)> = options.map(|(text, why)| (text.to_owned(), why.to_owned())).into();
     Part::new(

@@ -112,10 +112,7 @@ const SCENARIO_KEYS: [(&str, ReadFn); 7] = [
             found.ok_or_else(|| format!("expected the name of one of the keys, not `{}`", truncate(text)))?;
         Ok(())
     }),
-    ("join", |scenario, text| {
-        scenario.topology = scenario.topology.with_joiner(&parsed(text)?).map_err(message)?;
-        Ok(())
-    }),
+    ("join", read_join),
     ("down", |scenario, text| {
         items(text).try_for_each(|part| existing(scenario, parsed(part)?).map(|it| scenario.faults.crash(it)))
     }),
@@ -169,11 +166,25 @@ fn parse_test(text: &str) -> Result<Test, String> {
     }
 }
 
+/// Reads a joining node, which a textbook may name by its letter: `E: 9 -4`.
+fn read_join(scenario: &mut Scenario, text: &str) -> Result<(), String> {
+    let lettered = text.split_once(':').and_then(|(label, rest)| Some((parse_node(label).ok()?, rest)));
+    let node = parsed(lettered.map_or(text, |(_, rest)| rest))?;
+    scenario.topology = scenario.topology.with_joiner(&node).map_err(message)?;
+    match lettered.zip(scenario.topology.joiner()) {
+        Some(((id, _), joiner)) if id != joiner.id => {
+            Err(message(StoreError::WrongLetter(node_name(id).to_owned(), joiner.id)))
+        }
+        _ => Ok(()),
+    }
+}
+
 fn read_keys(scenario: &mut Scenario, text: &str) -> Result<(), String> {
     scenario.keys.clear();
     // Bare positions may be separated by spaces.
-    for item in
-        items(text).flat_map(|item| item.split(move |c| c == ' ' && !item.contains(':'))).filter(|it| !it.is_empty())
+    for item in items(text)
+        .flat_map(|item| item.split(move |c| c == ' ' && !item.contains([':', '='])))
+        .filter(|it| !it.is_empty())
     {
         let key = Key::parse(item, scenario.topology.positions()).map_err(message)?;
         if scenario.keys.iter().any(|other| other.name == key.name) {
@@ -264,10 +275,15 @@ pub fn value(config: &StoreConfig, key: &str) -> String {
     }
 }
 
+/// Returns whether the sizes alone describe the nodes that have joined.
+pub fn is_even(topology: &Topology) -> bool {
+    topology.without_joiner() == Topology::even(topology.n_regions(), topology.n_zones(), topology.smallest_region())
+}
+
 /// Returns the keys whose values differ from their defaults, with those values.
 fn pairs(config: &StoreConfig) -> Vec<(&'static str, String)> {
     let (topology, [regions, zones, nodes, _]) = (&config.scenario.topology, SIZES.map(|key| config.size(key)));
-    let is_even = topology.without_joiner() == Topology::even(regions, zones, nodes);
+    let is_even = is_even(topology);
     let plain = StoreConfig {
         scenario: Scenario::new(topology.without_joiner()),
         parts: PARTS.map(|(_, default)| parse_builtin(default)),

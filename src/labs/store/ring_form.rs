@@ -1,6 +1,7 @@
 //! The form for a ring from a textbook. Its fields depend on each other, so they are read together.
 
-use web_sys::HtmlInputElement;
+use faultline_model::store::REPLICAS_PER_REGION_MAX;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::query::{Invalid, value, with_values};
@@ -14,10 +15,10 @@ pub const TITLE: &str = "Your own ring";
 
 /// Each field's key and hint.
 const FIELDS: [(&str, &str); 5] = [
-    ("ring", "Their number, counted from 0, or the first and the last: 64 or -8..23."),
+    ("ring", "The first and the last, such as -8..23. A number alone counts from 0."),
     (
         "tokens",
-        "Commas separate nodes, and semicolons separate regions. 10/55@2 is a node with two tokens in zone 2. You can also write A: 5 8; B: 11 15.",
+        "Up to 12 nodes, as 8, 14, 21 or as A: 5 8, B: 11 15. With zones or regions, each region has up to 6: in 10/55@2, 30; 20, 60 the first node has two tokens and is in zone 2, and America follows the semicolon.",
     ),
     ("n", "How many nodes store each key."),
     ("keys", "Hashes, with or without a name: 10, 24, cart:54."),
@@ -41,9 +42,37 @@ pub fn entered(config: &StoreConfig, texts: &[String; 5]) -> Result<StoreConfig,
     Ok(next)
 }
 
+/// Renders a field's list or text box.
+fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<String>) -> Html {
+    let (id, invalid) = (format!("ring-{key}"), is_invalid.then_some("true"));
+    let notes = format!("{id}-fault {id}-hint");
+    if key == "n" {
+        let onchange = on_text.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+        // Browsers ignore `selected` on an option that the user has chosen before, so its key changes with it.
+        let option = |n: u8| {
+            let is_selected = n.to_string() == text;
+            html! { <option key={2 * n + u8::from(is_selected)} value={n.to_string()} selected={is_selected}>{ n }</option> }
+        };
+        return html! {
+            <select {id} aria-invalid={invalid} aria-describedby={notes} data-key={key} {onchange}>
+                { for (1..=REPLICAS_PER_REGION_MAX).map(option) }
+            </select>
+        };
+    }
+    let oninput = on_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <input {id} type="text" spellcheck="false" autocomplete="off" autocapitalize="off" value={text.to_owned()}
+            aria-invalid={invalid} aria-describedby={notes} data-key={key} {oninput} />
+    }
+}
+
 #[component]
 pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
-    let current = FIELDS.map(|(key, _)| value(&session.config, key));
+    let positions = session.config.scenario.topology.positions();
+    let current = FIELDS.map(|(key, _)| match key {
+        "ring" => format!("{}..{}", positions.first(), positions.last()),
+        _ => value(&session.config, key),
+    });
     let (draft, error) = (use_state(|| current.clone()), use_state(|| None::<Invalid>));
     let (set_draft, set_error) = (draft.setter(), error.setter());
     use_effect_with(current, move |current| {
@@ -62,17 +91,16 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
     let field = |(nth, (key, hint)): (usize, (&'static str, &'static str))| {
         let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label);
         let (texts, fault) = (draft.clone(), error.as_ref().filter(|(invalid, _)| *invalid == key));
-        let oninput = Callback::from(move |event: InputEvent| {
+        let on_text = Callback::from(move |text: String| {
             let mut next = (*texts).clone();
-            next[nth] = event.target_unchecked_into::<HtmlInputElement>().value();
+            next[nth] = text;
             texts.set(next);
         });
         let id = format!("ring-{key}");
         html! {
             <div {key} class={classes!("field", key)}>
                 <label for={id.clone()}>{ if key == "n" { "Replication factor" } else { label } }</label>
-                <input id={id.clone()} type="text" spellcheck="false" autocomplete="off" autocapitalize="off" value={draft[nth].clone()}
-                    aria-invalid={fault.map(|_| "true")} aria-describedby={format!("{id}-fault {id}-hint")} data-key={key} {oninput} />
+                { control(key, &draft[nth], fault.is_some(), &on_text) }
                 <p id={format!("{id}-fault")} class="fault" role="status">{ for fault.map(|(_, text)| error_sentence(text.clone())) }</p>
                 <p id={format!("{id}-hint")} class="hint">{ hint }</p>
             </div>

@@ -1,4 +1,5 @@
 use expect_test::expect;
+use faultline_model::maths::probability::Probability;
 use faultline_model::store::{Client, Level, Placement, Requirement, Scenario, Status, Topology, nodes_max};
 use faultline_model::tick::Tick;
 
@@ -150,6 +151,24 @@ fn a_textbook_exercise_can_be_entered_as_it_is_printed() {
 }
 
 #[test]
+fn the_ring_of_the_chord_paper_can_be_entered_with_its_joining_node() {
+    let enter = |texts: [&str; 5]| ring_form::entered(&config(""), &texts.map(str::to_owned));
+    let chord = enter(["2^6", "N1, N8, N14, N21, N32, N38, N42, N48, N51, N56", "1", "K10, K24, x=54", "N26"]).unwrap();
+    assert!(report::report(&chord).contains("Key 24 at 24: E; pending L"));
+    assert!(report::report(&StoreConfig { at: Some(Tick::SECOND), ..chord }).contains("Key 24 at 24: L\n"));
+    let spaced = |join| enter(["64", "8 14 21", "1", "10", join]).map(|it| it.to_query());
+    assert_eq!(spaced("D: 50"), enter(["64", "8,14,21", "1", "10", "50"]).map(|it| it.to_query()));
+    assert!(spaced("F: 50").unwrap_err().1.contains("write `D` instead of `F`"));
+}
+
+#[test]
+fn an_availability_is_truncated_however_many_nines_it_has() {
+    let text = |down| super::words::availability(Probability { up: 1.0 - down, down }).replace('\u{a0}', " ");
+    let expected = ["98.89 %", "99.99985 %", "99.999997 %", "> 99.999999 %", "100 %"];
+    assert_eq!([0.011_09, 1.41e-6, 2.5e-8, 9.9e-9, 0.0].map(text), expected);
+}
+
+#[test]
 fn bubbles_bars_and_caption_agree_at_every_stop() {
     let scenario = config("w=quorum&r=local_quorum&do=20.5 cut eu;260 heal eu;400 crash us;560 follow likes;700 restart us;720 join eu:188@3").scenario;
     let playable = Playable::new(&scenario, Tick(2_000_000));
@@ -186,7 +205,7 @@ fn a_number_keeps_its_problem() {
         Answer b: 58
         Question c: E joins at 99. For how many positions does it become the first replica?
         Answer c: 23
-        Question d: Ana writes “cart” at QUORUM while E is joining. How many confirmations does she wait for?
+        Question d: Ana writes “cart” at QUORUM while E is joining. A joining replica adds one to what the level needs. How many confirmations does she wait for?
         Answer d: 3
         Problem: A ring has the positions 0 to 99. The nodes in Europe are A at 14 in zone 1; B at 28 in zone 2; C at 50 in zone 3; D at 72 in zone 2; E at 86 in zone 1. Each of the 2 regions keeps 3 replicas of a key, walking clockwise and using as many zones as it can. Ana writes in Europe, and Ben reads in America. “cart” hashes to 19.
         Question a: Which nodes in Europe store “cart”?
@@ -196,7 +215,7 @@ fn a_number_keeps_its_problem() {
         Question c: Ana writes “cart” at LOCAL_QUORUM. How many confirmations does she wait for?
         Answer c: 2
         Question d: Ben then reads at LOCAL_QUORUM. Can his read be stale?
-        Answer d: Yes: the read can miss the write
+        Answer d: Yes, the read can miss the write
     "#]]
         .assert_eq(&[1, 2].map(|number| testing::report(&problem::SOURCE, &format!("exam={number}"))).concat());
 }

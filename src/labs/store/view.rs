@@ -59,7 +59,7 @@ pub fn StoreLab() -> Html {
     current.scenario.topology = epoch.cluster.topology().clone();
     let current = session.at_playhead(current, DESIGN_KEYS, on_set);
     let size = Size::new(layout.viewport, mode.is_scripted() || mode.goal().is_some());
-    let can_act = !embed::locks("do") && !(mode.is_asking() && mode.is_challenges());
+    let can_act = !(embed::locks("do") || mode.is_asking() && mode.is_challenges());
     let picture = Picture {
         size,
         keys: page.scenario_keys(),

@@ -68,11 +68,11 @@ pub fn share(part: u32, whole: u32) -> String {
 
 /// Formats an availability. It is truncated, so that a design never seems to meet a target that it misses.
 pub fn availability(availability: Probability) -> String {
-    let decimals = (availability.nines() as u32).clamp(2, 7);
+    let decimals = (availability.nines() as u32).clamp(2, 6);
     let unit = 10_u64.pow(decimals) as f64;
     match availability.down {
         ..=0.0 => with_percent_sign(100),
-        ..1e-9 => with_percent_sign("> 99.9999999"),
+        ..1e-8 => with_percent_sign("> 99.999999"),
         _ => with_percent_sign(fixed((availability.up * 100.0 * unit + 1e-6).floor() / unit, decimals)),
     }
 }

@@ -276,7 +276,7 @@ async function checkEmbed(lab) {
   await expect(lab.challenges.predictions.first()).toBeAttached();
   for (const name of ["predictions", "challenges"]) await expect(lab.embed.part(name), name).toBeAttached();
   await lab.modes.open("Play");
-  if (await lab.live.region.count()) await lab.openFaultMenu();
+  if (await lab.target("More faults for").count()) await lab.openFaultMenu();
   const block = page.getByRole("treeitem").last();
   if (await block.count()) await block.click();
   const parts = knobsOf(id, "part").map(([, name]) => name);

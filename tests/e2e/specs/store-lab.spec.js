@@ -21,6 +21,7 @@ test("a zone's crash stops a third of the keys until the replicas are spread, an
   await expect(lab.score).toContainText("zone: no");
   await lab.press(/^Crash .*zone 2/);
   await lab.playback.stepUntil(() => expect(lab.caption).toContainText("refused", { timeout: 50 }));
+  await lab.expectParameter("do", "0.1 crash eu2");
   await page.reload();
   await lab.waitUntilLoaded();
   await expect(lab.picture).toContainText(/67\s%/);
@@ -52,15 +53,16 @@ test("a brief replays the drill that fails, and names a cheaper design", async (
   await expectNoViolations(page);
 
   await lab.pressAll("It is impossible");
-  await expect(region).toContainText("It can be done, with 6 nodes.");
+  await expect(region).toContainText("No, it can be done.");
   await lab.pressAll("More zones", "More zones", "More nodes", "More nodes", "More nodes", "More replicas", "More replicas");
   await lab.controls.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
   await expect(reached).toBeHidden();
   await lab.pressAll("Test my design");
   await expect(reached).toHaveText(/the minimum, 6 nodes/);
 
-  await lab.pressAll("More regions", "Test my design");
-  await expect(region).toContainText("The cheapest design that passes has 6 nodes");
+  await lab.reopen("challenge=photo-thumbnails&regions=1&zones=1&nodes=6&n=2&place=ring&w=one&r=one");
+  await lab.pressAll("Test my design");
+  await expect(region).toContainText("The cheapest design that passes has 4 nodes");
 });
 
 test("saying so is the answer to the impossible brief", async ({ page }) => {
@@ -82,7 +84,8 @@ test("a textbook's ring is entered in the form, which keeps what it cannot read"
     for (const [label, text] of Object.entries(values)) await panel.getByLabel(label, { exact: true }).fill(text);
     await lab.pressAll("Use this ring");
   };
-  await fill({ Positions: "-8..23", Tokens: "5/8, 11/15, -2/12, -5/40", "Replication factor": "3", Keys: "-1" });
+  await panel.getByLabel("Replication factor").selectOption("3");
+  await fill({ Positions: "-8..23", Tokens: "5/8, 11/15, -2/12, -5/40", Keys: "-1" });
   await expect(panel.getByLabel("Tokens", { exact: true })).toBeFocused();
   await expect(panel.getByLabel("Tokens", { exact: true })).toHaveAccessibleDescription(/40/);
   await fill({ Tokens: "5/8, 11/15, -2/12, -5/20", "Joining node": "9/-4" });

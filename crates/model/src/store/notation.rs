@@ -1,9 +1,10 @@
 //! The text forms of a store's parts, and their errors.
 //!
 //! ```text
-//! 64    -8..23              a ring's positions: their number, or the first and the last
+//! 64    2^6    -8..23       a ring's positions: their number, or the first and the last
 //! 10,40/90@2;20,50          tokens: `;` separates regions, `,` nodes and `/` a node's tokens, and `@` gives its zone
 //! A: 5 8; B: 11 15          the tokens of one region, as textbooks list them
+//! 8 14 21    N8, N14        nodes with one token each
 //! eu:35@2                   a joining node
 //! cart:125    24            a key, and one that is named after its position
 //! C    eu2    asia          a node, a zone and a region
@@ -75,10 +76,15 @@ pub fn parse_node(text: &str) -> Result<u8, StoreError> {
     found.ok_or_else(|| expected("a node’s letter, such as `C`", text))
 }
 
-/// Parses an integer, whose sign may be a typographic minus.
+/// Parses an integer, whose sign may be a typographic minus. It may be written as in Chord: `N8` or `K10`.
 fn parse_position(text: &str) -> Result<i32, StoreError> {
     let ascii: String = text.trim().chars().map(|c| if matches!(c, '−' | '–') { '-' } else { c }).collect();
-    let position = ascii.parse().ok().filter(|position: &i32| position.unsigned_abs() <= POSITION_MAX);
+    let position = ascii
+        .strip_prefix(['N', 'K'])
+        .unwrap_or(&ascii)
+        .parse()
+        .ok()
+        .filter(|position: &i32| position.unsigned_abs() <= POSITION_MAX);
     position.ok_or_else(|| expected("a whole number, such as `40` or `-2`", text))
 }
 
@@ -121,6 +127,9 @@ impl Topology {
     pub fn parse(text: &str, positions: Positions, n_zones: Option<u8>) -> Result<Topology, StoreError> {
         let regions: Vec<Vec<&str>> = match text.contains(':') {
             true => vec![split_labelled(text)?],
+            false if text.trim().contains(' ') && !text.contains([',', ';', '/', '@']) => {
+                vec![text.split_whitespace().collect()]
+            }
             false => text.trim().trim_end_matches([';', ',']).split(';').map(|it| it.split(',').collect()).collect(),
         };
         if regions.len() > REGIONS_MAX.into() {
@@ -168,7 +177,10 @@ impl FromStr for Positions {
                     let first = parse_position(first).ok()?;
                     (first, parse_position(last).ok()? - first + 1)
                 }
-                None => (0, parse_position(text).ok()?),
+                None => match text.trim().strip_prefix("2^") {
+                    Some(bits) => (0, 2_i32.checked_pow(bits.trim().parse().ok()?)?),
+                    None => (0, parse_position(text).ok()?),
+                },
             };
             (POSITIONS_MIN..=POSITIONS_MAX).contains(&count).then_some(Positions { first, count: count as u32 })
         };
@@ -205,7 +217,8 @@ impl Key {
     /// # Errors
     /// Fails if the name is invalid, or the position is not on the ring.
     pub fn parse(text: &str, positions: Positions) -> Result<Key, StoreError> {
-        let (name, position) = text.split_once(':').map_or((None, text), |(name, position)| (Some(name), position));
+        let (name, position) =
+            text.split_once([':', '=']).map_or((None, text), |(name, position)| (Some(name), position));
         let position = parse_position(position).map_err(|_| expected("a key such as `cart:125` or `24`", text))?;
         let name = name.map_or_else(|| position.to_string(), |name| name.trim().to_owned());
         Ok(Key { name: parse_name(&name)?, position: positions.check(position)? })

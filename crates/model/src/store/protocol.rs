@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::cluster::Cluster;
 use super::level::{Client, Plan};
 use super::scenario::Key;
-use super::topology::{nodes_max, set_of};
+use super::topology::{capacity, set_of};
 use crate::history::{Command, Outcome, ReadValue};
 use crate::ids::{OpId, ShortStr};
 use crate::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
@@ -30,7 +30,7 @@ pub(super) struct Addresses {
 
 impl Addresses {
     pub fn new(n_regions: u8) -> Addresses {
-        Addresses { nodes_per_site: nodes_max(n_regions, 1) }
+        Addresses { nodes_per_site: capacity(n_regions, 1) }
     }
 
     pub fn site_size(self) -> u8 {

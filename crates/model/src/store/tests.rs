@@ -203,7 +203,7 @@ fn invalid_tokens_are_explained() {
         ("10,10", "token 10 appears twice"),
         ("10,400", "400 is not on the ring; use a position from 0 to 359"),
         ("10,,20", "give each node 1 to 4 tokens"),
-        ("1 2 3 4 5", "with commas between nodes"),
+        ("1 2 3 4 5, 6", "with commas between nodes"),
         ("1;2;3;4", "semicolons separate regions"),
         ("1,2,3,4,5,6,7;8", "at most 6 nodes"),
         ("1@4", "a zone from 1 to 3"),

@@ -18,9 +18,14 @@ pub fn node_name(id: u8) -> &'static str {
     LETTERS.get(usize::from(id)..=usize::from(id)).unwrap_or("?")
 }
 
-/// Returns the most nodes that a region may have. A plain ring may be as large as a textbook's.
+/// Returns the most nodes that a region of evenly spaced tokens may have.
 pub fn nodes_max(n_regions: u8, n_zones: u8) -> u8 {
-    if (n_regions, n_zones) == (1, 1) { 10 } else { IDS_PER_REGION }
+    capacity(n_regions, n_zones).min(10)
+}
+
+/// Returns the most nodes that a region may have. A plain ring has room for a textbook's ten, and for those that join.
+pub(super) fn capacity(n_regions: u8, n_zones: u8) -> u8 {
+    if (n_regions, n_zones) == (1, 1) { 12 } else { IDS_PER_REGION }
 }
 
 /// Returns the set of these node ids.
@@ -192,7 +197,7 @@ impl Topology {
             return Err(StoreError::AlreadyJoining);
         }
         let &NewNode { region, zone, ref tokens } = new;
-        let (size, max) = (self.size_of(region), nodes_max(self.n_regions, self.n_zones));
+        let (size, max) = (self.size_of(region), capacity(self.n_regions, self.n_zones));
         match () {
             () if region >= self.n_regions => return Err(StoreError::NoSuchPart(Part::Region(region))),
             () if zone >= self.n_zones => return Err(StoreError::NoSuchPart(Part::Zone(region, zone))),

@@ -30,6 +30,8 @@ pub struct RingView<'a> {
     pub faults: &'a Faults,
     pub key: Key,
     pub shows_walk: bool,
+    /// Whether each token's zone is written inside the ring.
+    pub shows_zones: bool,
 }
 
 /// Renders a node as a disc with its letter.
@@ -159,7 +161,16 @@ impl RingView<'_> {
                 Some(false) => text("skipped", track.at(angle, track.radius + by), 13.0, "skip"),
                 _ => text("soft", track.at(angle, track.radius + by), 13.0, words::position(position)),
             });
-            html! { <g>{ token(node, class, self.faults, track.at(angle, track.radius), track.token_radius) }{ for number }</g> }
+            let zone = self.shows_zones.then(|| {
+                text(
+                    "soft",
+                    track.at(angle, track.radius - track.token_radius - 11.0),
+                    13.0,
+                    format!("z{}", node.zone + 1),
+                )
+            });
+            let disc = token(node, class, self.faults, track.at(angle, track.radius), track.token_radius);
+            html! { <g>{ disc }{ for number.into_iter().chain(zone) }</g> }
         };
         html! {
             <g>
@@ -172,8 +183,8 @@ impl RingView<'_> {
 
 /// Renders the rings of the regions side by side, as a figure. A phone shows only the first.
 pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> Html {
-    let (view, n_regions) =
-        (RingView { cluster, faults: &Faults::default(), key, shows_walk }, cluster.topology().n_regions());
+    let (n_regions, shows_zones) = (cluster.topology().n_regions(), cluster.topology().n_zones() > 1);
+    let view = RingView { cluster, faults: &Faults::default(), key, shows_walk, shows_zones };
     let (n, (width, height), radius) =
         if is_narrow { (1, (350.0, 200.0), 64.0) } else { (n_regions, (720.0, 260.0), 82.0) };
     let ring = |region: u8| {
@@ -189,7 +200,12 @@ pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> 
         String::new()
     };
     let name = format!("A hash ring, on which “{}” lies at {}.{stored}", key.name, words::position(key.position));
+    let joiner = cluster.topology().joiner().filter(|joiner| shows_walk && joiner.region < n);
+    let legend = joiner
+        .map(|it| text("start soft", (6.0, height - 8.0), 13.0, format!("Outer arc: {}’s replicas", node_name(it.id))));
     html! {
-        <svg class="people-picture store-picture" role="img" aria-label={name} viewBox={view_box((width, height))}>{ for (0..n).map(ring) }</svg>
+        <svg class="people-picture store-picture" role="img" aria-label={name} viewBox={view_box((width, height))}>
+            { for (0..n).map(ring).chain(legend) }
+        </svg>
     }
 }

@@ -54,7 +54,13 @@ pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
 
 pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
     let (metrics, tracks) = (layout.metrics, tracks(layout, keys.len()));
-    let ring = RingView { cluster: &epoch.cluster, faults: &epoch.faults, key: epoch.key, shows_walk: true };
+    let ring = RingView {
+        cluster: &epoch.cluster,
+        faults: &epoch.faults,
+        key: epoch.key,
+        shows_walk: true,
+        shows_zones: false,
+    };
     let innermost =
         tracks.iter().map(|it| it.radius - it.token_radius + it.numbers_at.map_or(0.0, |_| -26.0)).fold(45.0, f64::min);
     let n_hubs = if metrics.panel > 0.0 { 1 } else { tracks.len() };

@@ -80,7 +80,7 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
         let swing = (metrics.gaps[usize::from(n_regions) - 1] / 4.0).min(6.0);
         let corner = |nth: u8| {
             (
-                x + if nth % 2 == 0 { -swing } else { swing },
+                x + if nth.is_multiple_of(2) { -swing } else { swing },
                 metrics.top + (metrics.bottom - metrics.top) * f64::from(nth) / 13.0,
             )
         };

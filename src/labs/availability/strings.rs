@@ -489,9 +489,9 @@ pub fn shop_state(config: &AvailabilityConfig) -> String {
         join_words(&config.crashed.iter().map(|id| format!("“{}”", instance_label(id))).collect::<Vec<_>>(), "and");
     match (config.crashed.len(), survives(&config.diagram, &config.crashed)) {
         (0, _) => "Every part is running, so Ana’s order goes through.".to_owned(),
-        (1, true) => format!("{down} is down, but its spare carries Ana’s order."),
+        (1, true) => format!("{down} is down, but Ana’s order takes another path."),
         (1, false) => format!("{down} is down, so the shop is down."),
-        (_, true) => format!("{down} are down, but their spares carry Ana’s order."),
+        (_, true) => format!("{down} are down, but Ana’s order takes another path."),
         (_, false) => format!("{down} are down, so the shop is down."),
     }
 }

@@ -28,7 +28,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
     let keeps_both = |it: &Verdict| it.consistency == Corner::Kept && it.availability == Corner::Kept;
     match (inconsistent, unavailable, network.unwrap_or(Network::Connected)) {
         (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system has refused and been wrong too."),
-        (Some(_), Some(_), _) => ("C or A", "One system has refused, and the other has been wrong."),
+        (Some(_), Some(_), _) => ("C or A", "One system has refused, and the other has answered wrongly."),
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
         (None, Some(_), Network::Healed) => ("A lost", "The refused request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {

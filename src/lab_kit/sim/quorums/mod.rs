@@ -8,6 +8,7 @@ mod sentences;
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Message, WithOptions};
+use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
@@ -234,9 +235,7 @@ impl Round {
 
     /// Returns the servers that replied, in order of their names.
     fn servers(&self) -> Vec<u8> {
-        let mut servers: Vec<u8> = self.replies.iter().map(|reply| reply.server).collect();
-        servers.sort_unstable();
-        servers
+        members(self.replies.iter().fold(0, |set, reply| set | 1 << reply.server)).collect()
     }
 
     /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.

@@ -62,7 +62,7 @@ async function checkField(page, id, original) {
 async function checkFields(page, seen = new Set()) {
   const others = page.locator(`input[type=number], input[type=text]:not(${NUMBER_FIELDS})`);
   const otherValues = await others.evaluateAll((inputs) => inputs.map((input) => `${input.id}=${input.value}`));
-  expect(otherValues.filter((pair) => /=[\d.]+ ?[a-z%]{0,2}$/.test(pair)), "numbers in other fields").toEqual([]);
+  expect(otherValues.filter((pair) => /=(\d+\.?\d*|\.\d+) ?[a-z%]{0,2}$/.test(pair)), "numbers in other fields").toEqual([]);
 
   const inputs = page.locator(NUMBER_FIELDS).filter({ visible: true });
   for (const id of await inputs.evaluateAll((inputs) => inputs.map((input) => input.id))) {

@@ -129,7 +129,7 @@ test("search results and definitions link to their term in the glossary", async 
     const terms = await page.getByRole("term").allTextContents();
     expect(terms.length).toBeGreaterThan(50);
     expect(new Set(terms).size).toBe(terms.length);
-    await expect(page.getByRole("term").filter({ hasText: /^Availability/ })).toContainText("uptime");
+    await expect(page.getByRole("term").filter({ hasText: /^Availability(?! zone)/ })).toContainText("uptime");
   });
 });
 

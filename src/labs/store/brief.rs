@@ -127,10 +127,13 @@ fn explain(
             ))
         }
         Requirement::NoStaleReads => "Drill: Ana’s write to Ben’s replicas is delayed.".to_owned(),
-        Requirement::ReadsWithin(_) => "Too slow:".to_owned(),
-        Requirement::Survives(..) if drill.faults != Default::default() => {
-            let is_served = witness.is_some_and(|it| cluster.serves(it, drill.selected_key().position, &drill.faults));
-            let verdict = if is_served { " Too slow:" } else { "" };
+        Requirement::ReadsWithin(_) => "Too slow.".to_owned(),
+        Requirement::Survives(_, limit) if drill.faults != Default::default() => {
+            let verdict = match witness.filter(|it| cluster.serves(*it, drill.selected_key().position, &drill.faults)) {
+                Some(client) if cluster.latency(client) > limit => " Too slow, even without a fault.",
+                Some(_) => " Too slow.",
+                None => "",
+            };
             format!("Drill: {}.{verdict}", words::faults(&drill.faults, &drill.topology))
         }
         _ => "This brief has users on more than one continent. Add a region.".to_owned(),

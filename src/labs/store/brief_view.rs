@@ -45,7 +45,7 @@ impl Brief<'_> {
             <section key="goal" class="guide challenges goal design-brief" aria-label={CHALLENGES}>
                 { heading(self.layout, self.goal) }
                 <p class="say" tabindex="-1">{ with_terms(&self.goal.prompt) }</p>
-                <ul class="checks" hidden={is_met && self.par.is_none()}>{ for checks }</ul>
+                <ul class="checks">{ for checks }</ul>
                 <div class="words" aria-live="polite">{ words }</div>
                 <div class="moves">{ for buttons }</div>
             </section>

@@ -168,8 +168,16 @@ fn load(cluster: &Cluster, key: Key) -> Part {
             None => stretches.push((after, range.width)),
         }
     }
-    let span =
-        |&(after, width): &(i32, u32)| [1, width].map(|steps| words::position(ring.advance(after, steps))).join(" to ");
+    let span = |&(after, width): &(i32, u32)| {
+        format!("({}, {}]", words::position(after), words::position(ring.advance(after, width)))
+    };
+    let spans = join_words(&stretches.iter().map(span).collect::<Vec<_>>(), "and");
+    let has_zones = cluster.topology().n_zones() > 1 && cluster.replication().placement == Placement::Zone;
+    let elsewhere = match cluster.n_stored(node) == ring.count() {
+        true => "",
+        false if has_zones => ". Any other walk ends before it, or has used its zone",
+        false => ". Any other walk ends before it",
+    };
     let (formula, right) = sum(stretches.iter().map(|(_, width)| *width));
     let primary = cluster.n_positions(|range| range.replicas[0] == node);
     let mistake =
@@ -178,10 +186,7 @@ fn load(cluster: &Cluster, key: Key) -> Part {
         format!("For how many positions is {} a replica{}?", node_name(node), before_join(cluster)),
         Expected::Count { right, unit: "positions", mistakes: vec![mistake] },
         vec![Equation::new(
-            format!(
-                "A walk takes it if the key lies at {}",
-                join_words(&stretches.iter().map(span).collect::<Vec<_>>(), "and")
-            ),
+            format!("Node {} stores the hashes in {spans}{elsewhere}", node_name(node)),
             formula,
             right.to_string(),
         )],

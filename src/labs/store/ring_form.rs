@@ -13,16 +13,18 @@ use crate::ui::text_field::error_sentence;
 
 pub const TITLE: &str = "Your own ring";
 
-/// Each field's key and hint.
+/// Each field's key and hint. Backticks enclose an example.
 const FIELDS: [(&str, &str); 5] = [
-    ("ring", "The first and the last, such as -8..23. A number alone counts from 0."),
+    ("ring", "The first and the last, such as `-8..23`, or their number, such as `64`."),
     (
         "tokens",
-        "Up to 12 nodes, as 8, 14, 21 or as A: 5 8, B: 11 15. With zones or regions, each region has up to 6: in 10/55@2, 30; 20, 60 the first node has two tokens and is in zone 2, and America follows the semicolon.",
+        "`8, 14, 21` is three nodes. They are lettered in this order, and there may be 12.\n\
+         `A: 5 8, B: 11 15` gives each node two tokens.\n\
+         `10@1, 30@2; 20@1, 60@2` is two regions with two zones. Each may have 6 nodes.",
     ),
     ("n", "How many nodes store each key."),
-    ("keys", "Hashes, with or without a name: 10, 24, cart:54."),
-    ("join", "Optional: its tokens, such as 9/-4. In another region or zone: us:35@2."),
+    ("keys", "Hashes, with or without a name: `10, 24, cart:54`."),
+    ("join", "Optional: its tokens, such as `9, -4`. In another region or zone: `us:35@2`."),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -40,6 +42,14 @@ pub fn entered(config: &StoreConfig, texts: &[String; 5]) -> Result<StoreConfig,
     // The picture should stay with the question until the student runs it.
     (next.at, next.trace) = (next.scenario.topology.joiner().map(|_| Default::default()), None);
     Ok(next)
+}
+
+fn hint_piece((nth, text): (usize, &'static str)) -> Html {
+    if nth % 2 == 1 {
+        html! { <code>{ text }</code> }
+    } else {
+        html! { <span>{ text }</span> }
+    }
 }
 
 /// Renders a field's list or text box.
@@ -102,7 +112,7 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
                 <label for={id.clone()}>{ if key == "n" { "Replication factor" } else { label } }</label>
                 { control(key, &draft[nth], fault.is_some(), &on_text) }
                 <p id={format!("{id}-fault")} class="fault" role="status">{ for fault.map(|(_, text)| error_sentence(text.clone())) }</p>
-                <p id={format!("{id}-hint")} class="hint">{ hint }</p>
+                <p id={format!("{id}-hint")} class="hint">{ for hint.split('`').enumerate().map(hint_piece) }</p>
             </div>
         }
     };

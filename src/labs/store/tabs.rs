@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::store::{Epoch, node_name};
+use faultline_model::store::{Epoch, Placement, node_name};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -96,7 +96,12 @@ fn log(props: &StoreTabProps) -> Html {
             html! { <ol class="live-log">{ for lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(line) }</ol> }
         }
     };
-    panel("log-panel", LOG, vec![list, history_link::links(LAB.id, &[("", props.playable.run.operations())], props.at)])
+    let omitted = html! { <p class="hint" hidden={lines.len() <= LOG_LINES}>{ "Earlier events are left out." }</p> };
+    panel(
+        "log-panel",
+        LOG,
+        vec![omitted, list, history_link::links(LAB.id, &[("", props.playable.run.operations())], props.at)],
+    )
 }
 
 fn data(Epoch { cluster, .. }: &Epoch) -> Html {
@@ -110,8 +115,14 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
             vec![words::capitalised(words::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
         )
     });
-    let note = "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
-                their tokens are evenly spaced.";
+    let (replication, n_zones) = (cluster.replication(), cluster.topology().n_zones());
+    let note = match replication.placement == Placement::Zone && replication.n == n_zones {
+        true => {
+            "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
+                 their tokens are evenly spaced."
+        }
+        false => "Each replica of a key counts, so a region’s shares add up to 100 % for each replica.",
+    };
     panel(
         "held",
         DATA,

@@ -93,10 +93,10 @@ fn each_failed_requirement_has_a_drill_that_shows_why() {
     expect![[r#"
         photo-thumbnails: Drill: node B is down. Ana’s write is refused: the only node that stores “cat” is down.
         user-accounts: Drill: zone 1 is down. Ana’s write is refused: the only node that stores “login” is down.
-        shopping-cart: Drill: node A is down. Too slow: B and H confirmed the 1, so Ana’s write is saved after 82 ms.
+        shopping-cart: Drill: node A is down. Too slow, even without a fault. B and H confirmed the 1, so Ana’s write is saved after 82 ms.
         shopping-cart: Drill: Europe is cut off. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only B.
         shopping-cart: Drill: Europe is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
-        price-list: Too slow: Ben asked B and H for “tea” and got the latest value, 1, after 82 ms.
+        price-list: Too slow. Ben asked B and H for “tea” and got the latest value, 1, after 82 ms.
         price-list: Drill: zone 1 in Europe is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
         concert-tickets: Drill: node B is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
         concert-tickets: Drill: Europe is cut off. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only B.
@@ -157,7 +157,7 @@ fn the_ring_of_the_chord_paper_can_be_entered_with_its_joining_node() {
     assert!(report::report(&chord).contains("Key 24 at 24: E; pending L"));
     assert!(report::report(&StoreConfig { at: Some(Tick::SECOND), ..chord }).contains("Key 24 at 24: L\n"));
     let spaced = |join| enter(["64", "8 14 21", "1", "10", join]).map(|it| it.to_query());
-    assert_eq!(spaced("D: 50"), enter(["64", "8,14,21", "1", "10", "50"]).map(|it| it.to_query()));
+    assert_eq!(spaced("D: 50"), enter(["0-63", "8,14,21", "1", "10", "50"]).map(|it| it.to_query()));
     assert!(spaced("F: 50").unwrap_err().1.contains("write `D` instead of `F`"));
 }
 
@@ -166,6 +166,12 @@ fn an_availability_is_truncated_however_many_nines_it_has() {
     let text = |down| super::words::availability(Probability { up: 1.0 - down, down }).replace('\u{a0}', " ");
     let expected = ["98.89 %", "99.99985 %", "99.999997 %", "> 99.999999 %", "100 %"];
     assert_eq!([0.011_09, 1.41e-6, 2.5e-8, 9.9e-9, 0.0].map(text), expected);
+}
+
+#[test]
+fn a_size_is_rounded_to_nearest_but_never_onto_the_disks_size() {
+    let sizes = [1_334, 667, 1_000, 1_002].map(|gb| super::words::terabytes(gb).replace("\u{a0}TB", ""));
+    assert_eq!(sizes, ["1.33", "0.67", "1", "1.002"]);
 }
 
 #[test]

@@ -3,7 +3,8 @@
 use faultline_model::maths::probability::Probability;
 use faultline_model::quorum_system::members;
 use faultline_model::store::{
-    Change, Client, Cluster, Epoch, Faults, Part, Placement, RequestRecord, Status, Topology, node_name, set_of,
+    Change, Client, Cluster, Epoch, Faults, NODE_CAPACITY_GB, Part, Placement, RequestRecord, Status, Topology,
+    node_name, set_of,
 };
 use faultline_model::tick::Tick;
 
@@ -77,9 +78,11 @@ pub fn availability(availability: Probability) -> String {
     }
 }
 
-/// Formats gigabytes as terabytes, rounded up so that a full disk never seems to have room.
+/// Formats gigabytes as terabytes with two decimals, or with three if a disk would otherwise seem just large enough.
 pub fn terabytes(gb: u64) -> String {
-    format!("{}\u{a0}TB", from_millionths(gb.div_ceil(10) as i64 * 10_000))
+    let rounded = (gb + 5) / 10 * 10;
+    let shown = if rounded == u64::from(NODE_CAPACITY_GB) { gb } else { rounded };
+    format!("{}\u{a0}TB", from_millionths(shown as i64 * 1_000))
 }
 
 /// Returns the gigabytes of a data set that a node stores.

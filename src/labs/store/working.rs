@@ -46,9 +46,9 @@ fn walks(title: String, cluster: &Cluster, keys: &[Key]) -> Html {
     html! { <>{ heading(title.clone()) }{ table(title, &columns, keys.iter().flat_map(of_key).collect()) }</> }
 }
 
-fn moves(title: String, note: &'static str, handovers: &[Handover]) -> Html {
+fn moves(title: String, [note, source]: [&'static str; 2], handovers: &[Handover]) -> Html {
     let rows = handovers.iter().map(|it| row(range(it), vec![it.width.to_string(), node_name(it.from).to_owned()]));
-    html! { <>{ heading(title.clone()) }{ hint(note) }{ table(title, &head(&["Range", "Positions", "From"]), rows.collect()) }</> }
+    html! { <>{ heading(title.clone()) }{ hint(note) }{ table(title, &head(&["Range", "Positions", source]), rows.collect()) }</> }
 }
 
 pub fn view(cluster: &Cluster, keys: &[Key]) -> Html {
@@ -60,11 +60,11 @@ pub fn view(cluster: &Cluster, keys: &[Key]) -> Html {
     let copies =
         "The new node is also a further replica of other ranges. Each is streamed from the replica that loses it.";
     let streamed = (cluster.replication().n > 1)
-        .then(|| moves(format!("All ranges that {name} will store"), copies, &cluster.handovers()));
+        .then(|| moves(format!("All ranges that {name} will store"), [copies, "Streamed from"], &cluster.handovers()));
     html! {
         <>
             { walks(format!("Before {name} joins"), cluster, keys) }
-            { moves(format!("Primary ranges that {name} takes over"), primary, &cluster.primary_handovers()) }
+            { moves(format!("Primary ranges that {name} takes over"), [primary, "Previous owner"], &cluster.primary_handovers()) }
             { for streamed }
             { walks(format!("After {name} has joined"), &joined, keys) }
         </>

@@ -172,7 +172,7 @@ impl FromStr for Positions {
 
     fn from_str(text: &str) -> Result<Positions, StoreError> {
         let parse = || {
-            let (first, count) = match split_at_dots(text) {
+            let (first, count) = match split_at_dots(text).or_else(|| text.split_once(['-', '–'])) {
                 Some((first, last)) => {
                     let first = parse_position(first).ok()?;
                     (first, parse_position(last).ok()? - first + 1)

@@ -158,7 +158,7 @@ impl RingView<'_> {
                 ""
             };
             let number = numbers_at.map(|by| match step {
-                Some(false) => text("skipped", track.at(angle, track.radius + by), 13.0, "skip"),
+                Some(false) if !self.shows_zones => text("skipped", track.at(angle, track.radius + by), 13.0, "skip"),
                 _ => text("soft", track.at(angle, track.radius + by), 13.0, words::position(position)),
             });
             let zone = self.shows_zones.then(|| {

@@ -123,33 +123,44 @@ const STORIES = {
     await story.follow("Restart it");
     await expectStep(2, "How long is the shop down?");
     await story.follow("About 3.65 days a year");
-    await expectStep(2, "availabilities multiply");
+    await expectStep(2, "roughly add up");
     await expect(story.verdict).toContainText("Correct: “About 7 days a year”.");
     await expect(year).toBeVisible();
 
-    await story.follow("Crash the database");
-    await expectStep(3, "Get Ana’s order through.");
+    await story.follow("Try worse parts");
+    await expectStep(3, "How often are both up?");
+    await story.follow("30 %");
+    await expectStep(3, "availabilities multiply");
+    await expect(story.verdict).toContainText("Correct: “40 %”.");
+
+    await story.follow("Back to the real shop");
+    await expectStep(4, "Get Ana’s order through.");
     await story.follow("Add a web server");
-    await expectStep(3, "it is still down. Give the other part a spare instead. Get Ana’s order through.");
+    await expectStep(4, "it is still down. Give the other part a spare instead. Get Ana’s order through.");
     await story.follow("Add a database");
-    await expectStep(3, "The two are in parallel");
+    await expectStep(4, "The two are in parallel");
     await expect(story.verdict).toHaveText("Ana’s order goes through.");
 
     await story.follow("Restart the database");
-    await expectStep(4, "Take the shop down with one crash.");
+    await expectStep(5, "Take the shop down with one crash.");
     await crashButton("database 2").click();
-    await expectStep(4, "the other database took over. Take the shop down");
+    await expectStep(5, "the other database took over. Take the shop down");
     await crashButton("web server").press("Enter");
-    await expectStep(4, "it is a single point of failure");
+    await expectStep(5, "it is a single point of failure");
     await expect(story.verdict).toHaveText("You found the weak spot.");
 
-    await story.follow("Add a second web server");
-    await expectStep(5, "How long is it down, on average?");
+    await story.follow("What is a spare worth?");
+    await expectStep(6, "How often are both down?");
+    await story.follow("5 %");
+    await expectStep(6, "unavailabilities multiply");
+
+    await story.follow("Give both parts a spare");
+    await expectStep(7, "How long is it down, on average?");
     await story.follow("About 2 hours a year");
-    await expectStep(5, "A pair fails only when both parts are down at once");
+    await expectStep(7, "53 minutes a year");
     await expect(story.verdict).toHaveText("You predicted it: “About 2 hours a year”.");
     await story.follow("Count the nines");
-    await expectStep(6, "to 99.98 % (three nines)");
+    await expectStep(8, "to 99.98 % (three nines)");
   },
 };
 

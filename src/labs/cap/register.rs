@@ -194,9 +194,11 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
 
 /// If the last of `ops` is a refused write, explains a value that an unconfirmed write before it may have left on a server.
 fn leftover(ops: &[(CompletedOp, ClientResult)]) -> String {
-    let is_refusal = ops.last().is_some_and(|(op, result)| result.has_refusal && !op.is_read);
+    if !ops.last().is_some_and(|(op, result)| result.has_refusal && !op.is_read) {
+        return String::new();
+    }
     match ops.iter().rfind(|(op, result)| op.status == OpStatus::Ok || !op.is_read && !result.has_refusal) {
-        Some((write, _)) if is_refusal && write.status == OpStatus::Failed => {
+        Some((write, _)) if write.status == OpStatus::Failed => {
             format!(" A server may still hold the {} of her earlier write, which timed out.", write.value())
         }
         _ => String::new(),

@@ -197,7 +197,6 @@ function keepSite() {
 
 /** What some visitors want to take along, by the name of the button: fetched when it is pressed. */
 const takers = {
-  picture: () => import("./picture.js"),
   print: () => import("./print.js"),
   offline: () => import("./offline.js"),
 };
@@ -217,6 +216,18 @@ document.addEventListener("faultline-workbook", ({ detail: { file, resolve, reje
   const read = ([script, bytes]) => script.default(new Uint8Array(bytes));
   Promise.all([import("./workbook.js"), file.arrayBuffer()]).then(read).then(resolve, reject);
 });
+
+/** What the program asks of a script, which is fetched with the first request. */
+const services = {
+  "faultline-picture": () => import("./picture.js"),
+  "faultline-package": () => import("./package.js"),
+};
+
+for (const [name, load] of Object.entries(services)) {
+  document.addEventListener(name, ({ detail: { request, resolve, reject } }) => {
+    load().then((script) => script.default(JSON.parse(request))).then(resolve, reject);
+  });
+}
 
 /** The code editor of the protocol editor, whose URL the program knows. */
 document.addEventListener("faultline-editor", ({ detail: { url, onError } }) => {

@@ -11,7 +11,7 @@ const OPERATED =
   "details:not(.theory-details[open]), button:not(.name button), select, textarea, .timeline, .fields, .toolbar, .tools, .deeds, .work, [hidden], " +
   ".controls-row, .sheet-foot, .server-menu, .menu, .guide";
 /** Parts of a drawing that only invite a press. */
-const AFFORDANCES = ".hand:is(.more, .box, .wire)";
+const AFFORDANCES = ".hand:is(.more, .box, .wire), .term-label :is(circle, .question-mark)";
 /** Sentences of a label that say how to operate a drawing. */
 const INSTRUCTIONS = / (Arrow keys|Press) [^.]*\./g;
 /** A box of the page that is one picture. */

@@ -29,8 +29,6 @@
   const SIDEBAR = ".beside > :is(.story, .play), :root:not(:has([data-mode=goal])) .beside > :is(.controls, .further-controls), .controls > :not(.goal-host), .modes > :not(:last-child)";
   /** Those of a challenge to write a program. */
   const PARTS_OF_TASK = { hint: ".hint-of-task", solution: ".solution" };
-  /** What a press of a button counts as if its text is asked for. As in src/ui/take.rs. */
-  const ASKED = -1;
   /** The longest query that is taken from a host, as in src/link.rs. */
   const QUERY_MAX = 16_384;
   const LOOK_MS = 50; // the program draws in bursts
@@ -176,7 +174,7 @@
   function wholePage() {
     const url = new URL(location.href);
     url.search = query;
-    url.hash = "";
+    if (!/^#(story|deck)=/.test(url.hash)) url.hash = "";
     return url.href;
   }
 
@@ -310,9 +308,9 @@
   /** A name below a lab's picture goes if all that stands behind it is hidden. */
   function hideEmptyDrawers() {
     if (!hiddenParts) return;
-    for (const button of document.querySelectorAll(".drawer-names button")) {
+    for (const button of document.querySelectorAll(".drawer-names [aria-controls]")) {
       const drawer = document.getElementById(button.getAttribute("aria-controls"));
-      const parts = [...drawer.querySelectorAll(".panel, .take")];
+      const parts = [...drawer.querySelectorAll(".panel")];
       button.parentElement.hidden = parts.length > 0 && parts.every((part) => part.matches(hiddenParts));
     }
   }
@@ -402,7 +400,7 @@
     let text = "";
     const take = (event) => (text = event.detail.text);
     document.addEventListener("faultline-taken", take);
-    button(name).dispatchEvent(new MouseEvent("click", { bubbles: true, detail: ASKED }));
+    button(name).click();
     document.removeEventListener("faultline-taken", take);
     return text;
   }

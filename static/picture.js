@@ -1,149 +1,179 @@
-// "Save picture": a dialog with the pictures of the page, to be saved as SVG or PNG with a caption and their source.
+// @ts-check
+// The pictures for the Share dialogue: draws those of this page or of another as SVG files, and saves or copies one.
 //
-// Fetched when it is asked for. The pictures are read off the page; its buttons tell the link of what it shows, with
-// the fingerprint, and the report. Whatever comes from a link stands in text nodes and attributes only.
+// Fetched when it is asked for. Whatever comes from a link stands in text nodes and attributes only.
 
-import { inLight, pictures, withCaption } from "./capture.js";
-import { element, made, pageHeading, source, styled, taken } from "./sheet.js";
+import { drawn, inLight, pictures, withCaption } from "./capture.js";
+import { settings } from "./print.js";
+import { element, made, pageHeading, source, taken } from "./sheet.js";
 
-/** For each pixel of the page so many in a PNG file, so that it is sharp on a slide. */
+/** @typedef {{ title: string, shows: string, src: string, name: string }} Picture */
+/** @typedef {{ action: "draw", url?: string | null, isWhite: boolean, hasCaption: boolean }} DrawRequest */
+/** @typedef {{ action: "svg" | "png" | "copy", picture: Picture }} SaveRequest */
+
+/** The pixels of a PNG file for each pixel of the page, so that it is sharp on a slide. */
 const SCALE = 2;
-/** The longest side of a PNG file: browsers draw no larger ones for certain. */
+/** The longest side of a PNG file that every browser can draw. */
 const PIXELS_MAX = 8_192;
-
+/** The size of a hidden frame, which gives a lab its wide picture on any device. */
+const FRAME = { width: 1_280, height: 800 };
+const FRAME_TIMEOUT_MS = 30_000;
+const POLL_MS = 150;
+const SVG_PREFIX = "data:image/svg+xml;charset=utf-8,";
 /** What is said where a frame cannot know whether its host lets it save. */
-const SANDBOXED = "If no file appears, this frame may not save files. Open the page by itself.";
+const SANDBOXED = " If no file appears, this frame may not save files. Open the page by itself.";
 
-function asAddress(svg) {
-  return `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+// --- Drawing
+
+/**
+ * Returns what `work` gives while the page is light, with white in place of its paper.
+ * @template T
+ * @param {() => T} work
+ * @returns {T}
+ */
+function onWhite(work) {
+  const { style } = document.documentElement;
+  const colours = ["--paper", "--sheet"];
+  return inLight(() => {
+    for (const colour of colours) style.setProperty(colour, "#fff");
+    try {
+      return work();
+    } finally {
+      for (const colour of colours) style.removeProperty(colour);
+    }
+  });
 }
 
-/** The picture as a PNG file. */
-async function raster({ text, width, height }) {
-  const image = new Image();
-  image.src = asAddress(text);
-  await image.decode();
-  const scale = Math.min(SCALE, PIXELS_MAX / Math.max(width, height));
-  const canvas = document.createElement("canvas");
-  [canvas.width, canvas.height] = [width, height].map((side) => Math.round(side * scale));
-  canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
-  const blob = await new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
-  if (!blob) throw new Error("the picture is too large");
-  return blob;
+/**
+ * Returns a picture's file without the caption and the link.
+ * @param {{ box: Element, title: string }} picture
+ */
+function bare({ box, title }) {
+  const svg = drawn(box);
+  const [name, paper] = ["title", "rect"].map((tag) => document.createElementNS(svg.namespaceURI, tag));
+  name.textContent = title;
+  const attributes = { width: "100%", height: "100%", fill: getComputedStyle(document.body).backgroundColor };
+  for (const [key, value] of Object.entries(attributes)) paper.setAttribute(key, value);
+  svg.prepend(name, paper);
+  return new XMLSerializer().serializeToString(svg);
 }
 
-function save(blob, name) {
-  const link = element("a", { href: URL.createObjectURL(blob), download: name });
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
-}
-
-/** A radio button of a group. */
-function choice(name, value, label, isChecked) {
-  const input = element("input", { type: "radio", name, value });
-  input.checked = isChecked;
-  return element("label", {}, [input, ` ${label}`]);
-}
-
-/** A file's name without its ending: what is safe everywhere. */
+/**
+ * Returns a file's name without its extension, in characters that are safe everywhere.
+ * @param {string} link
+ * @param {string} title
+ */
 function fileName(link, title) {
   const parts = [source(link).lab, title].map((part) => part.toLowerCase().replace(/[^a-z0-9]+/g, "-").slice(0, 40));
   return ["faultline", ...parts, source(link).fingerprint].filter(Boolean).join("-").replace(/-+/g, "-");
 }
 
-/** The pictures of the page; what has no sentence of its own shows what the report begins with. */
-function found(report) {
-  const beginning = report.split("\n").slice(0, 2).join("; ");
-  const all = pictures().map((picture) => ({ ...picture, shows: picture.shows || beginning }));
-  if (all.length === 0) throw new Error("this page has no picture yet");
-  return all;
+/**
+ * Returns the titles, each said once and different from the others.
+ * @param {string[]} titles
+ */
+function distinct(titles) {
+  const short = titles.map((title) => [...new Set(title.split(": "))].join(": "));
+  return short.map((title, at) => {
+    const nth = short.slice(0, at).filter((other) => other === title).length;
+    return nth ? `${title} (${nth + 1})` : title;
+  });
 }
 
-/** A button that says what came of it. */
-function acting(label, said, done, act) {
-  const button = element("button", { type: "button" }, [label]);
-  button.addEventListener("click", async () => {
-    try {
-      await act();
-      said.textContent = origin === "null" ? `${done} ${SANDBOXED}` : done;
-    } catch (error) {
-      said.textContent = `That did not work: ${error.message}`;
-    }
-  });
-  return button;
-}
-
-/** The buttons for what is chosen: `picture()` gives it with its caption, `name()` the name of a file. */
-function buttons(picture, name, said) {
-  const svg = acting("Save as SVG", said, "Saved as SVG.", () => {
-    save(new Blob([picture().text], { type: "image/svg+xml" }), `${name()}.svg`);
-  });
-  const png = acting("Save as PNG", said, "Saved as PNG.", async () => save(await raster(picture()), `${name()}.png`));
-  const copy = acting("Copy", said, "Picture copied.", () => {
-    return navigator.clipboard.write([new ClipboardItem({ "image/png": raster(picture()) })]);
-  });
-  copy.hidden = !globalThis.ClipboardItem || !navigator.clipboard;
-  svg.className = "primary";
-  return [svg, png, copy];
+/** @param {DrawRequest} request */
+function drawPage({ isWhite, hasCaption }) {
+  const link = taken("link") || location.href;
+  const origin = { link, lab: pageHeading()[0], made: made(link) };
+  const found = pictures();
+  if (found.length === 0) throw new Error("this page has no picture yet");
+  const titles = distinct(found.map(({ title }) => title));
+  // A picture without a sentence of its own shows what the report begins with.
+  const beginning = hasCaption ? taken("report").split("\n").slice(0, 2).join("; ") : "";
+  const drawAll = () =>
+    found.map(({ box, shows: own }, at) => {
+      const [title, shows] = [titles[at], own || beginning];
+      const text = hasCaption ? withCaption({ box, title, shows }, origin).text : bare({ box, title });
+      return { title, shows, src: SVG_PREFIX + encodeURIComponent(text), name: fileName(link, title) };
+    });
+  const checks = [...document.querySelectorAll(".checks > li > span > span:last-child")].map((text) => text.textContent);
+  return { pictures: isWhite ? onWhite(drawAll) : drawAll(), settings: settings(".beside .controls"), checks };
 }
 
 /**
- * Puts a dialog where it was asked for. A frame may be as high as its page, and its middle out of sight; only there the
- * dialog would stand in the middle.
+ * Waits until a frame's lab has stood still for a moment, with nothing left to compute.
+ * @param {HTMLIFrameElement} frame
  */
-function placeNear(dialog, opener) {
-  if (parent === window || !opener) return;
-  dialog.style.marginTop = "0";
-  const room = innerHeight - dialog.offsetHeight - 8;
-  dialog.style.top = `${Math.max(8, Math.min(opener.getBoundingClientRect().bottom - dialog.offsetHeight, room))}px`;
+async function settled(frame) {
+  const deadline = performance.now() + FRAME_TIMEOUT_MS;
+  let before = "";
+  while (performance.now() < deadline) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    const page = frame.contentDocument;
+    const isBusy = page?.querySelector("main progress, [data-stale], .checks[aria-busy=true]") || page?.fonts.status !== "loaded";
+    const now = page?.querySelector(".take button[name=report]") && !isBusy ? page.querySelector(".bench")?.innerHTML : "";
+    if (page && now && now === before) return page;
+    before = now ?? "";
+  }
+  throw new Error("the page did not load");
 }
 
-/** A dialog that goes when it is closed. */
-function dialogOf(title, parts) {
-  const close = element("button", { type: "button" }, ["Close"]);
-  const heading = element("h2", { id: "sheet-title" }, [title]);
-  const dialog = element("dialog", { class: "sheet-dialog", "aria-labelledby": "sheet-title" }, [heading, ...parts]);
-  dialog.querySelector(".actions").append(close);
-  close.addEventListener("click", () => dialog.close());
-  dialog.addEventListener("close", () => dialog.remove());
-  return dialog;
+/**
+ * Has the page at `url` draw its pictures, in a hidden frame.
+ * @param {DrawRequest} request
+ * @returns {Promise<string>}
+ */
+async function drawElsewhere({ url, ...options }) {
+  const frame = element("iframe", { ...FRAME, src: url, class: "hidden-frame", inert: "", "aria-hidden": "true" });
+  document.body.append(frame);
+  try {
+    const page = await settled(frame);
+    return await new Promise((resolve, reject) => {
+      const fail = (/** @type {Error} */ { message }) => reject(new Error(message));
+      const detail = { request: JSON.stringify(options), resolve, reject: fail };
+      page.dispatchEvent(new CustomEvent("faultline-picture", { detail }));
+    });
+  } finally {
+    frame.remove();
+  }
 }
 
-/** Asks which picture, and saves it. */
-export default async function offer() {
-  await styled();
-  const [link, report] = [taken("link") || location.href, taken("report")];
-  const all = found(report);
-  const origin = { link, lab: pageHeading()[0], made: made(link) };
-  const options = all.map(({ title }, at) => element("option", { value: at }, [title]));
-  const list = element("select", { id: "picture-choice" }, options);
-  const themes = element("fieldset", {}, [
-    element("legend", {}, ["Colours"]),
-    choice("picture-theme", "light", "light, as on paper", true),
-    choice("picture-theme", "page", "as on the page", false),
-  ]);
-  const [preview, said] = [element("img", {}), element("p", { role: "status" })];
+// --- Saving
 
-  const captioned = () => withCaption(all[list.value], origin);
-  const picture = () => (themes.querySelector(":checked").value === "light" ? inLight(captioned) : captioned());
-  const show = () => {
-    const { text, heading } = picture();
-    preview.src = asAddress(text);
-    preview.alt = `${heading}. ${all[list.value].shows}`;
-  };
-  const dialog = dialogOf("Save picture", [
-    element("p", { class: "field" }, [element("label", { for: "picture-choice" }, ["Picture"]), list]),
-    themes,
-    preview,
-    element("p", { class: "actions" }, buttons(picture, () => fileName(link, all[list.value].title), said)),
-    said,
-  ]);
-  list.addEventListener("change", show);
-  themes.addEventListener("change", show);
-  const opener = document.activeElement;
-  document.body.append(dialog);
-  show();
-  await preview.decode().catch(() => {});
-  dialog.showModal();
-  placeNear(dialog, opener);
+/**
+ * @param {Picture} picture
+ * @returns {Promise<Blob>}
+ */
+async function raster({ src }) {
+  const image = Object.assign(new Image(), { src });
+  await image.decode();
+  const scale = Math.min(SCALE, PIXELS_MAX / Math.max(image.width, image.height));
+  const canvas = document.createElement("canvas");
+  [canvas.width, canvas.height] = [image.width, image.height].map((side) => Math.round(side * scale));
+  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  const blob = await new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
+  if (!blob) throw new Error("the picture is too large");
+  return blob;
+}
+
+/** @param {SaveRequest} request */
+async function save({ action, picture }) {
+  if (action === "copy") {
+    if (!globalThis.ClipboardItem) throw new Error("this browser cannot copy pictures");
+    await navigator.clipboard.write([new ClipboardItem({ "image/png": raster(picture) })]);
+    return "Picture copied.";
+  }
+  const svg = () => new Blob([decodeURIComponent(picture.src.slice(SVG_PREFIX.length))], { type: "image/svg+xml" });
+  const href = URL.createObjectURL(action === "png" ? await raster(picture) : svg());
+  element("a", { href, download: `${picture.name}.${action}` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 10_000);
+  return `Saved as ${action.toUpperCase()}.${origin === "null" ? SANDBOXED : ""}`;
+}
+
+/**
+ * Returns the pictures as JSON, or what to tell the user about a saved one.
+ * @param {DrawRequest | SaveRequest} request
+ */
+export default async function answer(request) {
+  if (request.action !== "draw") return save(request);
+  return request.url ? drawElsewhere(request) : JSON.stringify(drawPage(request));
 }

@@ -42,10 +42,10 @@ function valueOf(control) {
   return control.matches("select") ? (control.selectedOptions[0]?.textContent ?? "") : control.value;
 }
 
-/** The settings of the page, as pairs of label and value. */
-export function settings() {
+/** The settings in a part of the page, as pairs of label and value. */
+export function settings(part = "main") {
   const pairs = new Map();
-  for (const control of document.querySelectorAll("main :is(input, select, textarea)")) {
+  for (const control of document.querySelectorAll(`${part} :is(input, select, textarea)`)) {
     const isRadio = control.type === "radio";
     const isSetting = !control.closest(NO_SETTING) && (isRadio ? control.checked : !/^(file|search)$/.test(control.type));
     const [label, value] = isRadio ? [groupLabelOf(control), labelOf(control)] : [labelOf(control), valueOf(control).trim()];

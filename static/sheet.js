@@ -1,4 +1,4 @@
-// What the dialog of pictures and the printed sheet share.
+// What saved pictures and the printed sheet share.
 
 /** An element with attributes and what is in it; texts become text nodes. */
 export function element(name, attributes, content = []) {
@@ -14,16 +14,12 @@ export function pageHeading() {
   return [document.querySelector("h1")?.textContent || document.title, question?.textContent ?? ""];
 }
 
-/** What a press of a button counts as if its text is asked for. As in src/ui/take.rs. */
-const ASKED = -1;
-
-/** The text that a button of the page would copy: `link` or `report`. */
+/** The text behind one of the page's hidden buttons: `link` or `report`. */
 export function taken(name) {
   let text = "";
   const take = (event) => (text = event.detail.text);
   document.addEventListener("faultline-taken", take);
-  const button = document.querySelector(`.take button[name=${name}]`);
-  button.dispatchEvent(new MouseEvent("click", { bubbles: true, detail: ASKED }));
+  document.querySelector(`.take button[name=${name}]`).click();
   document.removeEventListener("faultline-taken", take);
   return text;
 }
@@ -43,7 +39,7 @@ export function made(link) {
   return `Faultline, version ${version} of the model, fingerprint of the run ${fingerprint}`;
 }
 
-/** Waits until the style sheet of both is there. */
+/** Waits until the style sheet of the printed sheet is there. */
 export function styled() {
   const inFile = document.querySelector('style[data-file^="assets/sheet-"]'); // the site is one file
   if (inFile) {

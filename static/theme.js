@@ -30,11 +30,13 @@
   const isFitted = "embed" in root && /^\d{3,4}$/.test(asked.get("fit"));
   const widths = "embed" in root ? "(max-width: 62.5rem)" : "(min-width: 35rem) and (max-width: 62.5rem)";
   const chooseLayout = () => {
-    const isMedium = (isFitted || matchMedia(widths).matches) && !("presented" in root);
+    const isMedium = (isFitted || matchMedia(widths).matches) && !("presented" in root || "editing" in root);
     document.documentElement.toggleAttribute("data-medium", isMedium);
   };
   chooseLayout();
   addEventListener("resize", chooseLayout);
+  // The prerendered page is not the one that a link to a lecturer's own material opens.
+  if (/[?&]edit=|#(story|deck|course)=/.test(location.href)) root.own = "";
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";

@@ -106,7 +106,7 @@ impl Chunk {
             Route::CapacityCalculator => Chunk::CapacityCalculator,
             Route::Deck => Chunk::UserDecks,
             Route::ProtocolEditor | Route::Play => Chunk::ProtocolEditor,
-            Route::Teachers | Route::CardExport | Route::ClassResults => Chunk::Teaching,
+            Route::Teachers | Route::OwnCourse | Route::CardExport | Route::ClassResults => Chunk::Teaching,
             Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
             Route::Home => Chunk::Home,
             Route::Labs | Route::Course => Chunk::Catalogue,
@@ -146,6 +146,11 @@ pub fn page(route: &Route) -> Option<Html> {
         (EntryPoint::Pages(view), route) => view(route),
         _ => None,
     }
+}
+
+/// Returns the view of a route's lab, if it is one and its chunk has loaded.
+pub fn lab_view(route: &Route) -> Option<fn() -> Html> {
+    if let EntryPoint::Lab(view) = registry::entry_point(Chunk::for_route(route))? { Some(view) } else { None }
 }
 
 /// Unsplit build: every chunk is always available.

@@ -17,14 +17,20 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
-use crate::platform::browser;
-use crate::platform::embed;
+use crate::pages::own::{self, OwnPageProps};
+use crate::pages::share;
 use crate::platform::loader::LoadState;
 use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
 use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::platform::{attachment, browser, embed};
 use crate::ui::icon::{self, icon};
+use crate::ui::lazy::{lazy_view, use_lazy_if};
 use crate::ui::search_box::search_box;
 use crate::ui::theme::use_theme_picker;
+
+lazy_view! { static OWN_PAGE: OwnPageProps = own_material::load_own_page(own::render); }
+lazy_view! { static SHARE: (ShareRequest, Callback<()>) = sharing::load_share_dialog(share::render); }
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
@@ -45,7 +51,9 @@ const SCROLL_DEBOUNCE_MS: u32 = 200;
 /// The root component.
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    let site = use_router(props);
+    let shared = use_state(|| None);
+    let site = use_router(props, shared.setter());
+    let dialog = use_share_dialog(&shared, site.navigation_id);
     let theme = use_theme_picker();
     let header = header(&site, theme, use_state(|| None));
     html! {
@@ -54,8 +62,19 @@ pub fn App(props: &AppProps) -> Html {
             { header }
             <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
             { footer() }
+            <>{ for dialog }</>
         </ContextProvider<Site>>
     }
+}
+
+/// What is being shared, with the navigation during which it was. The next one closes the dialogue.
+type Shared = Option<(u32, ShareRequest)>;
+
+#[hook]
+fn use_share_dialog(shared: &UseStateHandle<Shared>, navigation_id: u32) -> Option<Html> {
+    let request = shared.as_ref().filter(|(id, _)| *id == navigation_id);
+    let (dialog, setter) = (use_lazy_if(&SHARE, request.is_some()), shared.setter());
+    request.map(|(_, request)| dialog.render(&(request.clone(), Callback::from(move |()| setter.set(None)))))
 }
 
 /// Moves the focus to `<main>`. Following the fragment link would add a history entry and, on some hosts, reload the
@@ -90,7 +109,7 @@ impl NavigationCounters {
 }
 
 #[hook]
-fn use_router(props: &AppProps) -> Site {
+fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
     let state = use_state(|| RouterState {
         location: props.location.clone(),
         navigation_kind: NavigationKind::InPage,
@@ -118,6 +137,10 @@ fn use_router(props: &AppProps) -> Site {
     let (on_link, on_in_page) = (push_with(NavigationKind::Link), push_with(NavigationKind::InPage));
     let push = use_memo((), move |()| Callback::from(on_link));
     let push_in_page = use_memo((), move |()| Callback::from(on_in_page));
+    let share = use_memo((), |()| {
+        let counters = counters.clone();
+        Callback::from(move |request| shared.set(Some((counters.committed.get(), request))))
+    });
     let replace_query = {
         let (setter, counters, root) = (state.setter(), counters.clone(), root.clone());
         use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
@@ -144,6 +167,7 @@ fn use_router(props: &AppProps) -> Site {
         push: (*push).clone(),
         push_in_page: (*push_in_page).clone(),
         replace_query: (*replace_query).clone(),
+        share: (*share).clone(),
     }
 }
 
@@ -273,7 +297,15 @@ fn Page(props: &PageProps) -> Html {
     let site = use_site();
     let loading = use_route_deps(route);
     use_prefetch(route);
-    let page = if RouteDeps::for_route(route).are_loaded() { chunks::page(route) } else { None };
+    let is_own = site.location.query.split('&').any(attachment::is_own);
+    let own_page = use_lazy_if(&OWN_PAGE, is_own);
+    let page = match RouteDeps::for_route(route).are_loaded() {
+        true if is_own => {
+            Some(own_page.render(&OwnPageProps { route: route.clone(), lab_view: chunks::lab_view(route) }))
+        }
+        true => chunks::page(route),
+        false => None,
+    };
     let was_loading = use_mut_ref(|| false);
     let kind = site.navigation_kind;
     use_effect_with((site.navigation_id, page.is_some()), move |(navigation_id, is_loaded)| {

@@ -8,6 +8,20 @@ use faultline_content::exercise::LabExercises;
 use super::EXERCISES;
 use super::lock;
 
+/// A story that a lecturer has made, ready to be played.
+#[derive(Debug, Clone, PartialEq)]
+pub struct OwnStory {
+    pub title: String,
+    /// Who says that they wrote it, or empty.
+    pub by: String,
+    /// The value of `story` in its link.
+    pub link: String,
+    /// The text of its file.
+    pub file: String,
+    /// Its lab's exercises, with this story in place of the lab's own.
+    pub exercises: LabExercises,
+}
+
 static LOADED: Mutex<Vec<(&str, &LabExercises)>> = Mutex::new(Vec::new());
 
 /// Returns a lab's exercises if they are loaded. In native builds they always are.

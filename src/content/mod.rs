@@ -21,7 +21,7 @@ pub use faultline_content::types::{
 };
 
 pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_names, prompts, term, terms};
-pub use self::exercises::{exercises, loaded_exercises, register_exercises};
+pub use self::exercises::{OwnStory, exercises, loaded_exercises, register_exercises};
 use self::user_topics::USER_TOPICS;
 pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::page_state::{Cause, PageState};
 use super::setting::Config;
+use crate::platform::attachment::carried_over;
 use crate::platform::navigation::{Location, use_site};
 
 /// Debounce interval for writing the URL, in milliseconds.
@@ -52,10 +53,11 @@ pub(super) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
         let before = previous.replace(state.clone());
         remember_latest(&state);
         let (url_query, replace) = (site.location.query.clone(), site.replace_query.clone());
+        let next_query = |state: &PageState<C>| carried_over(&site.location.query, state.to_query());
         // An equivalent URL stays as it is, such as an empty query for the first step.
         let write = move |state: &PageState<C>| {
             if !state.is_named_by(&url_query) {
-                replace.emit(state.to_query());
+                replace.emit(carried_over(&url_query, state.to_query()));
             }
         };
         let has_moved = before.mode() != state.mode() || before.is_presented != state.is_presented;
@@ -68,11 +70,11 @@ pub(super) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
                 }
             }));
         } else if before.is_presented || before.mode().is_same_place(state.mode()) {
-            site.replace_query.emit(state.to_query());
+            site.replace_query.emit(next_query(&state));
         } else {
             write(&before);
-            known.replace(Some(state.to_query()));
-            site.push_in_page.emit(Location { route: site.location.route.clone(), query: state.to_query() });
+            known.replace(Some(next_query(&state)));
+            site.push_in_page.emit(Location { route: site.location.route.clone(), query: next_query(&state) });
         }
         move || drop(timer)
     });

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::page_state::{Cause, Mode, Phase, scene};
 use super::session::Session;
 use super::setting::Config;
-use crate::content::{self, Exercise};
+use crate::content::Exercise;
 use crate::viz::playback::{PlaySegment, Playhead};
 
 /// Estimated reading time of a caption, in milliseconds: a fixed cost plus a cost per word. Generous, because many
@@ -23,7 +23,7 @@ const ANSWER_MS: u64 = 4_000;
 pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
     let (mode, n_cues) = (session.mode(), session.state.n_cues);
     let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
-    match (mode, segment(C::LAB, mode)) {
+    match (mode, segment(&session.state.exercises().story, mode)) {
         // On every render, because a slow run arrives later and may be longer than the one before.
         (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() || mode.is_prediction() => {
             playhead.jumped(start_time(exercise), false)
@@ -43,15 +43,19 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
 
 /// Returns the part of the run that a mode plays. A finite step lasts as long as its caption takes to read, and a live
 /// run has its own pace.
-pub fn segment(lab: &str, mode: &Mode) -> Option<PlaySegment> {
+pub fn segment(story: &[Exercise], mode: &Mode) -> Option<PlaySegment> {
     let (exercise, (_, phase)) = (mode.shown()?, mode.exercise()?);
     let lasts_ms = match (mode, phase) {
+        _ if mode.free_goal().is_some() => return None,
         (&Mode::Story { index, step, .. }, _) => {
-            let before = index.checked_sub(1).map(|before| &content::exercises(lab).story[before]);
+            let before = index.checked_sub(1).map(|before| &story[before]);
             if mode.is_asking() && before.is_some_and(|before| before.scene.query == step.scene.query) {
                 return None;
             }
-            READING_BASE_MS + exercise.prompt.split_whitespace().count() as u64 * READING_PER_WORD_MS
+            match exercise.prompt.split_whitespace().count() as u64 {
+                0 => ANSWER_MS,
+                n_words => READING_BASE_MS + n_words * READING_PER_WORD_MS,
+            }
         }
         (_, Phase::Answered(_)) if mode.is_prediction() => ANSWER_MS,
         _ => return None,

@@ -58,10 +58,19 @@ pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<Ke
 /// Renders what the student said and, once the run has shown it, whether that was right.
 pub fn verdict(question: &Exercise, choice: usize, has_played: bool) -> Html {
     let (said, correct) = (&question.choices()[choice], &question.choices()[question.correct().unwrap_or_default()]);
-    let (class, sign, text) = match () {
-        () if !has_played => ("verdict", None, format!("You said “{said}”.")),
-        () if said == correct => ("verdict right", Some(icon::TICK), format!("You predicted it: “{correct}”.")),
-        () => ("verdict wrong", Some(icon::CROSS), format!("You said “{said}”. Correct: “{correct}”.")),
+    match () {
+        () if !has_played => verdict_line(None, format!("You said “{said}”.")),
+        () if said == correct => verdict_line(Some(true), format!("You predicted it: “{correct}”.")),
+        () => verdict_line(Some(false), format!("You said “{said}”. Correct: “{correct}”.")),
+    }
+}
+
+/// Renders a verdict, with a tick or a cross once it is known whether the student was right.
+pub fn verdict_line(is_right: Option<bool>, text: String) -> Html {
+    let (class, sign) = match is_right {
+        None => ("verdict", None),
+        Some(true) => ("verdict right", Some(icon::TICK)),
+        Some(false) => ("verdict wrong", Some(icon::CROSS)),
     };
     html! { <p {class}><span>{ for sign.map(icon) }</span>{ dynamic_text(text) }</p> }
 }
@@ -73,5 +82,5 @@ pub fn goal_reached() -> Html {
 
 /// Renders a few words with a tick.
 pub fn praise(words: &str) -> Html {
-    html! { <p class="verdict right"><span>{ icon(icon::TICK) }</span>{ dynamic_text(words.to_owned()) }</p> }
+    verdict_line(Some(true), words.to_owned())
 }

@@ -14,14 +14,16 @@
 //! A lab fills the slots in [`PageSlots`] and declares the sections of its [`tabs`](super::tabs) in a table. The text
 //! beside the picture comes from the page's [`Mode`].
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::challenges::{OwnGoal, RunStatus, prediction_panel};
+use super::challenges::{OwnGoal, RunStatus};
 use super::control_row::ControlRow;
 use super::controls::{BroughtControls, undo_keys};
+use super::guest::{Guest, RunHandle};
 use super::medium_bar::bar_title;
 use super::page_state::{Cause, Mode, Move};
 use super::presenter::{self, PresenterMode};
@@ -30,8 +32,8 @@ use super::session::Session;
 use super::setting::Config;
 use super::story::story_panel;
 use super::tabs::{TABS_ID, Tab};
-use crate::content::{self, Exercise};
-use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
+use crate::content::{self, Exercise, LabExercises, OwnStory};
+use crate::lab_kit::share::fingerprint_notice;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
@@ -54,6 +56,14 @@ pub struct LabLayout {
     pub mode: Mode,
     pub on_move: Callback<Move>,
     pub is_presented: bool,
+    pub exercises: &'static LabExercises,
+    /// What made the latest change.
+    pub cause: Cause,
+    pub(super) own_story: Option<&'static OwnStory>,
+    /// Renders the story editor, if it is open.
+    pub(super) editor: Option<Callback<RunHandle, Html>>,
+    /// See [`super::page_state::PageState::n_passed`].
+    pub(super) n_passed: usize,
     pub(super) offers_story: bool,
     /// The challenges solved since the page was opened.
     pub(super) solved: Vec<&'static Exercise>,
@@ -62,18 +72,22 @@ pub struct LabLayout {
     /// Changes whenever a step, a challenge or another scene opens.
     n_cues: u32,
     /// Differs from that of the render before whenever the state does.
-    pub(super) state_id: usize,
+    pub state_id: usize,
     /// The part of a link that names the mode.
     pub(super) mode_query: String,
     /// Why the run cannot be shared as a link, if so.
-    pub(super) no_link: Option<&'static str>,
+    pub no_link: Option<&'static str>,
     /// The open goal, if the lab judges and renders it itself.
     pub(super) own_goal: Option<OwnGoal>,
     pub(super) brought: BroughtControls,
     pub(super) site: Site,
-    pub(super) copied: UseStateHandle<CopyStatus>,
-    /// The elements into which the tabs' lazily loaded chunk renders the challenges and the number solved.
-    pub(super) challenge_host: NodeRef,
+    /// The playhead of the latest render, for the views that load with the tabs.
+    playhead: Rc<RefCell<Option<Playhead>>>,
+    /// The element beside the picture into which lazily loaded code renders the challenges or the story editor's form.
+    pub challenge_host: NodeRef,
+    /// The element for the lazily loaded parts of a story step, or for the story editor's row of steps.
+    pub step_host: NodeRef,
+    /// The element for the number of challenges solved.
     pub(super) score_host: NodeRef,
     /// The element in the row of controls that takes a goal's controls, in the medium layout.
     pub(super) goal_host: NodeRef,
@@ -112,7 +126,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
-    let open_tab = use_state(|| None);
+    let (open_tab, guest) = (use_state(|| None), use_context::<Guest>());
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
     let is_asking = state.mode().awaits_answer();
@@ -128,6 +142,11 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         mode: state.mode().clone(),
         on_move: session.on_move(),
         is_presented: state.is_presented,
+        exercises: state.exercises(),
+        cause: state.cause,
+        own_story: state.own_story(),
+        editor: if let Some(Guest::Editor(editor)) = guest { Some(editor) } else { None },
+        n_passed: state.n_passed,
         offers_story: state.offers_story,
         solved: state.solved.clone(),
         has_moved,
@@ -138,7 +157,8 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         own_goal: None,
         brought: BroughtControls::new(session),
         site: use_site(),
-        copied: use_state(CopyStatus::default),
+        playhead: Rc::default(),
+        step_host: use_node_ref(),
         challenge_host: use_node_ref(),
         score_host: use_node_ref(),
         goal_host: use_node_ref(),
@@ -148,7 +168,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
 /// Keeps the keyboard in the guide after a press that replaces its buttons.
 #[hook]
 fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
-    const MAIN_BUTTON: &str = ".beside > .guide .moves > :not([hidden])";
+    const MAIN_BUTTON: &str = ".beside .guide .moves > :not([hidden])";
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
     let is_summary = *mode == Mode::Summary;
     let is_challenge = matches!(mode, Mode::Challenge { .. });
@@ -161,7 +181,7 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     use_effect_with(n_cues, move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.
-        () if is_unanswered => browser::focus(".beside > .guide .say"),
+        () if is_unanswered => browser::focus(".beside .guide .say"),
         // On a phone, the summary is taller than a step.
         () if is_summary => browser::focus_into_view(MAIN_BUTTON),
         () => browser::focus_if_lost(MAIN_BUTTON),
@@ -174,6 +194,11 @@ impl LabLayout {
         *self.open_tab == Some(tab)
     }
 
+    /// Returns the playhead, if the picture is animated.
+    pub fn playhead(&self) -> Option<Playhead> {
+        self.playhead.borrow().clone()
+    }
+
     /// Returns whether a question is open, whose answer the page must not give away.
     pub fn is_asking(&self) -> bool {
         self.mode.is_asking()
@@ -184,7 +209,7 @@ impl LabLayout {
         LabLayout { brought: BroughtControls::new(session), ..self.clone() }
     }
 
-    /// Returns a layout whose Share tab gives `reason`, if there is one, in place of its links.
+    /// Returns a layout whose Share dialogue gives `reason`, if there is one, in place of its links.
     pub fn without_link(&self, reason: Option<&'static str>) -> LabLayout {
         LabLayout { no_link: reason, ..self.clone() }
     }
@@ -202,7 +227,8 @@ impl LabLayout {
 
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, mut page: PageSlots) -> Html {
-        if self.mode == Mode::Play && content::PROBLEM_LABS.iter().any(|lab| lab.id == C::LAB) {
+        if self.mode == Mode::Play && self.editor.is_none() && content::PROBLEM_LABS.iter().any(|lab| lab.id == C::LAB)
+        {
             page.play = html! { <>{ page.play }{ problem::entry::buttons(&self.site, &session.state) }</> };
         }
         self.view_inner(page, query_warnings(&session.state.warnings), session.config.fingerprint().as_deref())
@@ -213,13 +239,12 @@ impl LabLayout {
         let [stage, sidebar] = page.aria_labels;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         let playhead = page.playhead.as_ref();
+        self.playhead.replace(page.playhead.clone());
         let guide = match &self.mode {
+            _ if self.editor.is_some() => placeholder(),
             _ if self.is_presented => presenter::slide(self, playhead),
             Mode::Story { .. } | Mode::Summary => story_panel(self, playhead),
             Mode::Play => self.play_panel(page.play_prompt, page.play),
-            Mode::Challenge { exercise, phase } if exercise.is_question() => {
-                prediction_panel(self, exercise, *phase, playhead)
-            }
             Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
         let needed = self.mode.goal().filter(|_| self.viewport.is_medium).map(settings_to_change).unwrap_or_default();
@@ -237,7 +262,7 @@ impl LabLayout {
                 { page.notice }
                 <div class="bench">
                     <section class="beside" aria-label={sidebar}>
-                        { bar_title(self.lab) }
+                        { bar_title(self.lab, self.own_story) }
                         { self.mode_switch() }
                         { self.more_button() }
                         { guide }
@@ -249,6 +274,7 @@ impl LabLayout {
                     </section>
                     <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
                     { for under_stage }
+                    { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }
                 </div>
                 <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false }}>
                     { page.below }
@@ -261,6 +287,7 @@ impl LabLayout {
     /// Returns the value of `data-mode`, by which the style sheets arrange the page.
     fn mode_name(&self) -> &'static str {
         match &self.mode {
+            _ if self.editor.is_some() => "play",
             _ if self.is_presented => "story",
             Mode::Story { .. } | Mode::Summary => "story",
             Mode::Play => "play",
@@ -297,7 +324,7 @@ impl LabLayout {
     }
 
     fn play_panel(&self, prompt: Option<&str>, more: Html) -> Html {
-        let text = prompt.unwrap_or(&content::exercises(self.lab).play.prompt);
+        let text = prompt.unwrap_or(&self.exercises.play.prompt);
         html! { <section class="guide play" aria-label="Play"><p class="say">{ with_terms(text) }</p>{ more }</section> }
     }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::layout::LabLayout;
 use super::tabs::{TABS_ID, Tab};
-use crate::content;
+use crate::content::{self, OwnStory};
 use crate::platform::{browser, embed};
 use crate::ui::brand::logo;
 use crate::ui::icon::{self, icon};
@@ -12,9 +12,10 @@ use crate::ui::widgets::dynamic_text;
 
 const POPUPS: &str = "dialog[open], .term-popup";
 
-/// Renders a lab's title. Screen readers have the page's heading instead.
-pub(super) fn bar_title(lab: &str) -> Html {
-    let title = content::lab(lab).map_or("", |lab| lab.title);
+/// Renders the title of the lab or of a lecturer's story. Screen readers have the page's heading instead.
+pub(super) fn bar_title(lab: &str, own_story: Option<&'static OwnStory>) -> Html {
+    let own = own_story.map(|story| story.title.as_str());
+    let title = own.or(content::lab(lab).map(|lab| lab.title)).unwrap_or_default();
     html! { <p class="bar-title brand" aria-hidden="true">{ logo() }<span>{ title }</span></p> }
 }
 

@@ -7,7 +7,8 @@
 //!   the URL in step with it, and [`autoplay`] the playhead
 //! - [`setting`], [`controls`], [`service_inputs`]: declarative settings and their controls
 //! - [`layout`], [`tabs`], [`theory`]: the page layout, the tabs below the visualisation, and the Theory tab's chapters
-//! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
+//! - [`challenges`], [`share`]: Challenges mode and the Share button, which every lab has
+//! - [`guest`]: how a lab hosts a lecturer's own story, or its editor
 //! - `story`, `step_text`, [`presenter`], `choices`: the guided opening, presenter mode, and the questions of both
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
@@ -32,6 +33,7 @@ pub mod drag_surface;
 pub mod editor_controls;
 pub mod equation;
 pub mod exam_question;
+pub mod guest;
 pub mod history_link;
 mod key_cleanup;
 pub mod key_import_field;

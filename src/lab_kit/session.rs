@@ -8,6 +8,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
+use super::guest::Guest;
 use super::page_state::{Action, Cause, HostOptions, Mode, Move, PageState, scene};
 use super::setting::Config;
 use crate::platform::embed;
@@ -73,9 +74,13 @@ impl<C: Config> Session<C> {
         self.highlighted.contains(&key)
     }
 
-    /// Returns whether the story's task is to be solved with other controls than this setting's.
+    /// Returns whether the story's task or goal is to be solved with other controls than this setting's.
     pub fn is_fixed(&self, key: &str) -> bool {
-        self.mode().task().is_some_and(|task| !task.controls.is_empty() && task.controls.iter().all(|it| it != key))
+        self.mode().locks(key)
+            || self
+                .mode()
+                .task()
+                .is_some_and(|task| !task.controls.is_empty() && task.controls.iter().all(|it| it != key))
     }
 
     /// Returns whether the open goal has brought this setting's control beside the picture.
@@ -94,7 +99,8 @@ impl<C: Config> Session<C> {
         let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
         let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
         let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
-        format!("{settings} {place:?} {highlighted}, {brought}, {view}")
+        let locked = self.mode().free_goal().map(|goal| goal.locked.join(" ")).unwrap_or_default();
+        format!("{settings} {place:?} {highlighted}, {brought}, {view}, {locked}")
     }
 
     /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
@@ -181,9 +187,9 @@ impl<C: Config> Session<C> {
 /// Creates the session for the lab on this page.
 #[hook]
 pub fn use_session<C: Config>() -> Session<C> {
-    let site = use_site();
+    let (site, guest) = (use_site(), use_context::<Guest>());
     let drag = use_memo((), |()| Cell::new(false));
-    let store = use_reducer_eq(|| Store(Rc::new(PageState::<C>::new(&site.location.query, host_options()))));
+    let store = use_reducer_eq(|| Store(Rc::new(PageState::<C>::new(&site.location.query, host_options(guest)))));
     let (state, dispatcher) = (store.0.clone(), store.dispatcher());
     use_address_bar(&state, Callback::from(move |query| dispatcher.dispatch(Action::Open(query))));
     use_saved_progress(C::LAB, &state);
@@ -207,20 +213,23 @@ pub fn use_session<C: Config>() -> Session<C> {
     }
 }
 
-fn host_options() -> HostOptions {
+fn host_options(guest: Option<Guest>) -> HostOptions {
+    let own_story = if let Some(Guest::Story(story)) = guest { Some(story) } else { None };
     HostOptions {
         is_embedded: embed::is_embedded(),
-        replaces_story: !embed::allows_story(),
+        replaces_story: !embed::allows_story() && own_story.is_none(),
         locked_keys: embed::locked_keys(),
         preset: embed::preset(),
+        own_story,
+        is_editing: matches!(guest, Some(Guest::Editor(_))),
     }
 }
 
-/// Saves each step that the student opens, the end of the story, and each challenge that they solve.
+/// Saves each step of the lab's own story that the student opens, its end, and each challenge that they solve.
 #[hook]
 fn use_saved_progress<C: Config>(lab: &'static str, state: &PageState<C>) {
     let place = match state.mode() {
-        _ if state.cause == Cause::Link => None,
+        _ if state.cause == Cause::Link || state.own_story().is_some() => None,
         Mode::Story { index, .. } => Some((Kind::Step, (index + 1).to_string())),
         Mode::Summary => Some((Kind::Story, String::new())),
         _ => None,

@@ -6,12 +6,14 @@ use super::autoplay::has_played;
 use super::choices::{choice_buttons, goal_reached, praise, say_and_ask, skip_button, verdict};
 use super::layout::LabLayout;
 use super::page_state::{Move, Phase};
-use crate::content::{self, Answer, Exercise, Outcome};
+use crate::content::{Answer, Exercise, Outcome};
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
 const SHOW_ME: &str = "Show me";
+const WATCH: &str = "Watch what happens …";
+const SKIP_GOAL: &str = "Skip this goal";
 const TRY_ANOTHER: &str = "Try a different slider. This one will snap back.";
 
 /// An open story step.
@@ -30,6 +32,9 @@ impl StepView<'_> {
         match (self.phase, layout.mode.outcome()) {
             (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
+            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() => {
+                (self.plain_text(), vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))])
+            }
             _ => (self.plain_text(), vec![self.next_button(step)]),
         }
     }
@@ -37,7 +42,7 @@ impl StepView<'_> {
     /// Renders a step's sentence. Its result follows once the run has played, or once the student has done what it asks.
     fn plain_text(&self) -> Html {
         let (step, has_played) = (self.step, has_played(self.step, self.playhead));
-        let question = self.index.checked_sub(1).map(|before| &content::exercises(self.layout.lab).story[before]);
+        let question = self.index.checked_sub(1).map(|before| &self.layout.exercises.story[before]);
         let (above, is_shown) = match self.phase {
             Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),
             Phase::Answered(Some(choice)) => {
@@ -46,7 +51,7 @@ impl StepView<'_> {
             _ => (None, has_played),
         };
         let takeaway = if is_shown { step.takeaway.as_str() } else { "" };
-        words(above, format!("{} {takeaway}", step.prompt).trim_end(), "", &step.table)
+        words(above, or_watch(format!("{} {takeaway}", step.prompt).trim()), "", &step.table)
     }
 
     fn outcome(&self, choice: Option<usize>, Outcome { shown, is_right, .. }: &Outcome) -> (Html, Vec<Html>) {
@@ -65,7 +70,7 @@ impl StepView<'_> {
             _ => None,
         };
         if let Some(playhead) = playing {
-            return (words(above, &shown.prompt, "", &[]), vec![skip_button(shown, playhead)]);
+            return (words(above, or_watch(&shown.prompt), "", &[]), vec![skip_button(shown, playhead)]);
         }
         if layout.mode.awaits_answer() {
             let ask = if step.controls.len() > 1 { TRY_ANOTHER } else { &step.ask };
@@ -95,6 +100,11 @@ impl StepView<'_> {
     fn next_button(&self, shown: &Exercise) -> Html {
         self.layout.move_button("primary", &shown.next, Move::OpenStep(self.index + 1))
     }
+}
+
+/// Returns the text for a run that is playing. A lecturer's step may have one only for afterwards.
+fn or_watch(text: &str) -> &str {
+    if text.is_empty() { WATCH } else { text }
 }
 
 fn words(above: Option<Html>, sentence: &str, ask: &str, rows: &[Vec<String>]) -> Html {

@@ -9,7 +9,7 @@ use super::choices::choice_keys;
 use super::layout::LabLayout;
 use super::page_state::{Mode, Move, Phase};
 use super::step_text::StepView;
-use crate::content;
+use crate::content::Exercise;
 use crate::ui::icon::{self, icon};
 use crate::ui::next_link::story_links;
 use crate::ui::term::with_terms;
@@ -18,6 +18,7 @@ use crate::viz::playback::Playhead;
 
 pub const LEARNED: &str = "What you learned";
 const REPLAY: &str = "Replay";
+const EXPLORE: &str = "Try it yourself";
 const RETURN: &str = "Back to the story";
 
 /// Renders the open step or the summary. `playhead` drives the picture, if it is animated.
@@ -27,7 +28,10 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
             (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
         Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
-        _ => (summary(layout.lab), story_links(layout.lab)),
+        _ if layout.own_story.is_some() => {
+            (summary(layout), vec![layout.move_button("primary", EXPLORE, Move::Explore)])
+        }
+        _ => (summary(layout), story_links(layout.lab)),
     };
     let step = layout.mode.exercise().map(|(step, _)| step);
     let onkeydown = step.filter(|_| layout.mode.awaits_answer()).map(|question| choice_keys(question, &layout.on_move));
@@ -38,7 +42,7 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
                 { step_numbers(layout) }
                 <button type="button" class="plain" hidden={on_replay.is_none()} onclick={on_replay}>{ REPLAY }</button>
             </div>
-            <div class="words" aria-live="polite">{ text }</div>
+            <div class="words" aria-live="polite">{ text }<div class="step-host" ref={&layout.step_host}></div></div>
             <div class="moves">{ for buttons }</div>
         </section>
     }
@@ -46,7 +50,13 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
 
 /// Renders a button for each step and one for the summary.
 pub fn step_numbers(layout: &LabLayout) -> Html {
-    let n_steps = content::exercises(layout.lab).story.len();
+    let story = &layout.exercises.story;
+    let n_steps = story.len();
+    // In a lecturer's story, a later step could give the answer to an open question away.
+    let is_withheld = |nth: usize| {
+        let between = story.get(layout.n_passed..nth).unwrap_or_default();
+        layout.own_story.is_some() && !layout.is_presented && between.iter().any(Exercise::is_question)
+    };
     let open = match layout.mode {
         Mode::Story { phase: Phase::TakenOver, .. } if layout.is_presented => None,
         Mode::Story { index, .. } => Some(index),
@@ -61,7 +71,7 @@ pub fn step_numbers(layout: &LabLayout) -> Html {
         html! {
             <li key={nth}>
                 <button type="button" class={classes!((Some(nth) < open).then_some("seen"))} aria-label={label}
-                    aria-current={(open == Some(nth)).then_some("step")}
+                    aria-current={(open == Some(nth)).then_some("step")} disabled={open != Some(nth) && is_withheld(nth)}
                     onclick={layout.on_move.reform(move |_| Move::OpenStep(nth))}>
                     <i>{ face }</i>
                 </button>
@@ -72,8 +82,8 @@ pub fn step_numbers(layout: &LabLayout) -> Html {
 }
 
 /// Renders "What you learned".
-pub fn summary(lab: &str) -> Html {
-    let sentences = content::exercises(lab).learned.iter();
+pub fn summary(layout: &LabLayout) -> Html {
+    let sentences = layout.exercises.learned.iter();
     html! {
         <div class="learned">
             <h2>{ LEARNED }</h2>

@@ -11,8 +11,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenges::{Condition, Judge, challenge_panel};
+use super::guest::{RunHandle, Shared};
 use super::layout::LabLayout;
-use crate::lab_kit::share::share_panel;
+use super::share::share_button;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
 use crate::ui::widgets::hint;
@@ -28,24 +29,21 @@ pub enum Tab {
     Settings,
     /// Recordings of real systems.
     RealSystem,
-    Share,
 }
 
 /// DOM id of the tab bar with its panels.
 pub const TABS_ID: &str = "tabs";
 pub const REAL_SYSTEM: &str = "On a real system";
 /// Each tab with its DOM id and its name.
-const TABS: [(Tab, &str, &str); 5] = [
+const TABS: [(Tab, &str, &str); 4] = [
     (Tab::Theory, "tab-theory", "Theory"),
     (Tab::Run, "tab-run", "This run"),
     (Tab::RealSystem, "tab-real", REAL_SYSTEM),
     (Tab::Settings, "tab-settings", "Settings"),
-    (Tab::Share, "tab-share", "Share"),
 ];
 const CONCEALED: &str = "This could give the answer away. It appears once the question has been answered.";
-const SHARE_SUMMARY: &str = "Link, present, embed, print";
 
-/// A lab's sections, rendered from props `V`. The share buttons are added to them.
+/// A lab's sections, rendered from props `V`.
 pub struct TabSet<V: 'static> {
     pub sections: &'static [Section<V>],
     /// Describes the run as text, for copying.
@@ -111,14 +109,6 @@ pub struct RenderedSection {
     content: Html,
 }
 
-/// The text behind the share buttons, computed on demand.
-pub struct Shared {
-    /// Returns the permalink's query string.
-    pub permalink: Box<dyn Fn() -> String>,
-    /// Describes the run as text.
-    pub report: Box<dyn Fn() -> String>,
-}
-
 impl LabLayout {
     /// Renders all tabs. `memo_key` identifies the settings and the run, and `permalink` computes their query string.
     pub fn render_tabs<V: Clone + 'static>(
@@ -131,9 +121,7 @@ impl LabLayout {
         let (props, report) = (Rc::new(props.clone()), tab_set.report);
         let (sections, link_props) = (self.render_sections(&props, tab_set.sections, memo_key), props.clone());
         let judge = tab_set.judge(&props, memo_key);
-        let shared =
-            Shared { permalink: Box::new(move || permalink(&link_props)), report: Box::new(move || report(&props)) };
-        self.tab_bar(sections, shared, judge)
+        self.tab_bar(sections, Shared::new(move || permalink(&link_props), move || report(&props)), judge)
     }
 
     /// Renders the content of each section.
@@ -158,10 +146,10 @@ impl LabLayout {
         html! { <Memo {memo_key} {view} {deferred} /> }
     }
 
-    /// Renders the tab bar, the tab panels and the challenges. A tab without sections is left out.
-    pub fn tab_bar(&self, mut sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
-        let content = share_panel(self, shared.permalink, shared.report);
-        sections.insert(0, RenderedSection { tab: Some(Tab::Share), summary: SHARE_SUMMARY, content });
+    /// Renders the tab bar, the tab panels, and the challenges or the story editor. A tab without sections is left out.
+    pub fn tab_bar(&self, sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
+        let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
+        let share = self.editor.is_none().then(|| share_button(&run));
         let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
         let contents = |tab| {
             // The theory would solve a story's task, whereas the run only shows the attempt.
@@ -198,9 +186,9 @@ impl LabLayout {
         };
         html! {
             <section id={TABS_ID} class="drawers" aria-label="More about this lab">
-                <ul class="drawer-names">{ for tabs().map(button) }</ul>
+                <ul class="drawer-names">{ for tabs().map(button).chain(share) }</ul>
                 <div>{ for tabs().map(panel) }</div>
-                { challenge_panel(self, judge, contents(None)) }
+                { self.editor.as_ref().map_or_else(|| challenge_panel(self, judge, contents(None)), |editor| editor.emit(run)) }
             </section>
         }
     }

@@ -125,8 +125,12 @@ fn a_link_that_was_copied_during_a_live_step_opens_that_step() {
 
 #[test]
 fn locked_settings_survive_every_move() {
-    let host =
-        HostOptions { is_embedded: true, replaces_story: true, locked_keys: Some("keeper".to_owned()), preset: None };
+    let host = HostOptions {
+        is_embedded: true,
+        replaces_story: true,
+        locked_keys: Some("keeper".to_owned()),
+        ..HostOptions::default()
+    };
     let state = Commit::new("keeper=majority&silence=ask", host);
     assert!(!state.offers_story);
     let moves = [Move::ListChallenges, challenge("wait-less"), Move::StartAgain, Move::ResumeStory, Move::Play];
@@ -135,7 +139,12 @@ fn locked_settings_survive_every_move() {
 }
 
 fn quorum_with_lock(key: &str, query: &str) -> PageState<quorum::Spec> {
-    let host = HostOptions { is_embedded: true, replaces_story: true, locked_keys: Some(key.to_owned()), preset: None };
+    let host = HostOptions {
+        is_embedded: true,
+        replaces_story: true,
+        locked_keys: Some(key.to_owned()),
+        ..HostOptions::default()
+    };
     PageState::new(query, host)
 }
 

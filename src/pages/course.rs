@@ -5,16 +5,25 @@ use yew::prelude::*;
 use super::progress_marks::{done_mark, lab_done_mark};
 use super::thumbnail::thumbnail;
 use crate::content::{self, Lab, PARTS, Part, Pillar, Topic};
-use crate::platform::course_path;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::{PILLARS_QUERY, Route};
+use crate::platform::{attachment, course_path};
+use crate::study::own::joined::Joined;
 use crate::study::progress::activity::{Activity, use_activity};
+use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{Progress, use_progress};
 use crate::ui::icon::{self, icon};
 
 #[component]
 pub fn CoursePage() -> Html {
-    let is_at_pillars = use_site().location.query == PILLARS_QUERY;
+    let site = use_site();
+    let is_at_pillars = site.location.query == PILLARS_QUERY;
+    // A student who has opened a lecturer's course gets that one.
+    use_effect_with(site.navigation_id, move |_| {
+        if let Some(joined) = Joined::load(&LocalStorage).filter(|_| !is_at_pillars) {
+            site.replace_query.emit(format!("{}={}", attachment::COURSE, joined.link));
+        }
+    });
     let activity = use_activity();
     let progress = use_progress().progress;
     let resume = activity.resume_point(&progress);

@@ -1,6 +1,6 @@
 //! Embedding guide: worked examples for each authoring platform.
 //!
-//! The examples use the embed builder's snippet generator, so they cannot go out of date.
+//! The examples use the Share dialogue's snippet generator, so they cannot go out of date.
 
 use yew::prelude::*;
 
@@ -26,9 +26,9 @@ pub fn EmbeddingPage() -> Html {
         <div class="page prose">
             <h1 tabindex="-1">{ Route::Embedding.title() }</h1>
             <p class="lead">
-                { "One piece of HTML puts a lab into your own page. The " }
-                <Link to={Route::EmbedBuilder} query={EXAMPLE}>{ "builder" }</Link>
-                { " writes it. This page shows where it goes." }
+                { "One piece of HTML puts a lab into your own page. " }
+                <Link to={Route::EmbedBuilder} query={EXAMPLE}>{ "Share" }</Link>
+                { ", in every lab, writes it. This page shows where it goes." }
             </p>
             if site.root.is_single_file() {
                 <p key="none">

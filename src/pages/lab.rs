@@ -1,35 +1,54 @@
-//! The page around a lab: its heading with links to its lesson and cards, and the lab's view.
+//! The page around a lab: its heading with links to its lesson, its cards and the story editor, and the lab's view.
 
 use yew::prelude::*;
 
+use super::card_origin::card_origin;
 use crate::content::{self, Lab, Topic};
-use crate::platform::navigation::Link;
+use crate::lab_kit::page_state::scene_query;
+use crate::platform::attachment::{EDIT, NEW_DRAFT};
+use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;
 
 /// Renders `view` inside the lab's page.
-pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
+pub fn lab_page(lab: &'static Lab, view: fn() -> Html) -> Html {
+    html! { <div class="page lab"><LabHead {lab} />{ view() }<Definitions /></div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LabHeadProps {
+    lab: &'static Lab,
+}
+
+#[component]
+fn LabHead(&LabHeadProps { lab }: &LabHeadProps) -> Html {
+    let site = use_site();
     // Someone who only hears the heading must be able to tell the lab from its lesson.
     let suffix = if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
+    // A story starts from what the lecturer has made in Play, where the query names no mode.
+    let query = &site.location.query;
+    let scene = Some(query.as_str()).filter(|query| !query.is_empty() && scene_query(query) == **query);
+    let new_story = format!("{EDIT}={NEW_DRAFT}{}{}", scene.map_or("", |_| "&"), scene.unwrap_or_default());
     html! {
-        <div class="page lab">
+        <>
             <header class="lab-head">
                 <h1 tabindex="-1">{ lab.title }<span class="hidden-name">{ suffix }</span></h1>
                 <p>{ lab.question }</p>
-                { for content::topic_of_lab(lab.id).map(topic_links) }
+                <nav aria-label="This topic">
+                    { for content::topic_of_lab(lab.id).map(topic_links) }
+                    <Link to={Route::Lab(lab)} query={new_story} class="make-story">{ "Make your own story" }</Link>
+                </nav>
             </header>
-            <super::card_origin::CardOrigin />
-            { view() }
-            <Definitions />
-        </div>
+            { card_origin(&site) }
+        </>
     }
 }
 
 fn topic_links(topic: &'static Topic) -> Html {
     html! {
-        <nav aria-label="This topic">
+        <>
             <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
             <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_cards) }</Link>
-        </nav>
+        </>
     }
 }

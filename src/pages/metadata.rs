@@ -28,6 +28,7 @@ impl Route {
             Route::ProtocolEditor => "Write it yourself".to_owned(),
             Route::Play => "Play your own run".to_owned(),
             Route::Teachers => "Teach".to_owned(),
+            Route::OwnCourse => "Your course".to_owned(),
             Route::CardExport => "Export or print cards".to_owned(),
             Route::ClassResults => "Results of a class".to_owned(),
             Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
@@ -66,7 +67,10 @@ impl Route {
             Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
             Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
             Route::Search => "Find a lab, lesson, term, card or page.".to_owned(),
-            Route::Teachers => "Present a lab in a lecture, set it as homework, or run a practice exam.".to_owned(),
+            Route::Teachers => "Present a lab in a lecture, make your own story, or put a course together.".to_owned(),
+            Route::OwnCourse => {
+                "Choose your topics, add your own stories and decks, and get a link, an exam or a SCORM package.".to_owned()
+            }
             Route::CardExport => "Export cards to Anki, Moodle or a spreadsheet, or print a worksheet.".to_owned(),
             Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
             Route::EmbedBuilder => {

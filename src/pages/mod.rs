@@ -2,6 +2,7 @@
 //!
 //! Each `*_page` function here is the entry point of a chunk. It renders the page for a route that the chunk covers.
 
+mod byline;
 mod capacity_calculator;
 mod card_origin;
 mod card_view;
@@ -30,6 +31,9 @@ mod lesson_text;
 mod metadata;
 pub mod myths;
 mod not_found;
+pub mod own;
+mod own_course;
+mod own_work;
 mod play;
 mod practice;
 mod progress;
@@ -38,7 +42,9 @@ mod protocol_editor;
 mod query_state;
 mod quiz;
 mod search;
+pub mod share;
 mod sketches;
+mod story_editor;
 mod study_settings;
 mod teachers;
 pub mod thumbnail;
@@ -134,7 +140,7 @@ pub fn user_decks_page(route: &Route) -> Option<Html> {
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Teachers => html! { <teachers::TeachersPage /> },
-        Route::CardExport => html! { <teachers::CardExportPage /> },
+        Route::OwnCourse | Route::CardExport => html! { <own_course::OwnCoursePage /> },
         Route::ClassResults => html! { <class_results::ClassResultsPage /> },
         Route::EmbedBuilder => html! { <embed_builder::EmbedBuilder /> },
         Route::Embedding => html! { <embedding::EmbeddingPage /> },

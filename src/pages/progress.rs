@@ -64,7 +64,7 @@ pub fn ProgressPage() -> Html {
             { settings_form(&handle, schedule.as_ref(), &scope) }
             <h2>{ "Back up your progress" }</h2>
             <p>
-                { "The backup is one file with your answers, study settings, progress in labs and lessons, own decks, \
+                { "The backup is one file with your answers, study settings, progress in labs and lessons, own decks, stories, courses, \
                    programs and latest exam. Importing it adds to your work and replaces none of it." }
             </p>
             { backup_controls }
@@ -241,17 +241,19 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
     }
 }
 
-/// Describes what happened to a backup's decks, programs and exam. Each sentence starts with a space.
+/// Describes what happened to a backup's work. Each sentence starts with a space.
 fn work_sentences(restored: &Restored) -> String {
-    let counts = [(restored.n_decks, "deck"), (restored.n_programs, "program"), (restored.n_exams, "exam")];
-    let added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
+    let Restored { n_decks, n_programs, n_exams, n_stories, n_courses, .. } = *restored;
+    let counts = [(n_decks, "deck"), (n_programs, "program"), (n_exams, "exam"), (n_courses, "course")];
+    let mut added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
+    added.extend((n_stories > 0).then(|| format!("{n_stories} {}", if n_stories == 1 { "story" } else { "stories" })));
     let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
     let notes = [
-        (restored.n_decks + restored.n_programs > 0, " Nothing that was here has been replaced."),
+        (n_decks + n_programs + n_stories + n_courses > 0, " Nothing that was here has been replaced."),
         (restored.is_exam_skipped, " The file’s exam was skipped, because this browser has another."),
         (
             restored.has_unreadable,
-            " Some decks, programs or exam answers could not be read. If the file is complete and unchanged, it is \
+            " Some decks, programs, stories or exam answers could not be read. If the file is complete and unchanged, it is \
              from a newer Faultline: reload the page, and import it again.",
         ),
         (restored.has_unsaved, " Not everything could be saved, because storage is full or blocked. Keep the file."),

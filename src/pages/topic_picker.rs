@@ -1,10 +1,9 @@
-//! The topic picker of the quiz, the revision plan, the exam and the card export.
+//! The student's topic picker on the Quiz page. The revision plan, problems and exams follow it.
 
 use yew::prelude::*;
 
-use crate::content::{self, Topic};
+use crate::content::Topic;
 use crate::platform::course_path::in_course_order;
-use crate::ui::format::pluralise;
 use crate::ui::widgets::{checkbox, dynamic_text};
 
 /// A change to the selection: some topics, and whether they are now selected.
@@ -16,7 +15,7 @@ pub struct TopicPicker<'a> {
     pub selected: &'a [&'static Topic],
     /// Says what the selection is used for.
     pub note: String,
-    /// Renders what stands beside a topic, such as [`card_count`].
+    /// Renders what stands beside a topic.
     pub detail: &'a dyn Fn(&'static Topic) -> Html,
     pub on_change: Callback<TopicChange>,
 }
@@ -50,10 +49,6 @@ impl TopicPicker<'_> {
             </div>
         }
     }
-}
-
-pub fn card_count(topic: &'static Topic) -> Html {
-    html! { { pluralise(content::card_ids(topic.id).len(), "card") } }
 }
 
 /// Returns the selection after a change, in the order of `topics`.

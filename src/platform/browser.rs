@@ -39,6 +39,13 @@ pub fn path_and_query() -> Option<(String, String)> {
     Some((path.to_owned(), query.to_owned()))
 }
 
+/// Returns the current URL's fragment without its number sign. That of the single-file build is its route, and counts as
+/// empty.
+pub fn fragment() -> String {
+    let hash = window().filter(|_| is_single_file() == Some(false)).and_then(|window| window.location().hash().ok());
+    hash.unwrap_or_default().trim_start_matches('#').to_owned()
+}
+
 /// Returns whether this is the single-file build.
 fn is_single_file() -> Option<bool> {
     Some(document()?.document_element()?.get_attribute("data-root")?.ends_with(HASH_ROUTE_PREFIX))
@@ -361,6 +368,21 @@ pub async fn convert_with_script(name: &str, file: &Blob) -> Option<String> {
         dispatch(name, values.into_iter());
     });
     JsFuture::from(promise).await.ok()?.as_string()
+}
+
+/// Sends a request to one of the page's JavaScript files, and returns its answer.
+///
+/// # Errors
+/// Returns the message of the script's error.
+pub async fn ask_script(name: &str, request: &str) -> Result<String, String> {
+    let promise = js_sys::Promise::new(&mut |resolve, reject| {
+        let values: [(&str, JsValue); 3] =
+            [("request", request.into()), ("resolve", resolve.into()), ("reject", reject.into())];
+        dispatch(name, values.into_iter());
+    });
+    let message =
+        |error: JsValue| error.dyn_into().map(|error: js_sys::Error| String::from(error.message())).unwrap_or_default();
+    Ok(JsFuture::from(promise).await.map_err(message)?.as_string().unwrap_or_default())
 }
 
 /// Copies text to the clipboard.

@@ -87,12 +87,13 @@ pub fn is_storage_disabled() -> bool {
     option("embed").is_some() && option("store").as_deref() != Some("1")
 }
 
-/// Appends the embed options to a URL.
+/// Adds the embed options to a URL's query.
 pub fn with_options(mut url: String) -> String {
     EMBED_QUERY.with_borrow(|options| {
         if !options.is_empty() {
-            url.push(if url.contains('?') { '&' } else { '?' });
-            url.push_str(options);
+            // A URL of the single-file build starts with its fragment.
+            let end = url.rfind('#').filter(|at| *at > 0).unwrap_or(url.len());
+            url.insert_str(end, &format!("{}{options}", if url.contains('?') { '&' } else { '?' }));
         }
     });
     url
@@ -189,6 +190,7 @@ mod tests {
         init("n=3&embed=1&lock=n");
         assert_eq!(with_options("/labs/quorum/?w=2".to_owned()), "/labs/quorum/?w=2&embed=1&lock=n");
         assert_eq!(with_options("/labs/quorum/".to_owned()), "/labs/quorum/?embed=1&lock=n");
+        assert_eq!(with_options("/labs/cap/#story=1.a".to_owned()), "/labs/cap/?embed=1&lock=n#story=1.a");
         init("n=3");
         assert_eq!(with_options("/labs/quorum/?n=3".to_owned()), "/labs/quorum/?n=3");
     }

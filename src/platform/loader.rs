@@ -24,6 +24,10 @@ pub struct LoadState {
 }
 
 impl LoadState {
+    pub fn has_failed(&self) -> bool {
+        self.error.is_some()
+    }
+
     /// Renders a loading message, or the error.
     pub fn view(&self) -> Html {
         match self.error {
@@ -145,6 +149,8 @@ fn request_file(name: &str) -> Result<JsFuture, String> {
 pub const PAGE_STYLES: &str = "pages";
 /// The name of the protocol editor's style sheet.
 pub const EDITOR_STYLES: &str = "write";
+/// The name of the story editor's style sheet.
+pub const STORY_EDITOR_STYLES: &str = "story_editor";
 
 /// Returns the file name of a lab's style sheet.
 pub fn stylesheet_file(lab: &str) -> String {

@@ -2,6 +2,7 @@
 //!
 //! - [`query`], `query_values`, [`permalink`]: the query string, which holds a page's state
 //! - [`route`], [`navigation`], [`embed`]: paths, client-side navigation, and running inside an iframe
+//! - [`attachment`], [`share_request`]: a lecturer's own material in a link, and what a page hands to the Share dialogue
 //! - `browser`: fallible wrappers around web-sys
 //! - `loader`: lazy loading of chunks, text bundles and style sheets
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
@@ -9,6 +10,7 @@
 //! - `number`: numbers as people type them
 //! - [`local_date`]: calendar days in the user's time zone
 
+pub mod attachment;
 pub(crate) mod browser;
 pub mod course_path;
 pub mod embed;
@@ -22,5 +24,6 @@ pub mod permalink;
 pub mod query;
 pub(crate) mod query_values;
 pub mod route;
+pub mod share_request;
 
 pub use file_import::history as history_file;

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::platform::browser;
-use crate::platform::embed;
 use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::platform::{attachment, browser, embed};
 
 /// The base URL of the site, as seen from the page.
 #[derive(Debug, Clone, PartialEq)]
@@ -19,7 +19,7 @@ pub enum BaseUrl {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Location {
     pub route: Route,
-    /// The page's query, without the question mark or embed options.
+    /// The page's query, without the question mark or embed options. It includes any [`attachment`].
     pub query: String,
 }
 
@@ -48,6 +48,8 @@ pub struct Site {
     pub push_in_page: Callback<Location>,
     /// Replaces the query of the current history entry without navigating. Does nothing after the next navigation.
     pub replace_query: Callback<String>,
+    /// Opens the Share dialogue.
+    pub share: Callback<ShareRequest>,
 }
 
 impl Site {
@@ -69,9 +71,10 @@ impl BaseUrl {
             BaseUrl::Relative(root) => root,
             BaseUrl::Absolute(root) => root.as_str(),
         };
-        let path = route.path();
-        let mark = if query.is_empty() { "" } else { "?" };
-        format!("{root}{path}{mark}{query}")
+        let [query, fragment] =
+            if self.is_single_file() { [query.to_owned(), String::new()] } else { attachment::split(query) };
+        let marked = |mark, text: String| if text.is_empty() { text } else { format!("{mark}{text}") };
+        format!("{root}{}{}{}", route.path(), marked('?', query), marked('#', fragment))
     }
 }
 
@@ -127,7 +130,10 @@ pub fn parse_location(root: &str, path: &str, query: &str) -> Location {
 pub fn current_location(root: &BaseUrl) -> Option<Location> {
     let (path, query) = browser::path_and_query()?;
     match root {
-        BaseUrl::Absolute(root) => Some(parse_location(root, &path, &query)),
+        BaseUrl::Absolute(root) => {
+            let Location { route, query } = parse_location(root, &path, &query);
+            Some(Location { route, query: attachment::with_fragment(query, &browser::fragment()) })
+        }
         BaseUrl::Relative(_) => None,
     }
 }

@@ -56,11 +56,13 @@ pub enum Route {
     Play,
     /// The overview of the tools for teachers.
     Teachers,
-    /// Card exports and printable worksheets.
+    /// A lecturer's own course, with its links, exam, export and package.
+    OwnCourse,
+    /// The same page with the export of cards open, for the selection in the query.
     CardExport,
     /// A class's exam results.
     ClassResults,
-    /// Generates the embed code for a lab or card.
+    /// The Share dialogue, with the embed options in the query.
     EmbedBuilder,
     /// The embedding guide, with worked examples.
     Embedding,
@@ -93,6 +95,7 @@ impl Route {
             Route::ProtocolEditor => "write/".to_owned(),
             Route::Play => "play/".to_owned(),
             Route::Teachers => "teachers/".to_owned(),
+            Route::OwnCourse => "teachers/course/".to_owned(),
             Route::CardExport => "teachers/cards/".to_owned(),
             Route::ClassResults => "class/".to_owned(),
             Route::EmbedBuilder => "embed/".to_owned(),
@@ -128,6 +131,7 @@ impl Route {
             ["write"] => Some(Route::ProtocolEditor),
             ["play"] => Some(Route::Play),
             ["teachers"] => Some(Route::Teachers),
+            ["teachers", "course"] => Some(Route::OwnCourse),
             ["teachers", "cards"] => Some(Route::CardExport),
             ["class"] => Some(Route::ClassResults),
             ["embed"] => Some(Route::EmbedBuilder),
@@ -158,6 +162,7 @@ impl Route {
             Route::ProtocolEditor,
             Route::Play,
             Route::Teachers,
+            Route::OwnCourse,
             Route::CardExport,
             Route::ClassResults,
             Route::EmbedBuilder,

@@ -27,7 +27,7 @@ use crate::app::{App, AppProps};
 use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, TextBundle, exercises_file};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::embed_snippet::markup::oembed_url;
-use crate::platform::loader::{EDITOR_STYLES, stylesheet_file};
+use crate::platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
 use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;
 
@@ -85,7 +85,7 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
         Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
     let of_chunks = Route::all().into_iter().flat_map(|route| Chunk::for_route(&route).stylesheets());
-    let names: BTreeSet<&str> = of_chunks.chain([EDITOR_STYLES]).collect();
+    let names: BTreeSet<&str> = of_chunks.chain([EDITOR_STYLES, STORY_EDITOR_STYLES]).collect();
     names.into_iter().map(read).collect()
 }
 

@@ -6,6 +6,7 @@
 //! - [`decks`]: decks that users write or import
 //! - [`exam`]: mock exams, and class results
 //! - [`programs`]: the saved programs of the protocol editor
+//! - [`own`], [`typed_number`]: a lecturer's own stories and courses, and the numbers that such a story asks for
 //! - [`backup`]: one file with all of the above that a user has saved
 //! - [`shuffle`]: the order of a card's choices and steps
 //! - [`export`]: cards in the formats of Anki and LMSs
@@ -14,6 +15,7 @@ pub mod backup;
 pub mod decks;
 pub mod exam;
 pub mod export;
+pub mod own;
 pub mod practice;
 pub mod programs;
 pub mod progress;
@@ -21,3 +23,4 @@ pub mod question;
 pub mod round;
 pub mod scheduler;
 pub mod shuffle;
+pub mod typed_number;

@@ -1,6 +1,5 @@
 //! Widgets and UI helpers shared by pages and labs. Nothing here depends on a protocol or a lab.
 
-pub mod auto_iframe;
 pub mod brand;
 pub mod dialog;
 pub mod evidence_link;

@@ -7,25 +7,9 @@
 //! labs/quorum/?present=some-name       one of the lab's predictions or goals
 //! ```
 
-use yew::prelude::*;
-
-use crate::platform::browser;
-use crate::platform::navigation::{Location, Site};
-use crate::platform::route::Route;
-
 /// The parameter's name.
 pub const KEY: &str = "present";
 /// Its value for a run without a question or name.
 pub const ON: &str = "on";
 /// The button label.
 pub const PRESENT: &str = "Present";
-
-/// Returns a callback that opens a lab in presenter mode. `query` is evaluated on click.
-pub fn present_callback(site: &Site, lab: &'static str, query: impl Fn() -> String + 'static) -> Callback<MouseEvent> {
-    let go = site.push_in_page.clone();
-    Callback::from(move |_: MouseEvent| {
-        // Browsers allow full screen only in response to a user gesture.
-        browser::set_fullscreen(true);
-        go.emit(Location { route: Route::lab(lab), query: format!("{}&{KEY}={ON}", query()) });
-    })
-}

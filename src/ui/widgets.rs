@@ -98,6 +98,15 @@ pub fn checkbox(key: &'static str, name: String, is_on: bool, on_change: impl Fn
     html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ name }</label> }
 }
 
+/// Renders a row of radio buttons, of which the one with index `selected` is chosen. `on_select` gets an index.
+pub fn radio_group(label: &'static str, names: &[&'static str], selected: usize, on_select: Callback<usize>) -> Html {
+    let radio = |(nth, name): (usize, &&'static str)| {
+        let onchange = on_select.reform(move |_: Event| nth);
+        html! { <label key={*name}><input type="radio" name={label} checked={nth == selected} {onchange} />{ *name }</label> }
+    };
+    html! { <div class="segments radio-row" role="radiogroup" aria-label={label}>{ for names.iter().enumerate().map(radio) }</div> }
+}
+
 /// Renders a drop-down from (value, label) pairs.
 pub fn select(
     label: impl Into<AttrValue>,

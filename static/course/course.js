@@ -64,7 +64,8 @@ function go(next, query = "", hash = "") {
     // A program is where the student has left it.
     if (step.kind === "task") query = state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`;
   }
-  open(`${step.path}index.html`, query, step.title, hash);
+  // A lecturer's own story or deck is a file that a page of the site opens.
+  open(`${step.page ?? step.path}index.html`, [step.query, query].filter(Boolean).join("&"), step.title, step.hash ?? hash);
   changed();
 }
 
@@ -124,7 +125,7 @@ function on_message({ source, origin, data }) {
   const type = own(data, "type", "string");
   if (type === "ready") see();
   else if (type === "answer") take(data);
-  else if (type === "goal" && own(data, "reached", "boolean")) reach(text(data, "goal"));
+  else if (type === "goal" && own(data, "reached", "boolean")) reach(text(data, "goal"), own(data, "step", "number"));
   else if (type === "change") follow(own(data, "query", "string") ?? "");
 }
 
@@ -138,6 +139,8 @@ const text = (data, name) => (own(data, name, "string") ?? "").slice(0, TEXT_MAX
 
 /** The step is on the screen. */
 function see() {
+  // A story without questions or goals is complete once it has been opened.
+  if (cardIds.includes(`${unit.id}-opened`)) states.answer(state, cardIds[0], true);
   if (state.seen.includes(step.path)) return;
   state.seen.push(step.path);
   changed();
@@ -145,7 +148,7 @@ function see() {
 
 /** A card was answered. */
 function take(data) {
-  const id = text(data, "card");
+  const id = (step.kind === "story" ? `${unit.id}-` : "") + text(data, "card");
   if (!cardIds.includes(id)) return;
   const rating = text(data, "rating");
   const isOwnMark = own(data, "correct", "boolean") === undefined;
@@ -167,19 +170,20 @@ function take(data) {
 }
 
 /** A goal of a lab was reached, or a challenge solved. */
-function reach(goal) {
+function reach(goal, nth) {
   if (step.kind === "task") return solve(goal);
+  if (step.kind === "story" && nth) return solve(`${unit.id}-step-${nth}`);
   const id = `goal-${step.path.replace(/[^a-z0-9]+/g, "-").replace(/-$/, "")}`;
   const [given, seconds] = [goal || "reached", (performance.now() - shownAt) / 1000];
   changed({ id, kind: "goal", isOwnMark: true, given, expected: "", isRight: true, seconds, when: new Date() });
 }
 
-/** No run was found that breaks the student's program. */
+/** No run was found that breaks the student's program, or the goal of a lecturer's story was reached. */
 function solve(id) {
   if (!cardIds.includes(id)) return;
   states.answer(state, id, true);
   const [given, seconds] = ["solved", (performance.now() - shownAt) / 1000];
-  changed({ id, kind: "task", isOwnMark: false, given, expected: given, isRight: true, seconds, when: new Date() });
+  changed({ id, kind: step.kind === "story" ? "goal" : "task", isOwnMark: false, given, expected: given, isRight: true, seconds, when: new Date() });
 }
 
 /** The frame went to another card by itself, or the student has written something. */
@@ -282,7 +286,7 @@ function showUnits() {
 }
 
 function showSteps() {
-  const names = { read: "Read", cards: "Cards", task: "Write the program" };
+  const names = { read: "Read", cards: "Cards", story: "Story", task: "Write the program" };
   const items = unit.steps.map((each) => {
     const button = document.createElement("button");
     button.type = "button";

@@ -83,7 +83,7 @@
         this.#origin = "null";
       }
       frame.allow = "clipboard-write";
-      frame.src = this.#address + "&" + this.#query;
+      frame.src = this.#address.replace(/#|$/, `&${this.#query}$&`);
       frame.onload = () => this.#wait(BEGIN_MS);
       this.#wait(LOAD_MS);
       this.#shadow.prepend(frame);
@@ -102,15 +102,18 @@
     #read() {
       const frame = pairs("embed=1");
       const own = pairs();
+      let hash = "";
       for (const { name, value } of this.attributes) {
         if (FRAME.test(name)) frame.append(name, value);
+        // A lecturer's own story or deck is not sent to the host.
+        else if (/^(story|deck)=.*\./.test(name + "=" + value)) hash = `#${name}=${value}`;
         else if (!OTHER.test(name)) own.append(name, value);
       }
       const lab = this.#get("lab");
       const topic = this.#get("topic");
       const cards = "cards/" + (topic ? topic + "/" : "");
       const page = lab ? `labs/${lab}/` : this.#get("write") ? "write/" : cards;
-      return [`${new URL(page, site)}?${frame}`, `${own}`];
+      return [`${new URL(page, site)}?${frame}${hash}`, `${own}`];
     }
 
     /** Takes the frame away and begins anew with what the attributes say. */
@@ -121,7 +124,7 @@
       this.style.minHeight = `${this.#get("height") || 400}px`;
       const slot = make("slot");
       const link = make("a");
-      link.href = this.#address.split("?")[0] + "?" + this.#query;
+      link.href = this.#address.replace(/\?[^#]*/, "?" + this.#query);
       link.append("Open in Faultline");
       slot.append(link);
       this.#shadow.replaceChildren(slot);

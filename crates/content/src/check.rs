@@ -10,8 +10,9 @@ use crate::card_kinds;
 use crate::diagnostic::{Diagnostics, line_at};
 use crate::load::{Content, TopicContent};
 use crate::markdown::parse_inline;
-use crate::outcomes::complete_outcomes;
+use crate::outcomes::{complete_outcomes, missing_from_outcomes};
 use crate::schema::*;
+use crate::story::N_STEPS_MAX;
 use crate::term_links::split_terms;
 use crate::types::{Block, Evidence, Inline, Target};
 
@@ -201,7 +202,7 @@ impl<'a> Checker<'a, '_> {
         for story in &content.stories {
             let at = SourceSpan::new(file, &story.lab);
             self.lab(&at, story.lab.get_ref());
-            if !(1..=8).contains(&story.steps.len()) {
+            if !(1..=N_STEPS_MAX).contains(&story.steps.len()) {
                 self.error(&at, "needs one to eight steps");
             }
             let ids = || content.presets.iter().map(|it| &it.id).chain(content.challenges.iter().map(|it| &it.id));
@@ -246,19 +247,7 @@ impl<'a> Checker<'a, '_> {
     /// Checks the outcomes of a step that has some.
     fn outcomes(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
         let (step, outcomes) = (&story.steps[nth - 1], complete_outcomes(&story.steps[nth - 1]));
-        let n_right = outcomes.iter().filter(|outcome| outcome.right).count();
-        let n_labelled = outcomes.iter().filter(|outcome| !outcome.choice.is_empty()).count();
-        let has_buttons = n_labelled == outcomes.len() && (2..=4).contains(&n_labelled);
-        let has_changes = n_labelled == 0 && outcomes.iter().all(|outcome| outcome.change.contains('='));
-        let (is_valid, needs) = match step.answer {
-            Some(AnswerKind::Prediction) => (has_buttons && n_right == 1, "two to four choices, one of them `right`"),
-            Some(AnswerKind::Decision) => (has_buttons && n_right == 0, "two to four choices, none of them `right`"),
-            Some(AnswerKind::Task) => {
-                ((has_buttons || has_changes) && n_right > 0, "a `choice` or a `change` in each, and one `right`")
-            }
-            None => (n_labelled == 0, "`answer`, because they have choices"),
-        };
-        if !is_valid {
+        if let Some(needs) = missing_from_outcomes(step) {
             self.error(at, format!("has outcomes in step {nth} that need {needs}"));
         }
         let n_next = story.steps.get(nth).map_or(0, |next| complete_outcomes(next).len());

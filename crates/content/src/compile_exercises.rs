@@ -1,11 +1,9 @@
 //! Converts the story steps, presets and challenges of the content files into each lab's [`LabExercises`].
 
-use std::collections::BTreeMap;
-
-use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Outcome, Requirement, Scene};
+use crate::compile_story::{one_line, prose, requirements, scene, story_steps, words};
+use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Scene};
 use crate::load::{Content, TopicContent};
-use crate::outcomes::complete_outcomes;
-use crate::schema::{AnswerKind, Challenge, Preset, StepOutcome, StoryStep};
+use crate::schema::{Challenge, Preset};
 
 /// Returns a lab's exercises.
 pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
@@ -22,14 +20,8 @@ pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
         return LabExercises { challenges, ..LabExercises::default() };
     };
     challenges.sort_by_key(|challenge| story.listed.iter().position(|id| *id == challenge.id).unwrap_or(usize::MAX));
-    // A question without a scenario shows the previous step's run.
-    let mut query = "";
-    let steps = story.steps.iter().map(|step| {
-        query = step.scenario.as_deref().unwrap_or(query);
-        story_step(step, query)
-    });
     LabExercises {
-        story: steps.collect(),
+        story: story_steps(story),
         learned: story.learned.iter().map(|sentence| prose(sentence)).collect(),
         play: Exercise { scene: scene(&story.play_scenario), prompt: prose(&story.play), ..Exercise::default() },
         challenges,
@@ -42,61 +34,6 @@ fn in_list_order(mut goals: Vec<Exercise>, mut predictions: Vec<Exercise>) -> Ve
     let more_goals = goals.split_off(n_goals);
     let more_predictions = predictions.split_off(predictions.len().min(N_LISTED - n_goals));
     [goals, predictions, more_goals, more_predictions].concat()
-}
-
-fn story_step(step: &StoryStep, query: &str) -> Exercise {
-    let outcomes = complete_outcomes(step);
-    Exercise {
-        title: prose(&step.title),
-        scene: Scene { from_ms: step.from_ms.into(), ..scene(query) },
-        prompt: prose(&format!("{} {}", step.say, step.ask)),
-        ask: prose(&step.ask),
-        answer: step_answer(step, &outcomes),
-        controls: words(&step.control),
-        other_values: step.enough.clone(),
-        solution: step.solution.as_deref().map(one_line),
-        takeaway: prose(&step.then),
-        next: prose(&step.next),
-        outcomes: outcomes.into_iter().map(outcome).collect(),
-        view: words(&step.view),
-        caption: prose(&step.caption),
-        table: step.table.clone(),
-        opened_by: step.opened_by.clone(),
-        former_query: one_line(&step.former_scenario),
-        ..Exercise::default()
-    }
-}
-
-fn step_answer(step: &StoryStep, outcomes: &[StepOutcome]) -> Answer {
-    let labels = outcomes.iter().map(|outcome| &outcome.choice).chain(step.choices.iter().map(|choice| &choice.text));
-    let choices: Vec<String> = labels.filter(|label| !label.is_empty()).map(|label| prose(label)).collect();
-    let correct = outcomes.iter().position(|outcome| outcome.right).unwrap_or_default();
-    match step.answer {
-        Some(AnswerKind::Decision) => Answer::Decision { choices },
-        Some(AnswerKind::Task) => Answer::Task { choices, praise: prose(&step.praise) },
-        _ if !choices.is_empty() => Answer::Choice { choices, correct, mistakes: Vec::new() },
-        _ if !step.goal.is_empty() => requirements(&step.goal, &[]),
-        _ => Answer::None,
-    }
-}
-
-fn outcome(outcome: StepOutcome) -> Outcome {
-    let text = |text: Option<String>| prose(&text.unwrap_or_default());
-    let shown = Exercise {
-        title: text(outcome.title),
-        scene: Scene {
-            from_ms: outcome.from_ms.unwrap_or_default().into(),
-            ..scene(&outcome.scenario.unwrap_or_default())
-        },
-        prompt: text(outcome.say),
-        takeaway: prose(&outcome.then),
-        next: text(outcome.next),
-        view: words(&outcome.view.unwrap_or_default()),
-        caption: text(outcome.caption),
-        table: outcome.table,
-        ..Exercise::default()
-    };
-    Outcome { shown, change: outcome.change, is_right: outcome.right, leads_to: outcome.leads_to }
 }
 
 fn prediction(preset: &Preset, content: &Content) -> Exercise {
@@ -147,34 +84,6 @@ fn goal(challenge: &Challenge) -> Exercise {
         takeaway: prose(&challenge.takeaway),
         ..Exercise::default()
     }
-}
-
-fn requirements(conditions: &BTreeMap<String, toml::Value>, kept: &[String]) -> Answer {
-    let requirement = |(name, value): (&String, &toml::Value)| Requirement {
-        name: name.clone(),
-        value: value.as_str().map_or_else(|| value.to_string(), one_line),
-        is_kept: kept.contains(name),
-    };
-    Answer::Requirements(conditions.iter().map(requirement).collect())
-}
-
-fn scene(query: &str) -> Scene {
-    Scene { query: one_line(query), ..Scene::default() }
-}
-
-fn words(text: &str) -> Vec<String> {
-    text.split_whitespace().map(str::to_owned).collect()
-}
-
-/// Collapses the whitespace of a TOML string that may span several lines.
-fn one_line(text: &str) -> String {
-    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// Like [`one_line`], with non-breaking spaces that keep an equation on one line.
-fn prose(text: &str) -> String {
-    let unbroken = |text: String, sign: &&str| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
-    ["=", "+", ">"].iter().fold(one_line(text), unbroken).replace(" %", "\u{a0}%").replace(" …", "\u{a0}…")
 }
 
 fn lab_or_first<'a>(lab: &'a Option<String>, entry: &'a TopicContent) -> &'a str {

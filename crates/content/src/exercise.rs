@@ -19,6 +19,8 @@ pub struct Exercise {
     pub answer: Answer,
     /// The keys of the settings that it needs. A story step highlights them, and a goal brings them beside the picture.
     pub controls: Vec<String>,
+    /// The keys of the settings that the student cannot change while a story step's goal is open.
+    pub locked: Vec<String>,
     /// Other values of a story step's control for which its text is still true.
     pub other_values: Vec<String>,
     /// A nudge towards the solution, or empty.
@@ -94,6 +96,13 @@ pub enum Answer {
         /// What is said to a student who has solved it, or empty.
         praise: String,
     },
+    /// A number that the student types. The first outcome is for a correct one, and the second for any other.
+    Number {
+        /// The number, which may be followed by a unit.
+        answer: String,
+        /// By how much the student's number may differ, or empty.
+        tolerance: String,
+    },
     /// Whatever the class says. The lecturer then reveals the run.
     Spoken,
     /// A finished run that meets every requirement.
@@ -137,7 +146,7 @@ pub const N_LISTED: usize = 8;
 impl Exercise {
     /// Returns whether the student answers before seeing its outcome.
     pub fn is_question(&self) -> bool {
-        matches!(self.answer, Answer::Choice { .. } | Answer::Decision { .. } | Answer::Spoken)
+        matches!(self.answer, Answer::Choice { .. } | Answer::Decision { .. } | Answer::Number { .. } | Answer::Spoken)
     }
 
     /// Returns whether the student tries changes until one works.
@@ -169,6 +178,11 @@ impl Exercise {
     /// Returns whether the student must bring about a run.
     pub fn is_goal(&self) -> bool {
         matches!(self.answer, Answer::Requirements(_) | Answer::Count { .. })
+    }
+
+    /// Returns whether it is a goal that the student may reach by any means, and not with one named control.
+    pub fn is_free_goal(&self) -> bool {
+        self.is_goal() && self.controls.is_empty()
     }
 
     /// Returns the labels of the buttons that answer it.

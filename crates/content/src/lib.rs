@@ -9,7 +9,7 @@
 //!                  └──catalog──▶ Catalog ──bundles──▶ Texts, encoded with postcard  (fetched on demand)
 //! ```
 //!
-//! All parsing happens at build time, so that the browser needs no Markdown or TOML parser for the course. The checks
+//! The course is parsed at build time, so the browser parses only the stories that lecturers write. The checks
 //! are static: ids, references and structure. Whether an answer is *true* is left to the tests, which run each card's
 //! evidence and each preset.
 //!
@@ -18,7 +18,10 @@
 
 #![warn(missing_docs)]
 
+pub mod compile_story;
 pub mod exercise;
+pub mod outcomes;
+pub mod story;
 pub mod term_links;
 pub mod types;
 
@@ -42,8 +45,6 @@ pub mod formulas;
 mod load;
 #[cfg(feature = "compile")]
 mod markdown;
-#[cfg(feature = "compile")]
-pub mod outcomes;
 #[cfg(feature = "compile")]
 mod output;
 #[cfg(feature = "compile")]

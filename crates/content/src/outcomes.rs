@@ -1,11 +1,34 @@
 //! Completes the outcomes of a story step from what they have in common.
 
-use crate::schema::{StepOutcome, StoryStep};
+use crate::story::{AnswerKind, StepOutcome, StoryStep};
 
 /// Returns a step's outcomes with all their optional fields filled in, and one for each change that an outcome lists.
+/// A question that asks for a number has two: for a correct number, and for any other.
 pub fn complete_outcomes(step: &StoryStep) -> Vec<StepOutcome> {
+    if step.number.is_some() {
+        let outcome = |right| complete(step, &StepOutcome { right, ..StepOutcome::default() }, String::new());
+        return vec![outcome(true), outcome(false)];
+    }
     let with_changes = |own| changes(own).into_iter().map(move |change| complete(step, own, change));
     step.outcomes.iter().flat_map(with_changes).collect()
+}
+
+/// Returns what a step's outcomes lack for the way in which it asks, if anything.
+pub fn missing_from_outcomes(step: &StoryStep) -> Option<&'static str> {
+    let outcomes = complete_outcomes(step);
+    let n_right = outcomes.iter().filter(|outcome| outcome.right).count();
+    let n_labelled = outcomes.iter().filter(|outcome| !outcome.choice.is_empty()).count();
+    let has_buttons = n_labelled == outcomes.len() && (2..=4).contains(&n_labelled);
+    let has_changes = n_labelled == 0 && outcomes.iter().all(|outcome| outcome.change.contains('='));
+    let (is_valid, needs) = match step.answer {
+        Some(AnswerKind::Prediction) => (has_buttons && n_right == 1, "two to four choices, one of them `right`"),
+        Some(AnswerKind::Decision) => (has_buttons && n_right == 0, "two to four choices, none of them `right`"),
+        Some(AnswerKind::Task) => {
+            ((has_buttons || has_changes) && n_right > 0, "a `choice` or a `change` in each, and one `right`")
+        }
+        None => (n_labelled == 0, "`answer`, because they have choices"),
+    };
+    (!is_valid).then_some(needs)
 }
 
 /// Returns an outcome's changes with their ranges written out, or one empty change if it has none.

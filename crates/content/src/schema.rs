@@ -6,6 +6,7 @@
 use serde::Deserialize;
 use toml::Spanned;
 
+pub use crate::story::{AnswerKind, Count, Guess, StepOutcome, Story, StoryStep};
 use crate::types::{Evidence, Picture};
 
 macro_rules! entries {
@@ -133,161 +134,6 @@ pub struct Stories {
     /// The stories, one per lab.
     #[serde(default)]
     pub stories: Vec<Story>,
-}
-
-/// The guided steps that a lab opens with, each a caption and a run.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Story {
-    /// The lab's id.
-    pub lab: Spanned<String>,
-    /// What to try in Play mode, in a sentence or two.
-    #[serde(default)]
-    pub play: String,
-    /// The query string that Play mode starts with, unencoded. Something must be able to go wrong in it.
-    #[serde(default)]
-    pub play_scenario: String,
-    /// The summary after the last step: two or three sentences fit for an exam.
-    #[serde(default)]
-    pub learned: Vec<String>,
-    /// The ids of the challenges that are listed before "More", in order. By default, the first goals and predictions.
-    #[serde(default)]
-    pub listed: Vec<String>,
-    /// The steps, in order.
-    pub steps: Vec<StoryStep>,
-}
-
-/// A story step: a caption with its run, or a question about the next step's run.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct StoryStep {
-    /// The caption or question.
-    pub say: String,
-    /// The outcome, shown once the run has played.
-    #[serde(default)]
-    pub then: String,
-    /// The label of the "next" button. A question has none, because its choices advance.
-    #[serde(default)]
-    pub next: String,
-    /// The lab's query string, unencoded. Playback ends at its `at`, or at its `live` in a live run. A question
-    /// without one shows the previous step's run.
-    pub scenario: Option<String>,
-    /// The time at which playback starts, in milliseconds.
-    #[serde(default)]
-    pub from_ms: u32,
-    /// The key of the setting that changed since the previous step, which the page highlights. Without `then` and
-    /// `enough`, the caption must be true for any value of it.
-    #[serde(default)]
-    pub control: String,
-    /// Other values of `control` for which the text is still true.
-    #[serde(default)]
-    pub enough: Vec<String>,
-    /// Report lines that prove the text. They are checked for each value in `enough` too.
-    #[serde(default)]
-    pub shows: Vec<String>,
-    /// Lines that the report must not contain.
-    #[serde(default)]
-    pub never_shows: Vec<String>,
-    /// Predictions for the next step's run. The first is the correct one.
-    #[serde(default)]
-    pub choices: Vec<Guess>,
-    /// Conditions that the student is asked to meet by changing `control`. `then` appears once they are met.
-    #[serde(default)]
-    pub goal: std::collections::BTreeMap<String, toml::Value>,
-    /// A query string that meets `goal`.
-    pub solution: Option<String>,
-    /// The question or task that follows `say`, in a step with `outcomes`.
-    #[serde(default)]
-    pub ask: String,
-    /// How the student chooses among `outcomes`. If it is left out, the step before chooses with `leads_to`.
-    pub answer: Option<AnswerKind>,
-    /// What is said when the student has solved a task.
-    #[serde(default)]
-    pub praise: String,
-    /// What all `outcomes` have in common.
-    #[serde(default)]
-    pub common: StepOutcome,
-    /// What the step shows for each answer.
-    #[serde(default)]
-    pub outcomes: Vec<StepOutcome>,
-    /// The picture's heading.
-    #[serde(default)]
-    pub title: String,
-    /// Options for the lab's picture and controls, separated by spaces.
-    #[serde(default)]
-    pub view: String,
-    /// Replaces the picture's caption.
-    #[serde(default)]
-    pub caption: String,
-    /// The rows of a small table below the text.
-    #[serde(default)]
-    pub table: Vec<Vec<String>>,
-    /// The fault or repair that opens this step from the one before, such as `crash r1`. A live run that continues
-    /// the one before needs none.
-    #[serde(default)]
-    pub opened_by: String,
-    /// The scenario that earlier links have for the step with this number. Such a link opens the step as it is now.
-    #[serde(default)]
-    pub former_scenario: String,
-}
-
-/// The way in which a story step asks.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum AnswerKind {
-    /// One choice is correct.
-    Prediction,
-    /// No choice is marked.
-    Decision,
-    /// The student tries again until an attempt works.
-    Task,
-}
-
-/// What a story step shows for one answer. What is left out comes from the step's `common`, or else from the step.
-#[derive(Debug, Clone, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct StepOutcome {
-    /// The label of the button that gives this answer.
-    pub choice: String,
-    /// The changes that give it instead, separated by spaces: `r=2`, or `n=4..9` for one outcome with each value.
-    /// `{key}` and `{value}` stand for the change in `scenario` and `say`, where the key is in capitals.
-    pub change: String,
-    /// Whether it is the correct prediction, or solves the task.
-    pub right: bool,
-    /// The lab's query string, unencoded.
-    pub scenario: Option<String>,
-    /// The time at which playback starts, in milliseconds.
-    pub from_ms: Option<u32>,
-    /// The sentence while the run plays.
-    pub say: Option<String>,
-    /// The sentence afterwards. That of `common` follows it.
-    pub then: String,
-    /// The label of the "next" button.
-    pub next: Option<String>,
-    /// The index of the outcome with which the next step opens, from 0.
-    pub leads_to: Option<usize>,
-    /// The picture's heading.
-    pub title: Option<String>,
-    /// Options for the lab's picture and controls, separated by spaces.
-    pub view: Option<String>,
-    /// Replaces the picture's caption.
-    pub caption: Option<String>,
-    /// The rows of a small table below the text.
-    pub table: Vec<Vec<String>>,
-    /// Report lines that prove the text, in addition to those of `common`.
-    pub shows: Vec<String>,
-    /// Lines that the report must not contain, in addition to those of `common`.
-    pub never_shows: Vec<String>,
-}
-
-/// A choice in a story's question.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Guess {
-    /// The button's label.
-    pub text: String,
-    /// A substring that is in the report if and only if the prediction is true.
-    pub shows: String,
 }
 
 /// A course topic.
@@ -621,14 +467,4 @@ pub struct Challenge {
     /// Lab-specific success conditions, such as `availability_min = "99.99"`.
     #[serde(flatten)]
     pub conditions: std::collections::BTreeMap<String, toml::Value>,
-}
-
-/// The goal of a live run.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Count {
-    /// The name of one of the lab's counters.
-    pub of: String,
-    /// The count that reaches the goal.
-    pub needed: u32,
 }

@@ -32,6 +32,9 @@ chunk_table! {
     // Lazy views without an owner: chunk name, and the page chunks that may load it.
     shared {
         definition: _, precached: true;
+        sharing: Chunk::Lab(_), precached: true;
+        own_material: _, precached: false;
+        story_editor: Chunk::Lab(_), precached: false;
         presenter: Chunk::Lab(_), precached: true;
         real_system: Chunk::Lab(_), precached: false;
         files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Progress, precached: false;

@@ -44,8 +44,8 @@ impl GoalView<'_> {
             <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
                 { heading(layout, goal) }
                 <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
-                { self.checks() }
-                { self.pips() }
+                { checks(self.judgement, self.is_pending) }
+                { pips(self.judgement, is_reached) }
                 <div class="words" aria-live="polite">
                     <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(hint) }</p>
                     <div>{ for is_reached.then(|| self.takeaway()) }</div>
@@ -53,39 +53,6 @@ impl GoalView<'_> {
                 <div class="moves">{ for self.buttons() }</div>
                 { controls }
             </section>
-        }
-    }
-
-    /// Renders the conditions that the student must bring about, and then those that must stay true.
-    fn checks(&self) -> Html {
-        let check = |(requirement, condition): &(Requirement, Condition)| {
-            let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
-                _ if self.is_pending => ("open", "○", "Checking: "),
-                (true, true) => ("kept", "✓", "Still true: "),
-                (true, false) => ("met", "✓", "Done: "),
-                (false, true) => ("broken", "✗", "No longer true: "),
-                (false, false) => ("open", "○", "To do: "),
-            };
-            html! {
-                <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
-                    <span aria-hidden="true">{ sign }</span>
-                    <span><span class="hidden-name">{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
-                </li>
-            }
-        };
-        let of_kind = |is_kept| self.judgement.conditions.iter().filter(move |(it, _)| it.is_kept == is_kept);
-        html! {
-            <ul class="checks" aria-busy={self.is_pending.to_string()}>{ for of_kind(false).chain(of_kind(true)).map(check) }</ul>
-        }
-    }
-
-    /// Renders the progress of a goal that must be met several times in a row.
-    fn pips(&self) -> Html {
-        let (n, needed) = self.judgement.count.unwrap_or_default();
-        let n = if self.is_reached { needed } else { n };
-        let pip = |nth: u32| html! { <i class={if nth < n { "on" } else { "" }}></i> };
-        html! {
-            <p class="pips" role="img" hidden={needed < 2} aria-label={format!("{n} of {needed}")}>{ for (0..needed).map(pip) }</p>
         }
     }
 
@@ -108,5 +75,38 @@ impl GoalView<'_> {
             Help::Solution => None,
         };
         first.into_iter().chain(loading(if help == Help::Solution { TRY } else { RESTART }, Move::StartAgain)).collect()
+    }
+}
+
+/// Renders the conditions that the student must bring about, and then those that must stay true.
+pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
+    let check = |(requirement, condition): &(Requirement, Condition)| {
+        let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
+            _ if is_pending => ("open", "○", "Checking: "),
+            (true, true) => ("kept", "✓", "Still true: "),
+            (true, false) => ("met", "✓", "Done: "),
+            (false, true) => ("broken", "✗", "No longer true: "),
+            (false, false) => ("open", "○", "To do: "),
+        };
+        html! {
+            <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
+                <span aria-hidden="true">{ sign }</span>
+                <span><span class="hidden-name">{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
+            </li>
+        }
+    };
+    let of_kind = |is_kept| judgement.conditions.iter().filter(move |(it, _)| it.is_kept == is_kept);
+    html! {
+        <ul class="checks" aria-busy={is_pending.to_string()}>{ for of_kind(false).chain(of_kind(true)).map(check) }</ul>
+    }
+}
+
+/// Renders the progress of a goal that must be met several times in a row.
+pub fn pips(judgement: &Judgement, is_reached: bool) -> Html {
+    let (n, needed) = judgement.count.unwrap_or_default();
+    let n = if is_reached { needed } else { n };
+    let pip = |nth: u32| html! { <i class={if nth < n { "on" } else { "" }}></i> };
+    html! {
+        <p class="pips" role="img" hidden={needed < 2} aria-label={format!("{n} of {needed}")}>{ for (0..needed).map(pip) }</p>
     }
 }

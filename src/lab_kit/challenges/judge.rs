@@ -16,8 +16,9 @@ pub struct Condition {
 pub enum Judge {
     /// Evaluates a condition on a finished run, from its name and value. The key identifies the settings and the run.
     Finished { memo_key: Rc<str>, condition: Rc<ConditionFn> },
-    /// Counts how often something has happened in a live run since the start of a goal.
-    Live(Rc<CountFn>),
+    /// Counts how often something has happened in a live run since the start of a goal, and evaluates the conditions
+    /// that depend on its settings alone.
+    Live { count: Rc<CountFn>, condition: Rc<ConditionFn> },
 }
 
 type ConditionFn = dyn Fn(&str, &str) -> Option<Condition>;
@@ -33,13 +34,18 @@ pub struct Judgement {
 }
 
 impl Judge {
+    pub fn condition(&self, name: &str, value: &str) -> Option<Condition> {
+        let (Judge::Finished { condition, .. } | Judge::Live { condition, .. }) = self;
+        condition(name, value)
+    }
+
     pub fn judge(&self, goal: &Exercise) -> Judgement {
         match (self, &goal.answer) {
-            (Judge::Finished { condition, .. }, Answer::Requirements(requirements)) => {
-                let evaluate = |it: &Requirement| Some((it.clone(), condition(&it.name, &it.value)?));
+            (_, Answer::Requirements(requirements)) => {
+                let evaluate = |it: &Requirement| Some((it.clone(), self.condition(&it.name, &it.value)?));
                 Judgement { conditions: requirements.iter().filter_map(evaluate).collect(), count: None }
             }
-            (Judge::Live(count), Answer::Count { of, needed }) => {
+            (Judge::Live { count, .. }, Answer::Count { of, needed }) => {
                 Judgement { conditions: Vec::new(), count: count(goal, of).map(|n| (n.min(*needed), *needed)) }
             }
             _ => Judgement::default(),

@@ -1,5 +1,5 @@
-//! The part of Challenges mode that loads with a lab's tabs: it judges the open goal, and renders that goal or the list
-//! into the sidebar through a portal.
+//! The part of Challenges mode that loads with a lab's tabs: it judges the open goal, and renders the open challenge or
+//! the list into the sidebar through a portal.
 
 use std::rc::Rc;
 
@@ -9,6 +9,8 @@ use yew::prelude::*;
 use super::goal::{GoalView, goal_controls};
 use super::judge::{Condition, Judge, Judgement};
 use super::list::ChallengeList;
+use super::prediction::prediction_panel;
+use super::story_step::use_step_extras;
 use crate::content::{Exercise, Requirement};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
@@ -77,10 +79,17 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let setter = is_mounted.setter();
     use_effect_with((), move |()| setter.set(true));
     let place = (layout.mode.exercise().map(|(challenge, _)| challenge.id.clone()), layout.state_id);
+    let step_extras = use_step_extras(layout, &judgement, status.is_stale || status.is_estimating);
+    let is_asking = layout.is_asking();
     let is_in_use = layout.mode.is_challenges() && layout.has_moved;
     use_effect_with((place, is_reached), move |_| {
-        if is_in_use {
-            browser::focus_if_lost(".challenge-host :is(.goal.guide > .say, .suggested)");
+        match is_in_use {
+            // Not one of the choices, or a second press of Enter would answer.
+            true if is_asking => browser::focus(".challenge-host .say"),
+            true => {
+                browser::focus_if_lost(".challenge-host :is(.goal.guide > .say, .suggested, .predictions .moves > *)")
+            }
+            false => {}
         }
     });
     let saved = use_activity();
@@ -90,6 +99,9 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let content = match (&layout.mode, &layout.own_goal) {
         (Mode::ChallengeList, _) => list.view(),
         (_, Some(own)) => own.view.clone(),
+        (Mode::Challenge { exercise, phase }, _) if exercise.is_question() && !layout.is_presented => {
+            prediction_panel(layout, exercise, *phase, layout.playhead().as_ref())
+        }
         (Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } }, None) => {
             let is_reached = is_reached || is_met;
             let is_pending = status.is_stale || status.is_estimating;
@@ -110,6 +122,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         <>
             { for portal(content, &layout.challenge_host) }
             { for portal(if has_row { controls() } else { placeholder() }, &layout.goal_host).filter(|_| IS_BROWSER) }
+            { for portal(step_extras, &layout.step_host) }
             { for portal(list.score(), &layout.score_host) }
             { for (host_goal.is_some() && !layout.is_asking() && !status.is_stale).then(|| report_to_host(judge, &host_judgement)) }
         </>
@@ -138,6 +151,6 @@ fn report_to_host(judge: &Judge, judgement: &Judgement) -> Html {
             </ul>
         },
         // Conditions are about finished runs.
-        Judge::Live(_) => placeholder(),
+        Judge::Live { .. } => placeholder(),
     }
 }

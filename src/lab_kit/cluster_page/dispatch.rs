@@ -45,6 +45,13 @@ pub fn live_actions<C: SimConfig>(
         return vec![page_state::Action::Move(attempt)];
     }
     let at = next_tenth(moment.at);
+    if let UserActionKind::Set(key, value) = &kind {
+        let mut changed = state.scene().clone();
+        add_change(&mut changed, at, key, value, is_gesture);
+        if state.mode().forbids(&config_at(state.scene(), at), &config_at(&changed, at)) {
+            return Vec::new();
+        }
+    }
     // Record the current time first, so that undo returns to it.
     let record_time = move |config: &mut C| config.scenario_mut().live.until = Some(moment.now);
     let change = move |config: &mut C| {

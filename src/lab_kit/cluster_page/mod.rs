@@ -4,6 +4,7 @@
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
 pub(crate) mod dispatch;
+mod events;
 pub(crate) mod history_strip;
 mod live_sections;
 mod spec;
@@ -109,6 +110,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         shows_routine,
     });
     let can_act = !embed::locks("do") && (live.is_some() || !(embed::hides("deeds-of-lab") || embed::hides("act")));
+    let can_act = can_act && !layout.mode.locks("do");
     // A fault would answer another question than the one that is asked.
     let can_act = can_act && !(layout.is_asking() && layout.mode.is_challenges());
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };

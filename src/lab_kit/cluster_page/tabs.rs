@@ -5,9 +5,11 @@ use std::rc::Rc;
 use faultline_model::scenario::Step;
 use yew::prelude::*;
 
+use super::events::live_events;
 use super::live_sections;
 use crate::content::Exercise;
 use crate::lab_kit::challenges::Judge;
+use crate::lab_kit::guest::Shared;
 use crate::lab_kit::history_link;
 use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report};
 use crate::lab_kit::page_state::scene;
@@ -17,7 +19,7 @@ use crate::lab_kit::sim::scenario::{SimConfig, missing_replica_warnings};
 use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
-use crate::lab_kit::tabs::{RenderedSection, Section, Shared, Tab, TabSet, dynamic_section, goal_section};
+use crate::lab_kit::tabs::{RenderedSection, Section, Tab, TabSet, dynamic_section, goal_section};
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
@@ -58,23 +60,33 @@ impl<C: LiveLab> SimPage<C> {
             }
             false => self.finite_sections(memo_key),
         });
-        let judge = self.live.as_ref().map_or_else(|| tab_set.judge(&props, memo_key), |live| self.live_judge(live));
+        let of_settings = tab_set.judge(&props, memo_key);
+        let judge = self.live.as_ref().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
         let reported = page.clone();
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
         let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
-        let shared = Shared { permalink: Box::new(move || page.permalink_query()), report: Box::new(report) };
+        let mut shared = Shared::new(move || page.permalink_query(), report);
+        if let Some(LivePart { config, run, .. }) = self.live.clone() {
+            shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
+        }
         self.layout.tab_bar(all, shared, judge)
     }
 
     /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.
-    fn live_judge(&self, LivePart { run, rewound_from, .. }: &LivePart<C>) -> Judge {
+    /// `of_settings` judges a finite scenario with the settings at the playhead.
+    fn live_judge(&self, LivePart { run, rewound_from, .. }: &LivePart<C>, of_settings: &Judge) -> Judge {
         let ClusterRun { model, actions, stale_from, .. } = run.clone();
         // The run is about to be recomputed from `stale_from` on.
         let now = self.playhead.at.max(*rewound_from).min(stale_from);
-        Judge::Live(Rc::new(move |goal: &Exercise, name: &str| {
+        let of_settings = of_settings.clone();
+        let condition = move |name: &str, value: &str| {
+            C::SETTING_CONDITIONS.contains(&name).then(|| of_settings.condition(name, value))?
+        };
+        let count = move |goal: &Exercise, name: &str| {
             let (_, count) = C::COUNTERS.iter().find(|(other, _)| *other == name)?;
             Some(count(&GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene)?, now }))
-        }))
+        };
+        Judge::Live { count: Rc::new(count), condition: Rc::new(condition) }
     }
 
     /// Returns the permalink query for the playhead at the moment of the call.

@@ -13,14 +13,14 @@ use std::rc::Rc;
 pub use self::mode::{Help, Mode, Move, Phase};
 pub use self::url::{KEYS, scene_in_link, scene_query};
 use super::setting::Config;
-use crate::content::{self, Answer, Exercise, LabExercises};
+use crate::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use crate::platform::embed;
 use crate::platform::query::{self, QueryWarning};
 
 /// Maximum depth of the undo stack.
 const UNDO_MAX: usize = 200;
 
-/// The options of an embed that affect the state. The default is a standalone page.
+/// What surrounds a lab: an embed's options, or a lecturer's own material. The default is a standalone page.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct HostOptions {
     pub is_embedded: bool,
@@ -30,6 +30,16 @@ pub struct HostOptions {
     pub locked_keys: Option<String>,
     /// The id of the prediction to open.
     pub preset: Option<String>,
+    /// The story that takes the place of the lab's own.
+    pub own_story: Option<&'static OwnStory>,
+    /// Whether the story editor is open.
+    pub is_editing: bool,
+}
+
+impl HostOptions {
+    fn exercises(&self, lab: &str) -> &'static LabExercises {
+        self.own_story.map_or_else(|| content::exercises(lab), |story| &story.exercises)
+    }
 }
 
 /// A mode with its scene. Undo restores both, so text and picture always belong together.
@@ -68,6 +78,8 @@ pub struct PageState<C> {
     play_start: Rc<C>,
     /// Index of the step at which the story was left.
     bookmark: usize,
+    /// The number of steps from the start whose questions are behind the student.
+    pub n_passed: usize,
     pub is_presented: bool,
     /// Whether the page has a story. An embed has none if its host asked for something specific.
     pub offers_story: bool,
@@ -155,8 +167,9 @@ impl<C: Config> PageState<C> {
     /// Returns the step that the story's main button leads to, if there is such a button.
     pub fn next_step(&self) -> Option<(usize, &'static Exercise)> {
         match *self.mode() {
-            Mode::Story { index, phase, .. } if phase != Phase::TakenOver && !self.mode().awaits_answer() => {
-                Some((index + 1, Self::exercises().story.get(index + 1)?))
+            _ if self.mode().awaits_answer() || self.mode().free_goal().is_some() => None,
+            Mode::Story { index, phase, .. } if phase != Phase::TakenOver => {
+                Some((index + 1, self.exercises().story.get(index + 1)?))
             }
             _ => None,
         }
@@ -183,12 +196,18 @@ impl<C: Config> PageState<C> {
         }
         if let Mode::Story { index, .. } = *next.mode() {
             next.bookmark = index;
+            next.n_passed = next.n_passed.max(index + usize::from(!next.mode().is_asking()));
         }
         next.enforce_locks(self)
     }
 
-    fn exercises() -> &'static LabExercises {
-        content::exercises(C::LAB)
+    /// Returns the lab's exercises, with a lecturer's own story if there is one.
+    pub fn exercises(&self) -> &'static LabExercises {
+        self.host.exercises(C::LAB)
+    }
+
+    pub fn own_story(&self) -> Option<&'static OwnStory> {
+        self.host.own_story
     }
 
     /// Applies a change of view. A text that is about one run does not let it turn into another unnoticed.
@@ -204,13 +223,14 @@ impl<C: Config> PageState<C> {
 
     /// Shows a scene that the user has made by hand.
     fn edit(&mut self, scene: C, is_gesture: bool) {
-        if scene == *self.scene() {
+        if scene == *self.scene() || self.mode().forbids(self.scene(), &scene) {
             return;
         }
         let Some(mode) = self.mode_after_edit(&scene) else { return self.open_in_play(scene, Cause::Edit) };
         // A step plays again for its new scene, and one that has just been taken over plays to its end.
         let was_taken_over = matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. });
-        self.n_cues += u32::from(mode.is_story() && !(was_taken_over && mode == *self.mode()));
+        let is_played = mode.is_story() && mode.free_goal().is_none();
+        self.n_cues += u32::from(is_played && !(was_taken_over && mode == *self.mode()));
         match is_gesture {
             true => self.history.present = Screen { scene, mode },
             false => self.history.push(Screen { scene, mode }),
@@ -224,7 +244,8 @@ impl<C: Config> PageState<C> {
         let is_live = scene::live_until(scene).is_some();
         let mut mode = match self.mode() {
             Mode::Play => Mode::Play,
-            &Mode::Story { index, step, phase } => Self::story_after_edit(index, step, phase, scene),
+            goal @ Mode::Story { .. } if goal.free_goal().is_some() => goal.clone(),
+            &Mode::Story { index, step, phase } => self.story_after_edit(index, step, phase, scene),
             Mode::Summary | Mode::ChallengeList => return None,
             challenge @ Mode::Challenge { exercise, .. } => match exercise.answer {
                 Answer::Spoken => challenge.clone(),
@@ -233,20 +254,21 @@ impl<C: Config> PageState<C> {
                 _ => return None,
             },
         };
-        // A finished run is judged afresh. In a live run, what has happened stays true.
+        // Conditions are judged afresh, whereas what has happened in a live run stays true.
+        let is_counted = mode.goal().is_some_and(|goal| goal.requirements().is_empty());
         if let Some(Phase::Attempt { is_reached, .. }) = mode.phase_mut() {
-            *is_reached &= is_live;
+            *is_reached &= is_counted;
         }
         Some(mode)
     }
 
     /// Doing by hand what a step's button says counts as pressing it. A scene that fits neither step is taken over.
     /// Making the scene of one of a task's outcomes counts as that attempt.
-    fn story_after_edit(index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
+    fn story_after_edit(&self, index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
         let in_phase = |phase| Mode::Story { index, step, phase };
         let stay = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
         let shown = stay.outcome().map_or(step, |outcome| &outcome.shown);
-        let next = Self::exercises().story.get(index + 1).filter(|_| !stay.awaits_answer());
+        let next = self.exercises().story.get(index + 1).filter(|_| !stay.awaits_answer());
         let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
         let is_own = |step: &Exercise| scene::is_same(scene, &scene::parse(&step.scene.query));
         let attempt = step.outcomes.iter().position(|outcome| step.is_task() && is_own(&outcome.shown));

@@ -4,6 +4,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::content::{Answer, Exercise, Outcome};
+use crate::lab_kit::setting::Config;
 
 /// The part of a lab that is open.
 #[derive(Debug, Clone, PartialEq)]
@@ -92,6 +93,8 @@ pub enum Move {
     /// Sets the lecturer's own question. An empty one removes it.
     Ask(String),
     EndPresentation,
+    /// Shows an exercise's scene for the story editor: in Play, or without its outcome if it is a question.
+    Show(Rc<Exercise>),
     Undo,
     Redo,
 }
@@ -156,7 +159,7 @@ impl Mode {
     pub fn is_scripted(&self) -> bool {
         matches!(self, Mode::Summary | Mode::ChallengeList)
             || self.is_prediction()
-            || self.is_story() && self.exercise().is_some()
+            || self.is_story() && self.exercise().is_some() && self.free_goal().is_none()
     }
 
     pub(super) fn phase_mut(&mut self) -> Option<&mut Phase> {
@@ -174,6 +177,22 @@ impl Mode {
     /// Returns the goal that the student is working on.
     pub fn goal(&self) -> Option<&Exercise> {
         self.exercise().map(|(exercise, _)| exercise).filter(|exercise| exercise.is_goal())
+    }
+
+    /// Returns the story's goal, if the student may reach it by any means.
+    pub fn free_goal(&self) -> Option<&Exercise> {
+        self.goal().filter(|goal| self.is_story() && goal.is_free_goal())
+    }
+
+    /// Returns whether the story's goal has locked this setting.
+    pub fn locks(&self, key: &str) -> bool {
+        self.free_goal().is_some_and(|goal| goal.locked.iter().any(|locked| locked == key))
+    }
+
+    /// Returns whether the change from `before` to `after` alters a locked setting.
+    pub fn forbids<C: Config>(&self, before: &C, after: &C) -> bool {
+        let mut locked = C::SETTINGS.iter().filter(|row| self.locks(row.key));
+        locked.any(|row| row.value.write(before) != row.value.write(after))
     }
 
     pub fn is_goal_reached(&self) -> bool {
@@ -206,7 +225,7 @@ impl Mode {
     /// Returns whether a live run carries on by itself, instead of stopping where the text has got to.
     pub fn runs_on(&self) -> bool {
         match self {
-            Mode::Story { phase, .. } => *phase == Phase::TakenOver,
+            Mode::Story { phase, .. } => *phase == Phase::TakenOver || self.free_goal().is_some(),
             Mode::Summary | Mode::ChallengeList => false,
             Mode::Play => true,
             Mode::Challenge { phase, .. } => *phase != Phase::Open,

@@ -1,5 +1,7 @@
 //! The transitions between the modes of a lab page, and between the phases of an exercise.
 
+use std::rc::Rc;
+
 use faultline_model::tick::Tick;
 
 use super::mode::ExerciseRef;
@@ -10,11 +12,12 @@ use crate::lab_kit::setting::Config;
 impl<C: Config> PageState<C> {
     pub(super) fn apply_move(&mut self, pressed: Move) {
         match pressed {
-            // These four leave playback as it is.
+            // These five cue playback themselves, or leave it as it is.
             Move::GoalReached => return self.reach_goal(),
             Move::Hint => return self.give_hint(),
             Move::Ask(prompt) => return self.ask(prompt),
             Move::EndPresentation => return self.end_presentation(),
+            Move::Show(exercise) => return self.show(exercise),
             Move::OpenStep(index) => self.open_step(index, self.outcome_led_to(index)),
             Move::ResumeStory => self.open_step(self.bookmark, None),
             Move::Play => self.play(),
@@ -37,8 +40,11 @@ impl<C: Config> PageState<C> {
 
     /// Returns the screen of the step with this index, or of the summary if there is no such step.
     /// `answer` is the choice in the step's own question, or else in that of the step before.
-    pub(super) fn step_screen(index: usize, answer: Option<Option<usize>>) -> Option<Screen<C>> {
-        let story = &Self::exercises().story;
+    pub(super) fn step_screen(
+        story: &'static [Exercise],
+        index: usize,
+        answer: Option<Option<usize>>,
+    ) -> Option<Screen<C>> {
         let Some(step) = story.get(index) else {
             return Some(Screen { scene: scene::parse(&story.last()?.scene.query), mode: Mode::Summary });
         };
@@ -66,7 +72,7 @@ impl<C: Config> PageState<C> {
     }
 
     fn open_step(&mut self, index: usize, answer: Option<Option<usize>>) {
-        match Self::step_screen(index, answer).filter(|_| self.offers_story) {
+        match Self::step_screen(&self.exercises().story, index, answer).filter(|_| self.offers_story) {
             // Undo leads back to what the student had made of a step.
             Some(screen) if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) => {
                 self.history.push(screen);
@@ -165,6 +171,13 @@ impl<C: Config> PageState<C> {
         }
         self.history.present.mode = if prompt.trim().is_empty() { Mode::Play } else { Mode::own_question(prompt) };
         self.cause = Cause::Edit;
+    }
+
+    fn show(&mut self, exercise: Rc<Exercise>) {
+        self.open_in_play(scene::parse(&exercise.scene.query), Cause::Link);
+        if exercise.is_question() {
+            self.history.present.mode = Mode::Challenge { exercise: ExerciseRef::Own(exercise), phase: Phase::Open };
+        }
     }
 
     fn end_presentation(&mut self) {

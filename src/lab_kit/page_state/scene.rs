@@ -45,8 +45,12 @@ pub fn is_prefix_of<C: Config>(config: &C, whole: &C) -> bool {
 }
 
 /// Returns whether a step's text is true of `config`: it is the step's run, or differs only in the step's control, in a
-/// way that the text allows. A step that states no outcome or sets a goal allows any value.
+/// way that the text allows. A step that states no outcome or sets a goal allows any value, and a free goal any
+/// scene.
 pub fn fits<C: Config>(config: &C, step: &Exercise) -> bool {
+    if step.is_free_goal() {
+        return true;
+    }
     let values: Vec<String> = step.controls.iter().map(|key| value(config, key)).collect();
     let allows_any =
         step.is_goal() || step.takeaway.is_empty() && step.other_values.is_empty() && step.outcomes.is_empty();

@@ -17,8 +17,9 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 
 use super::{Cause, Help, History, HostOptions, Mode, PageState, Phase, Screen, scene};
-use crate::content::{self, Exercise};
+use crate::content::{Exercise, LabExercises};
 use crate::lab_kit::setting::Config;
+use crate::platform::attachment;
 use crate::platform::query::{self, DEFAULT_SCENE, QueryParams, QueryWarning};
 use crate::ui::presenter_link;
 
@@ -41,7 +42,8 @@ enum Target {
 
 /// Splits a query into the pairs that name the mode and those that describe the scene.
 fn split(query: &str) -> [String; 2] {
-    let pairs = query.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !query::is_tracking(pair));
+    let is_foreign = |pair: &str| pair.is_empty() || query::is_tracking(pair) || attachment::is_own(pair);
+    let pairs = query.trim_start_matches('?').split('&').filter(|pair| !is_foreign(pair));
     let (mode, scene): (Vec<&str>, Vec<&str>) =
         pairs.partition(|pair| KEYS.contains(&pair.split('=').next().unwrap_or(pair)));
     [mode.join("&"), scene.join("&")]
@@ -71,28 +73,36 @@ impl<C: Config> PageState<C> {
         let (parsed, mut warnings) = C::from_query(&scene_query);
         let given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
         let slide = params.take_text(presenter_link::KEY);
-        let named = target(C::LAB, &mut params, slide.as_deref(), &host);
+        let exercises = host.exercises(C::LAB);
+        let named = target(exercises, &mut params, slide.as_deref(), &host);
         // A lock or a goal sets a task, so its run waits at the start unless the link says otherwise.
         let has_time = scene_query.split('&').any(|pair| pair.starts_with("at=") || pair.starts_with("live="));
         let waits = host.replaces_story && named.is_none() && !has_time;
         let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
         let names_exercise = matches!(named, Some(Target::Step(_) | Target::Challenge(_)));
-        let offers_story = !host.replaces_story && (!host.is_embedded || given.is_none() || names_exercise);
+        let is_wanted = !host.is_embedded || given.is_none() || names_exercise || host.own_story.is_some();
+        let offers_story = is_wanted && !host.replaces_story && !host.is_editing;
         let play_start = match &given {
             Some(given) if host.is_embedded && named.is_none() => given.clone(),
             _ if host.replaces_story => scene::with_playhead(C::default(), Tick::ZERO),
-            _ => scene::parse(&Self::exercises().play.scene.query),
+            _ => scene::parse(&exercises.play.scene.query),
         };
         let target = named.unwrap_or(if given.is_none() && offers_story { Target::Step(0) } else { Target::Play });
-        let mut screen = Self::screen_of(target, given, &play_start, &mut params);
+        let mut screen = Self::screen_of(&exercises.story, target, given, &play_start, &mut params);
         if screen.mode.is_story() && !offers_story {
             screen.mode = Mode::Play;
         }
         // Whatever is left of the mode's keys does not apply to this mode.
         params.take_all(&KEYS);
         warnings.extend(params.finish(&KEYS));
+        // Nothing has checked the scenes of a lecturer's own story.
+        for step in exercises.story.iter().filter(|_| host.own_story.is_some()) {
+            warnings.extend(C::from_query(&query::encode_query(&step.scene.query)).1);
+        }
+        let bookmark = if let Mode::Story { index, .. } = screen.mode { index } else { 0 };
         PageState {
-            bookmark: if let Mode::Story { index, .. } = screen.mode { index } else { 0 },
+            bookmark,
+            n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
             history: History::new(screen),
             parked_play: None,
             play_start: Rc::new(play_start),
@@ -107,13 +117,19 @@ impl<C: Config> PageState<C> {
     }
 
     /// Returns the screen for a mode, in the URL's scene if it has one and the mode allows it.
-    fn screen_of(target: Target, given: Option<C>, play_start: &C, params: &mut QueryParams) -> Screen<C> {
+    fn screen_of(
+        story: &'static [Exercise],
+        target: Target,
+        given: Option<C>,
+        play_start: &C,
+        params: &mut QueryParams,
+    ) -> Screen<C> {
         let free = |given: Option<C>, mode| Screen { scene: given.unwrap_or_else(|| play_start.clone()), mode };
         match target {
             Target::Play => free(given, Mode::Play),
             Target::ChallengeList => free(given, Mode::ChallengeList),
             Target::OwnQuestion(prompt) => {
-                let first_step = || Self::step_screen(0, None).map(|screen| screen.scene);
+                let first_step = || Self::step_screen(story, 0, None).map(|screen| screen.scene);
                 with_phase(free(given.or_else(first_step), Mode::own_question(prompt)), params)
             }
             Target::Challenge(exercise) => {
@@ -126,11 +142,10 @@ impl<C: Config> PageState<C> {
                 with_phase(Screen { scene, ..own }, params)
             }
             Target::Step(index) => {
-                let story = &Self::exercises().story;
                 let own = story.get(index).filter(|step| !step.outcomes.is_empty());
                 let before = || story.get(index.checked_sub(1)?).filter(|step| step.outcomes.is_empty());
                 let guess = own.or_else(before).and_then(|question| take_guess(params, question));
-                match Self::step_screen(index, guess) {
+                match Self::step_screen(story, index, guess) {
                     Some(own) => in_scene(own, given),
                     None => free(given, Mode::Play),
                 }
@@ -206,8 +221,12 @@ impl<C: Config> PageState<C> {
 }
 
 /// Returns the mode that the keys name, or else the one that the slide or the host's preset does.
-fn target(lab: &str, params: &mut QueryParams, slide: Option<&str>, host: &HostOptions) -> Option<Target> {
-    let exercises = content::exercises(lab);
+fn target(
+    exercises: &'static LabExercises,
+    params: &mut QueryParams,
+    slide: Option<&str>,
+    host: &HostOptions,
+) -> Option<Target> {
     let n_steps = exercises.story.len();
     // A story may have been shortened, so a number beyond its end opens the last step.
     let step = |name: &str| match name {

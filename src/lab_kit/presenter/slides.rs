@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::Presentation;
 use super::votes::{self, Ballot};
 use super::wake_lock::use_wake_lock;
-use crate::content::{self, Exercise, LabExercises};
+use crate::content::{self, Answer, Exercise, LabExercises};
 use crate::lab_kit::autoplay;
 use crate::lab_kit::choices::{choice_buttons, choice_order};
 use crate::lab_kit::page_state::{Mode, Move, Phase};
@@ -89,7 +89,7 @@ fn SlideView(presentation: &Presentation) -> Html {
 
 impl Presentation {
     fn exercises(&self) -> &'static LabExercises {
-        content::exercises(self.layout.lab)
+        self.layout.exercises
     }
 
     fn go(&self, to: Move) -> Callback<MouseEvent> {
@@ -113,6 +113,9 @@ impl Presentation {
         let (run, mode) = (self.run_state(), &self.layout.mode);
         let is_finished = run == RunState::Finished;
         let next = match (run, mode) {
+            (_, &Mode::Story { index, step, .. }) if step.is_free_goal() => {
+                Some((step.next.as_str(), self.go(Move::OpenStep(index + 1))))
+            }
             (RunState::Playing, _) => Some((SKIP, self.skip_to_end())),
             (RunState::Paused, _) => Some((RESUME, self.resume())),
             _ if mode.awaits_answer() => Some((SHOW_IT, self.go(Move::Answer(None)))),
@@ -126,13 +129,24 @@ impl Presentation {
         SlideContent {
             headline: cause_and_result(exercise, if exercise.is_goal() { mode.is_goal_reached() } else { is_finished }),
             class: if ballot.is_some() { "hall polls" } else { "hall" },
-            sidebar: ballot
-                .unwrap_or_else(|| if is_finished { self.table_and_choices(exercise) } else { placeholder() }),
+            sidebar: match ballot {
+                Some(ballot) => ballot,
+                None if self.has_extras() => html! { <div class="step-host" ref={&self.layout.step_host}></div> },
+                None if is_finished => self.table_and_choices(exercise),
+                None => placeholder(),
+            },
             next,
             back: self.previous_slide(),
             pause: self.pause(run),
             rewind: self.rewind(),
         }
+    }
+
+    /// Returns whether the tabs' chunk adds to the step: a goal's checks, or the number that answers a question.
+    fn has_extras(&self) -> bool {
+        let mode = &self.layout.mode;
+        mode.free_goal().is_some()
+            || mode.exercise().is_some_and(|(step, _)| matches!(step.answer, Answer::Number { .. }))
     }
 
     /// Renders a step's table, and the buttons of a decision or a task, on which the class does not vote.
@@ -144,7 +158,7 @@ impl Presentation {
 
     fn summary(&self) -> SlideContent {
         SlideContent {
-            headline: summary(self.layout.lab),
+            headline: summary(&self.layout),
             sidebar: placeholder(),
             class: "hall sums-up",
             next: self.next_question(),
@@ -196,11 +210,12 @@ impl Presentation {
 
     /// Renders the votes on the question that is open, or that the run on screen answers.
     fn ballot(&self, is_revealed: bool, on_vote: &Callback<()>) -> Option<Html> {
+        let story_id = self.layout.own_story.map(|story| story.link.as_str());
         let (question, id, index) = match self.layout.mode {
-            Mode::Story { index, step, .. } if step.is_question() => (step, None, index),
+            Mode::Story { index, step, .. } if step.is_question() => (step, story_id, index),
             Mode::Story { index, .. } => {
                 let before = self.exercises().story.get(index.checked_sub(1)?);
-                (before.filter(|before| before.outcomes.is_empty())?, None, index - 1)
+                (before.filter(|before| before.outcomes.is_empty())?, story_id, index - 1)
             }
             _ => self.prediction().map(|(_, prediction)| (prediction, Some(prediction.id.as_str()), 0))?,
         };
@@ -223,7 +238,8 @@ impl Presentation {
 
     /// Returns the "next" button after the summary or a prediction's answer, which opens the next prediction.
     fn next_question(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
-        let next = self.exercises().predictions().nth(self.prediction().map_or(0, |(at, _)| at + 1))?;
+        let mut predictions = self.exercises().predictions().filter(|_| self.layout.own_story.is_none());
+        let next = predictions.nth(self.prediction().map_or(0, |(at, _)| at + 1))?;
         Some((NEXT_QUESTION, self.go(Move::OpenChallenge(next))))
     }
 
@@ -245,7 +261,7 @@ impl Presentation {
     // --- Playback
 
     fn segment(&self) -> Option<PlaySegment> {
-        autoplay::segment(self.layout.lab, &self.layout.mode)
+        autoplay::segment(&self.exercises().story, &self.layout.mode)
     }
 
     /// Returns whether the slide shows a live run that no step bounds.
@@ -320,7 +336,8 @@ impl Presentation {
 
     fn view(&self, content: SlideContent) -> Html {
         let mode = &self.layout.mode;
-        let has_control = mode.is_story() && mode.exercise().is_some_and(|(step, _)| !step.controls.is_empty());
+        let has_control =
+            mode.is_story() && mode.exercise().is_some_and(|(step, _)| !step.controls.is_empty() || step.is_goal());
         // While the run is paused, "next" resumes it, and only the P key presses this button.
         let shows_pause = content.pause.is_some() && self.run_state() == RunState::Playing;
         let (label, on_next) = content.next.unwrap_or_default();

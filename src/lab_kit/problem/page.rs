@@ -144,7 +144,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                 { solution(&problem.parts, &attempts, at) }
             </section>
             <section class="beside" aria-label="Your answers">
-                { bar_title(links.lab) }
+                { bar_title(links.lab, None) }
                 <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
                     { progress(&attempts, at, &on_go) }
                     { so_far(&problem.parts[..at], question.is_some()) }

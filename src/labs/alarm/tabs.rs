@@ -44,7 +44,7 @@ static TABS: TabSet<AlarmTabProps> = TabSet {
         }),
         section(Tab::Run, RESULTS, results_tab),
         section(
-            Tab::Share,
+            Tab::Settings,
             strings::EXPORT,
             |props| html! { <RuleFile settings={props.run.session.config.run.clone()} /> },
         ),

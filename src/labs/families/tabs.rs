@@ -12,6 +12,7 @@ use super::playback::rest_at;
 use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::{LAB, fingerprint, report, strings, theory};
+use crate::lab_kit::guest::Shared;
 use crate::lab_kit::history_link;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::layout::LabLayout;
@@ -21,7 +22,7 @@ use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::sim::system::System;
-use crate::lab_kit::tabs::{Shared, Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{hint, placeholder};
@@ -96,7 +97,7 @@ pub fn render_tabs(props: &FamiliesTabProps) -> Html {
         let config = linked.at_playhead();
         config.to_permalink_query(&fingerprint(&config))
     };
-    let shared = Shared { permalink: Box::new(permalink), report: Box::new(move || (TABS.report)(&props)) };
+    let shared = Shared::new(permalink, move || (TABS.report)(&props));
     layout.tab_bar(sections, shared, judge)
 }
 

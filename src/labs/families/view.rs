@@ -18,8 +18,8 @@ use super::settings::FamiliesConfig;
 use super::svg::{Panel, Picture};
 use super::tabs::{self, FamiliesTabProps};
 use super::view_model::Frame;
-use super::{LAB, strings, words};
-use crate::content;
+use super::{strings, words};
+use crate::content::Exercise;
 use crate::lab_kit::controls::{basic_fields, session_tools};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::page_state::{Mode, scene};
@@ -113,7 +113,7 @@ fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorec
     if let Some(case) = finished {
         watched.borrow_mut()[case as usize] = true;
     }
-    let told = use_memo((), |()| story_cases());
+    let told = use_memo((), |()| story_cases(&session.state.exercises().story));
     let is_scored = |case: Case| match *mode {
         _ if finished == Some(case) => true,
         // A step shows what the story has told so far, however the student got there.
@@ -129,8 +129,8 @@ fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorec
 }
 
 /// Returns the case of each step of the story.
-fn story_cases() -> Vec<Option<Case>> {
-    content::exercises(LAB.id).story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
+fn story_cases(story: &[Exercise]) -> Vec<Option<Case>> {
+    story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
 }
 
 /// Renders the picture and its caption, both from the same frame.

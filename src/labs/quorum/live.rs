@@ -62,6 +62,7 @@ impl Coordinators {
 }
 
 impl LiveLab for QuorumConfig {
+    const SETTING_CONDITIONS: &'static [&'static str] = &["reads_survive", "writes_survive", "n_max"];
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana writes to the replicas, and Ben reads from them",

@@ -5,6 +5,8 @@
 
 use super::{EmbedConfig, EmbedContent};
 use crate::content::Lab;
+use crate::platform::attachment;
+use crate::platform::route::Route;
 
 /// Renders the `<faultline-lab>` custom element, which resizes to fit its content. It falls back to a link until the
 /// script has loaded, or if scripts are off.
@@ -28,10 +30,12 @@ fn attributes(config: &EmbedConfig) -> String {
     let first = match &config.content {
         EmbedContent::Lab { lab, .. } => ("lab", lab.id.to_owned()),
         EmbedContent::Card { topic, .. } => ("topic", topic.id.to_owned()),
+        EmbedContent::Task { challenge, .. } => ("write", challenge.clone()),
     };
-    let mut pairs: Vec<(&str, String)> = vec![first];
+    let mut pairs: Vec<(&str, String)> = Vec::from_iter((config.route() != Route::Cards).then_some(first));
+    pairs.extend(config.story.as_ref().map(|story| (attachment::STORY, story.link.clone())));
     pairs.extend(config.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())));
-    pairs.extend(config.content_param().map(|(key, value)| (key, value.to_owned())));
+    pairs.extend(config.content_param().filter(|(key, _)| *key != "c").map(|(key, value)| (key, value.to_owned())));
     pairs.extend(config.settings().map(|(key, value)| (key as &str, value)));
     pairs.push(("height", config.height.to_string()));
     let pairs: Vec<String> = pairs.iter().map(|(key, value)| format!("{key}=\"{}\"", escape_html(value))).collect();
@@ -51,22 +55,39 @@ pub fn iframe(config: &EmbedConfig, root: &str) -> String {
 
 /// Renders a Markdown link, for sites that do not allow iframes.
 pub fn markdown(config: &EmbedConfig, root: &str) -> String {
-    // Parentheses would end the URL, and square brackets the link text.
-    let url = page_url(config, root).replace('(', "%28").replace(')', "%29");
-    let title = title(config).replace('[', "\\[").replace(']', "\\]");
-    format!("[{title}]({url})\n")
+    // Parentheses would end the URL.
+    let url = link_url(config, root).replace('(', "%28").replace(')', "%29");
+    format!("[{}]({url})\n", escape_markdown(&title(config)))
 }
 
 /// Returns the URL of the standalone page.
-pub fn page_url(config: &EmbedConfig, root: &str) -> String {
-    let query = config.page_query();
+fn page_url(config: &EmbedConfig, root: &str) -> String {
+    url(config, root, &config.page_query())
+}
+
+/// Returns the URL for a link, which keeps a goal and locks.
+pub fn link_url(config: &EmbedConfig, root: &str) -> String {
+    url(config, root, &config.link_query())
+}
+
+fn url(config: &EmbedConfig, root: &str, query: &str) -> String {
     let separator = if query.is_empty() { "" } else { "?" };
-    format!("{root}{}{separator}{}", config.route().path(), encode_strict(&query))
+    let fragment = config.story.as_ref().map(|story| format!("#{}={}", attachment::STORY, story.link));
+    format!(
+        "{root}{}{separator}{}",
+        config.route().path(),
+        encode_strict(&(query.to_owned() + &fragment.unwrap_or_default()))
+    )
 }
 
 /// Returns the URL for the `src` of an iframe of fixed height.
 pub fn iframe_url(config: &EmbedConfig, root: &str) -> String {
-    format!("{root}{}?{}&fit={}", config.route().path(), encode_strict(&config.iframe_query()), config.height)
+    let fit = if matches!(config.content, EmbedContent::Task { .. }) {
+        String::new()
+    } else {
+        format!("&fit={}", config.height)
+    };
+    url(config, root, &(config.iframe_query() + &fit))
 }
 
 /// Returns the URL of a lab's oEmbed file. It exists only if the site was built with its public URL.
@@ -76,7 +97,12 @@ pub fn oembed_url(lab: &Lab, site: &str) -> String {
 
 /// Returns the iframe's title.
 pub fn title(config: &EmbedConfig) -> String {
+    if let Some(story) = &config.story {
+        return story.title.clone();
+    }
     match &config.content {
+        EmbedContent::Task { .. } => "A programming task".to_owned(),
+        EmbedContent::Card { .. } if config.route() == Route::Cards => "Quiz cards".to_owned(),
         EmbedContent::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
         EmbedContent::Card { topic, .. } if config.card_set.is_empty() => format!("A question on {}", topic.title),
         EmbedContent::Card { topic, .. } => format!("Questions on {}", topic.title),
@@ -88,9 +114,17 @@ fn encode_strict(query: &str) -> String {
     query.replace('|', "%7C").replace('\\', "%5C").replace('^', "%5E").replace('{', "%7B").replace('}', "%7D")
 }
 
-/// Escapes text for a double-quoted HTML attribute or element content, and keeps it on one line.
+/// Escapes text for a double-quoted HTML attribute or element content, and keeps it on one line. Braces would be
+/// code in MDX and in templates.
 pub fn escape_html(text: &str) -> String {
-    html_escape::encode_double_quoted_attribute(text).replace('\n', "&#10;").replace('\r', "&#13;")
+    let text = html_escape::encode_double_quoted_attribute(text).into_owned();
+    ['\n', '\r', '{', '}'].into_iter().fold(text, |text, c| text.replace(c, &format!("&#{};", u32::from(c))))
+}
+
+/// Escapes text so that Markdown shows it as it is.
+pub fn escape_markdown(text: &str) -> String {
+    let escaped = |c: char| "\\`*_[]!#|$~".contains(c).then_some('\\').into_iter().chain([c]);
+    escape_html(&text.chars().flat_map(escaped).collect::<String>())
 }
 
 #[cfg(test)]

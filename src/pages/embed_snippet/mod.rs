@@ -1,8 +1,8 @@
-//! Generates the snippets that teachers paste into another page to embed a lab or a card.
+//! Generates the snippets that teachers paste into another page to embed a lab, cards or a programming task.
 //!
-//! An [`EmbedConfig`] says what the iframe shows and how. The embed builder keeps it in its own query string
+//! An [`EmbedConfig`] says what the iframe shows and how. The address `embed/` has it in its query string
 //! (`lab=quorum&n=5&locked=n`). Those keys differ from the keys of the iframe's URL (`lock=n`), which would apply to
-//! the builder page itself. `markup` renders the config as HTML, Markdown and URLs; `platforms` has the instructions
+//! that page itself. `markup` renders the config as HTML, Markdown and URLs; `platforms` has the instructions
 //! for Moodle, mdBook and others.
 //!
 //! Scenario values are passed through unchecked, and only their keys are validated here. The lab's own chunk validates
@@ -11,11 +11,14 @@
 pub mod markup;
 pub mod platforms;
 
-use crate::content::{self, Exercise, Lab, Topic};
+use std::rc::Rc;
+
+use crate::content::{self, Lab, OwnStory, Topic};
 use crate::labs::{self, EmbedOption};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
 use crate::platform::route::{CHOSEN_KEY, Route};
+use crate::platform::share_request::ShareRequest;
 use platforms::HostPlatform;
 
 /// Minimum and maximum iframe height, in pixels.
@@ -36,7 +39,12 @@ const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "
 const IFRAME_KEYS: [&str; 12] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "card", "store", "course", "fit"];
 /// Keys of a lab URL that are passed through but are not lockable settings.
-const PASS_THROUGH_KEYS: [&str; 7] = ["at", "keys", "load", "photo", "run", "view", "trace"];
+const PASS_THROUGH_KEYS: [&str; 10] =
+    ["at", "keys", "load", "photo", "run", "view", "trace", "live", "set", "challenge"];
+/// The keys of a programming task, besides its challenge.
+const TASK_KEYS: [&str; 5] = ["say", "starter", "starter_language", "promise", "run"];
+/// The least height of a programming task, in pixels.
+const TASK_HEIGHT: u32 = 900;
 
 /// Elements that can be hidden in every lab. They are listed before the lab's own.
 const SHARED_HIDEABLE: [EmbedOption; 3] =
@@ -57,7 +65,7 @@ pub enum Theme {
 pub const THEMES: Choices<Theme> =
     &[("auto", Theme::Auto), ("light", Theme::Light), ("dark", Theme::Dark), ("projector", Theme::Projector)];
 
-/// The lab or card that an embed shows.
+/// What an embed shows.
 #[derive(Debug, Clone, PartialEq)]
 pub enum EmbedContent {
     Lab {
@@ -71,12 +79,20 @@ pub enum EmbedContent {
         topic: &'static Topic,
         id: &'static str,
     },
+    Task {
+        /// The name of its challenge.
+        challenge: String,
+        /// What the lecturer has changed in it, decoded.
+        changes: Vec<(String, String)>,
+    },
 }
 
 /// An embed's content and display options.
 #[derive(Debug, Clone, PartialEq)]
 pub struct EmbedConfig {
     pub content: EmbedContent,
+    /// The lecturer's story that the lab plays.
+    pub story: Option<Rc<OwnStory>>,
     /// The cards to show in place of the one: their comma-separated ids, [`WHOLE_TOPIC`], or empty.
     pub card_set: String,
     /// Keys of the settings that users cannot change.
@@ -113,19 +129,10 @@ impl EmbedConfig {
         EmbedConfig { height: CARD_HEIGHT, ..Self::new(EmbedContent::Card { topic, id }) }
     }
 
-    /// Creates a config for what a topic's card page shows with these parameters: chosen cards, one card or all.
-    fn for_cards(topic: &str, params: &mut QueryParams) -> Option<EmbedConfig> {
-        let (first, card_set) = match (params.take_text(CHOSEN_KEY), params.take_text("card")) {
-            (Some(ids), _) => (ids.split(',').next()?.trim().to_owned(), ids),
-            (None, Some(id)) => (id, String::new()),
-            (None, None) => ((*content::card_ids(topic).first()?).to_owned(), WHOLE_TOPIC.to_owned()),
-        };
-        find_card(&first).map(|(topic, id)| EmbedConfig { card_set, ..Self::for_card(topic, id) })
-    }
-
     fn new(content: EmbedContent) -> EmbedConfig {
         EmbedConfig {
             content,
+            story: None,
             card_set: String::new(),
             locked: Vec::new(),
             hidden: Vec::new(),
@@ -138,11 +145,11 @@ impl EmbedConfig {
         }
     }
 
-    /// Returns the embedded lab, or `None` for a card.
+    /// Returns the embedded lab, if it is one.
     pub fn lab(&self) -> Option<&'static Lab> {
         match self.content {
             EmbedContent::Lab { lab, .. } => Some(lab),
-            EmbedContent::Card { .. } => None,
+            EmbedContent::Card { .. } | EmbedContent::Task { .. } => None,
         }
     }
 
@@ -187,19 +194,6 @@ impl EmbedConfig {
         (config, params.finish(&KEYS))
     }
 
-    /// Sets the goal to a challenge's conditions. A lab still in its default state also gets the challenge's starting
-    /// scenario.
-    pub fn set_challenge(&mut self, challenge: &Exercise) {
-        self.goal = goal_param(challenge);
-        let is_default = self.page_query().is_empty();
-        if let EmbedContent::Lab { lab, scenario, .. } = &mut self.content
-            && is_default
-        {
-            let keys: Vec<&str> = lab_keys(lab.id).collect();
-            *scenario = QueryParams::parse(&query::encode_query(&challenge.scene.query)).take_all(&keys);
-        }
-    }
-
     /// Consumes the preset and the parameters that the lab recognises.
     fn take_scenario(&mut self, params: &mut QueryParams) {
         let keys: Vec<&str> = self.lab().map_or(Vec::new(), |lab| lab_keys(lab.id).collect());
@@ -222,6 +216,8 @@ impl EmbedConfig {
                 pairs.extend(scenario.iter().map(|(key, value)| (key.as_str(), value.clone())));
                 (HEIGHT_DEFAULT, preset.as_str())
             }
+            // The address `embed/` has no form for a task.
+            EmbedContent::Task { .. } => (TASK_HEIGHT, ""),
         };
         let rest = [
             (CHOSEN_KEY, self.card_set.clone()),
@@ -252,6 +248,7 @@ impl EmbedConfig {
     fn scenario(&self) -> &[(String, String)] {
         match &self.content {
             EmbedContent::Lab { scenario, preset, .. } if preset.is_empty() => scenario,
+            EmbedContent::Task { changes, .. } => changes,
             _ => &[],
         }
     }
@@ -260,7 +257,10 @@ impl EmbedConfig {
     pub fn route(&self) -> Route {
         match self.content {
             EmbedContent::Lab { lab, .. } => Route::Lab(lab),
+            // A topic's page has only that topic's cards.
+            EmbedContent::Card { .. } if !["", WHOLE_TOPIC].contains(&self.card_set.as_str()) => Route::Cards,
             EmbedContent::Card { topic, .. } => Route::TopicCards(topic),
+            EmbedContent::Task { .. } => Route::ProtocolEditor,
         }
     }
 
@@ -272,6 +272,11 @@ impl EmbedConfig {
         query::write(&pairs)
     }
 
+    /// Returns the query of a link. Only an embed has a goal or locks, so a link with them opens as one.
+    pub fn link_query(&self) -> String {
+        if self.goal.is_empty() && self.locked.is_empty() { self.page_query() } else { self.iframe_query() }
+    }
+
     /// Returns the query of the iframe's URL.
     pub fn iframe_query(&self) -> String {
         let page = self.page_query();
@@ -280,13 +285,14 @@ impl EmbedConfig {
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
     }
 
-    /// Yields the `preset`, `card` or `cards` parameter, if there is one.
+    /// Yields the `preset`, `card`, `cards` or `c` parameter, if there is one.
     fn content_param(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let named = match &self.content {
             EmbedContent::Lab { preset, .. } => ("preset", preset.as_str()),
             EmbedContent::Card { .. } if self.card_set == WHOLE_TOPIC => return None.into_iter(),
             EmbedContent::Card { .. } if !self.card_set.is_empty() => (CHOSEN_KEY, self.card_set.as_str()),
             EmbedContent::Card { id, .. } => ("card", *id),
+            EmbedContent::Task { challenge, .. } => ("c", challenge.as_str()),
         };
         Some(named).filter(|(_, value)| !value.is_empty()).into_iter()
     }
@@ -304,48 +310,30 @@ impl EmbedConfig {
         all.into_iter().filter(|(_, value)| !value.is_empty())
     }
 
-    /// Parses a pasted URL of a lab, a card or an embed.
-    ///
-    /// # Errors
-    /// Returns a message describing the expected URL.
-    pub fn from_url(text: &str) -> Result<EmbedConfig, String> {
-        let url = text.trim().split('#').next().unwrap_or_default();
-        let (path, query) = url.split_once('?').unwrap_or((url, ""));
-        let query = if query.len() > query::QUERY_MAX { "" } else { query };
-        let segments: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != "index.html").collect();
+    /// Creates the config that embeds what a page shares. A lab's story starts from its beginning.
+    pub fn from_request(ShareRequest { route, query, story, .. }: &ShareRequest) -> EmbedConfig {
         let mut params = QueryParams::parse(query);
-        let mut config = match segments[..] {
-            [.., "labs", id] => content::lab(id).map(Self::for_lab),
-            [.., "cards", topic] => Self::for_cards(topic, &mut params),
-            [.., "cards"] => Self::for_cards("", &mut params),
-            _ => None,
+        match route {
+            Route::Lab(lab) if story.is_some() || params.has("step") => EmbedConfig::for_lab(lab),
+            Route::Lab(lab) => {
+                // A challenge brings its own scene, whatever the lecturer has tried in it.
+                let challenge = params.take_all(&["challenge"]);
+                let keys: Vec<&str> = lab_keys(lab.id).collect();
+                let scenario = if challenge.is_empty() { params.take_all(&keys) } else { challenge };
+                Self::new(EmbedContent::Lab { lab, preset: String::new(), scenario })
+            }
+            Route::ProtocolEditor => {
+                let (challenge, changes) = (params.take_text("c").unwrap_or_default(), params.take_all(&TASK_KEYS));
+                let content = EmbedContent::Task { challenge, changes };
+                EmbedConfig { hidden: vec!["hint", "solution"], height: TASK_HEIGHT, ..Self::new(content) }
+            }
+            _ => {
+                let card_set = params.take_text(CHOSEN_KEY).unwrap_or_default();
+                let first = card_set.split(',').next().and_then(find_card);
+                first.map_or_else(Self::default, |(topic, id)| EmbedConfig { card_set, ..Self::for_card(topic, id) })
+            }
         }
-        .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of cards")?;
-        config.height = params.take("fit", config.height, parse_height);
-        config.theme = take_choice(&mut params, "theme", Theme::Auto, THEMES);
-        config.is_motion_off = params.take_text("motion").is_some_and(|motion| motion == "off");
-        config.allows_storage = params.take_text("store").is_some_and(|store| store == "1");
-        if config.lab().is_some() {
-            config.locked = take_names(&mut params, "lock", config.lockable());
-            config.hidden = take_names(&mut params, "hide", &config.hideable());
-            config.goal = params.take_text("goal").unwrap_or_default();
-            config.take_scenario(&mut params);
-        }
-        Ok(config)
     }
-}
-
-/// Returns a lab's goals that `goal=` can express: those about a finished run.
-pub fn markable_goals(lab: &str) -> impl Iterator<Item = &'static Exercise> + use<> {
-    content::exercises(lab).goals().filter(|goal| !goal.requirements().is_empty())
-}
-
-/// Formats a challenge's conditions as a `goal=` value. Commas separate conditions, so a condition with a list of
-/// values becomes one condition per value.
-pub fn goal_param(challenge: &Exercise) -> String {
-    let conditions =
-        challenge.requirements().iter().flat_map(|it| it.value.split(',').map(|one| (&it.name, one.trim())));
-    conditions.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
 }
 
 /// Returns every query key that a lab accepts.
@@ -453,38 +441,29 @@ mod tests {
     }
 
     #[test]
-    fn pasted_urls_are_parsed_into_a_config() {
-        let check = |url: &str, query: &str| {
-            let config = EmbedConfig::from_url(url);
-            assert_eq!(config.map(|config| config.to_query()), Ok(query.to_owned()), "{url}");
+    fn what_a_page_shares_is_embedded_from_its_start() {
+        let embedded = |route: Route, query: &str| {
+            let config =
+                EmbedConfig::from_request(&ShareRequest { route, query: query.to_owned(), story: None, run: None });
+            format!("{}?{}", config.route().path(), config.iframe_query())
         };
-        check("https://x.example/a/labs/quorum/?n=5&trace=abc#x", "lab=quorum&n=5&trace=abc");
-        check(" /labs/cap ", "lab=cap");
-        check("labs/cap/index.html?embed=1&theme=dark&lock=nodes&side=ap", "lab=cap&side=ap&locked=nodes&look=dark");
-        for bad in ["", "quorum", "https://x.example/labs/", "https://x.example/labs/x/", "cards/none/", "cards/"] {
-            assert!(EmbedConfig::from_url(bad).is_err(), "{bad}");
-        }
+        let quorum = || Route::lab("quorum");
+        assert_eq!(embedded(quorum(), "step=3&r=1&trace=2.a"), "labs/quorum/?embed=1");
+        assert_eq!(
+            embedded(quorum(), "challenge=catalogue&help=solution&n=4"),
+            "labs/quorum/?embed=1&challenge=catalogue"
+        );
+        assert_eq!(embedded(quorum(), "live=60ms&set=40ms+r%3D2"), "labs/quorum/?embed=1&live=60ms&set=40ms+r%3D2");
+        assert_eq!(embedded(Route::ProtocolEditor, "c=raft&say=Go"), "write/?embed=1&say=Go&c=raft&hide=hint,solution");
+        let ids = ["quorums", "cap"].map(|topic| content::card_ids(topic)[0]).join(",");
+        assert_eq!(embedded(Route::Cards, &format!("cards={ids}")), format!("cards/?embed=1&cards={ids}"));
     }
 
     #[test]
-    fn pasted_urls_of_several_cards_keep_the_set() {
-        let set_of = |url: &str| EmbedConfig::from_url(url).map(|config| config.card_set);
-        let ids = content::card_ids("quorums")[..2].join(",");
-        assert_eq!(set_of("cards/quorums/"), Ok(WHOLE_TOPIC.to_owned()));
-        assert_eq!(set_of(&format!("https://x.example/cards/?embed=1&cards={ids}")), Ok(ids));
-    }
-
-    #[test]
-    fn a_challenge_sets_the_goal_and_starting_scenario() {
-        let challenges = || content::LABS.iter().flat_map(|lab| markable_goals(lab.id).map(move |goal| (lab, goal)));
-        for (lab, challenge) in challenges() {
-            let mut config = EmbedConfig::for_lab(lab);
-            config.set_challenge(challenge);
-            assert_eq!(config.page_query(), query::encode_query(&challenge.scene.query), "{}", challenge.id);
-            let is_condition = |text: &str| text.split(':').filter(|part| !part.is_empty()).count() == 2;
-            assert!(config.goal.split(',').all(is_condition), "{}: {}", challenge.id, config.goal);
-        }
-        assert!(challenges().count() > 10);
+    fn a_link_keeps_its_goal_and_its_locks() {
+        let link = |query| EmbedConfig::from_query(query).0.link_query();
+        assert_eq!(link("lab=quorum&n=5&look=dark"), "n=5");
+        assert_eq!(link("lab=quorum&n=5&locked=n&aim=n_max:5"), "embed=1&n=5&lock=n&goal=n_max:5");
     }
 
     #[test]
@@ -523,18 +502,6 @@ mod tests {
             let (reparsed, warnings) = EmbedConfig::from_query(&config.to_query());
             prop_assert_eq!(reparsed, config);
             prop_assert_eq!(warnings, vec![]);
-        }
-
-        #[test]
-        fn iframe_url_round_trips(query in "lab=(quorum|cap)&(n=[0-9]&)?(locked=(n|nodes|seed)&)?(look=dark&)?(still=yes)?") {
-            let (config, _) = EmbedConfig::from_query(&query);
-            let url = format!("https://x.example/{}?{}", config.route().path(), config.iframe_query());
-            prop_assert_eq!(EmbedConfig::from_url(&url), Ok(config));
-        }
-
-        #[test]
-        fn from_url_never_panics(text in "\\PC{0,80}") {
-            let _ = EmbedConfig::from_url(&text);
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Embedding instructions and snippets for each authoring platform.
 //!
-//! The embed builder and the embedding guide both use these, so any embed can be generated for any platform.
+//! The Share dialogue and the embedding guide both use these, so any embed can be generated for any platform.
 
-use super::markup::{element, escape_html, iframe, iframe_url, markdown, page_url, script, title};
+use super::markup::{element, escape_html, escape_markdown, iframe, iframe_url, link_url, markdown, script, title};
 use super::{CARD_HEIGHT, EmbedConfig};
 use crate::platform::query_values::Choices;
 
@@ -61,6 +61,21 @@ impl HostPlatform {
             HostPlatform::Slides => "Slides",
             HostPlatform::Elsewhere => "Anywhere else",
         }
+    }
+
+    /// Returns the width that the platform gives an embed on a laptop, in pixels.
+    pub fn width(self) -> u32 {
+        match self {
+            HostPlatform::Moodle | HostPlatform::Canvas => 784,
+            HostPlatform::Slides => 960,
+            _ => 688,
+        }
+    }
+
+    /// Returns `config` with a height that fits the platform.
+    pub fn sized(self, config: &EmbedConfig) -> EmbedConfig {
+        let height_max = if self == HostPlatform::Slides { CARD_HEIGHT } else { u32::MAX };
+        EmbedConfig { height: config.height.min(height_max), ..config.clone() }
     }
 
     /// Returns step-by-step instructions for using the snippets.
@@ -130,7 +145,7 @@ impl HostPlatform {
                 text("Element", without_script(config, root)),
             ],
             HostPlatform::Slides => {
-                let slide = EmbedConfig { height: config.height.min(CARD_HEIGHT), ..config.clone() };
+                let slide = self.sized(config);
                 vec![text("Frame", iframe(&slide, root)), text("Address", format!("{}\n", iframe_url(&slide, root)))]
             }
             HostPlatform::MdBook => vec![text("Element", element(config, root))],
@@ -149,7 +164,7 @@ impl HostPlatform {
                 text("In the page", shortcode(config, root)),
             ],
             HostPlatform::Elsewhere => vec![
-                text("Link", format!("{}\n", page_url(config, root))),
+                text("Link", format!("{}\n", link_url(config, root))),
                 text("Link in Markdown", markdown(config, root)),
                 text("Address of the frame", url()),
             ],
@@ -165,7 +180,7 @@ fn without_script(config: &EmbedConfig, root: &str) -> String {
 
 /// Renders a MyST `iframe` directive with a caption.
 fn myst_directive(config: &EmbedConfig, root: &str) -> String {
-    format!(":::{{iframe}} {}\n:width: 100%\n{}\n:::\n", iframe_url(config, root), title(config))
+    format!(":::{{iframe}} {}\n:width: 100%\n{}\n:::\n", iframe_url(config, root), escape_markdown(&title(config)))
 }
 
 /// Renders a Jupyter notebook cell that displays the iframe.

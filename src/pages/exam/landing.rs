@@ -43,6 +43,7 @@ pub fn landing_page(
             { client_only(|| begin) }
             <ul class="prose">
                 <li>{ "The clock starts when you press Begin, and keeps running if you close the page." }</li>
+                <li hidden={!setup.config.has_own_numbers}>{ "Your calculations have numbers of their own, so other students’ answers will differ." }</li>
                 <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
             </ul>
             <details>
@@ -59,7 +60,7 @@ pub fn landing_page(
 }
 
 /// Describes the exam's topics. More than four are counted rather than listed.
-fn topics_sentence(topics: &[&str]) -> String {
+pub fn topics_sentence(topics: &[&str]) -> String {
     match topics {
         [] => String::new(),
         [only] => format!("Topic: {only}."),

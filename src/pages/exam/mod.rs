@@ -18,6 +18,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use self::setup::ExamSetup;
+pub use self::setup::size_fields;
 use self::storage::{AttemptHandle, use_attempt};
 use crate::content::TextBundle;
 use crate::pages::card_view::{use_card_keys, use_glossary};
@@ -62,7 +63,7 @@ pub fn ExamPage() -> Html {
     use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
     match &*attempt.current {
         None => {
-            let setup = ExamSetup { site, config, latest, all_topics, attempt: attempt.clone(), questions };
+            let setup = ExamSetup { site, config, latest, attempt: attempt.clone(), questions };
             let warnings = if is_loaded { &*warnings } else { &[] };
             let body = match *is_shared {
                 true => landing::landing_page(&setup, warnings, loading.view(), is_shared.setter()),

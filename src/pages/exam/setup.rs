@@ -2,21 +2,22 @@
 
 use std::rc::Rc;
 
-use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::landing::topics_sentence;
 use super::storage::AttemptHandle;
-use crate::content::{CARD_EDITION, Topic};
+use crate::content::CARD_EDITION;
 use crate::pages::query_state::QueryState;
-use crate::pages::topic_picker::{TopicPicker, card_count, toggled};
 use crate::platform::browser;
+use crate::platform::course_path::in_course_order;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryWarning;
-use crate::platform::query_values::parse_seed;
+use crate::platform::query_values::{choice_name, parse_seed};
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
+use crate::study::exam::{Attempt, ExamConfig, KINDS, QuestionFilter, QuestionSet};
+use crate::ui::format::pluralise;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{client_only, dynamic_text, placeholder, select, status};
@@ -31,7 +32,6 @@ pub struct ExamSetup {
     pub config: ExamConfig,
     /// The config including edits that have not reached the URL yet.
     pub latest: QueryState<ExamConfig>,
-    pub all_topics: Vec<&'static Topic>,
     pub attempt: AttemptHandle,
     pub questions: Rc<Option<QuestionSet>>,
 }
@@ -90,49 +90,43 @@ impl ExamSetup {
         let query = self.latest.borrow().to_query();
         self.site.replace_query.emit(query);
     }
+}
 
-    fn size_fields(&self) -> Html {
-        let choose = |label, values: &[u8], current: u8, unit: &'static str, set: fn(&mut ExamConfig, u8)| {
-            let setup = self.clone();
-            let on_select = Callback::from(move |text: String| {
-                if let Ok(value) = text.parse() {
-                    setup.update(|config| set(config, value));
-                }
-            });
-            // The URL may contain a value that is not one of the options.
-            let custom = (!values.contains(&current)).then_some(current);
-            let options =
-                values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
-            select(label, options.collect(), &current.to_string(), on_select)
-        };
-        html! {
-            <div class="fields">
-                { choose("Questions", &N_QUESTIONS, self.config.n, "", |config, n| config.n = n) }
-                { choose("Time", &MINUTES, self.config.minutes, " min", |config, to| config.minutes = to) }
-                { self.kinds_checkbox() }
-            </div>
-        }
-    }
-
-    fn kinds_checkbox(&self) -> Html {
-        let setup = self.clone();
-        let onchange = Callback::from(move |event: Event| {
-            let is_on = event.target_unchecked_into::<HtmlInputElement>().checked();
-            setup.update(|config| config.kinds = if is_on { QuestionFilter::Predictions } else { QuestionFilter::All });
+/// Renders the choices of the number of questions, the time and the kind of question.
+pub fn size_fields(config: &ExamConfig, change: impl Fn(&dyn Fn(&mut ExamConfig)) + Clone + 'static) -> Html {
+    let choose = |label, values: &[u8], current: u8, unit: &'static str, set: fn(&mut ExamConfig, u8)| {
+        let change = change.clone();
+        let on_select = Callback::from(move |text: String| {
+            if let Ok(value) = text.parse() {
+                change(&|config| set(config, value));
+            }
         });
-        html! {
-            <label class="check">
-                <input type="checkbox" checked={self.config.kinds == QuestionFilter::Predictions} {onchange} />
-                <span>{ "Only predictions" }</span>
-            </label>
+        // The URL may contain a value that is not one of the options.
+        let custom = (!values.contains(&current)).then_some(current);
+        let options = values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
+        select(label, options.collect(), &current.to_string(), on_select)
+    };
+    let kinds = KINDS.iter().zip(["All kinds", "Only predictions", "Only calculations"]);
+    let kinds = kinds.map(|((value, _), name)| ((*value).to_owned(), name.to_owned())).collect();
+    let on_kind = change.clone();
+    let on_kind = Callback::from(move |value: String| {
+        if let Some((_, kinds)) = KINDS.iter().find(|(known, _)| *known == value) {
+            on_kind(&|config| config.kinds = *kinds);
         }
+    });
+    html! {
+        <div class="fields">
+            { choose("Questions", &N_QUESTIONS, config.n, "", |config, n| config.n = n) }
+            { choose("Time", &MINUTES, config.minutes, " min", |config, to| config.minutes = to) }
+            { select("Kind", kinds, choice_name(config.kinds, KINDS), on_kind) }
+        </div>
     }
 }
 
 impl PartialEq for ExamSetup {
     fn eq(&self, other: &Self) -> bool {
         self.site == other.site
-            && self.all_topics == other.all_topics
+            && self.config == other.config
             && self.attempt == other.attempt
             && self.questions == other.questions
     }
@@ -149,24 +143,16 @@ struct ExamFormProps {
 fn ExamForm(props: &ExamFormProps) -> Html {
     let setup = &props.start;
     let message = use_state(String::new);
-    let on_change = {
-        let setup = setup.clone();
-        Callback::from(move |change| {
-            setup.update(|config| config.topics = toggled(&setup.all_topics, &config.topics, &change))
-        })
-    };
-    let picker = TopicPicker {
-        topics: &setup.all_topics,
-        selected: &setup.config.topics,
-        note: String::new(),
-        detail: &card_count,
-        on_change,
-    };
     let n = setup.n_questions();
+    let topics: Vec<&str> = in_course_order(&setup.config.topics).iter().map(|topic| topic.title).collect();
+    let editor = setup.clone();
     html! {
         <div>
-            { picker.view() }
-            <div class="exam-settings">{ setup.size_fields() }{ seed_field(setup) }</div>
+            <p class="exam-topics">
+                { dynamic_text(topics_sentence(&topics)) }{ " " }<Link to={Route::Quiz}>{ "Choose your topics on the Quiz page" }</Link>
+                { ". Lecturers set an exam in " }<Link to={Route::OwnCourse}>{ "Your course" }</Link>{ "." }
+            </p>
+            <div class="exam-settings">{ size_fields(&setup.config, move |change: &dyn Fn(&mut ExamConfig)| editor.update(change)) }{ seed_field(setup) }</div>
             { match n {
                 None => props.loading.clone(),
                 Some(n) => status(summary(n, &setup.config)),
@@ -207,7 +193,7 @@ fn summary(n: usize, config: &ExamConfig) -> String {
             .to_owned(),
         0 => "These topics have no questions of this kind. Choose another topic.".to_owned(),
         n if n < config.n.into() => {
-            format!("{n} questions in {} min: these topics have no more.", config.minutes)
+            format!("{} in {} min: these topics have no more.", pluralise(n, "question"), config.minutes)
         }
         n if config.kinds == QuestionFilter::Predictions => {
             format!("{n} of {n_eligible} predictions, in {} min.", config.minutes)
@@ -240,20 +226,17 @@ fn seed_field(setup: &ExamSetup) -> Html {
 
 fn copy_link(setup: &ExamSetup, message: &UseStateSetter<String>) -> Html {
     let (disabled, setup, message) = (setup.n_questions() == Some(0), setup.clone(), message.clone());
+    // Only a course's exam link carries a deck.
+    let hidden = setup.config.has_own_deck();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let link = browser::absolute_url(&setup.site.href(&Route::Exam, &setup.config.to_query()));
-        let (message, has_own_deck) = (message.clone(), setup.config.has_own_deck());
+        let (link, message) =
+            (browser::absolute_url(&setup.site.href(&Route::Exam, &setup.config.to_query())), message.clone());
         spawn_local(async move {
             message.set(match browser::copy(&link).await {
-                Ok(()) if has_own_deck => {
-                    "The link is copied, but it does not hold your deck. Send the deck’s file too: \
-                                           students must open it under “Your own decks” first."
-                        .to_owned()
-                }
                 Ok(()) => "The link is copied: everybody who opens it has this exam.".to_owned(),
                 Err(()) => format!("The browser did not allow copying. The link: {link}"),
             });
         });
     });
-    html! { <button type="button" {onclick} {disabled}>{ "Copy the link for a class" }</button> }
+    html! { <button type="button" {onclick} {disabled} {hidden}>{ "Copy the link" }</button> }
 }

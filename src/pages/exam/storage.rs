@@ -106,8 +106,9 @@ pub fn use_attempt(
     let is_current =
         |attempt: &&Attempt| attempt.query == query || ExamConfig::from_query(&attempt.query, all_topics).0 == *config;
     let saved = state.0.attempt.as_ref().filter(is_current);
-    let cards =
-        saved.map(|it| (it.fingerprint.clone(), it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>()));
+    let cards = saved.map(|it| {
+        (it.fingerprint.clone(), it.clock.started_at, it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>())
+    });
     let asked =
         use_memo((cards, questions), |(_, questions)| Some(questions.as_ref().as_ref()?.of_attempt(config, saved?)));
     let current =

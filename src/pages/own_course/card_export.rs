@@ -1,25 +1,26 @@
-//! Exports a selection of cards for Anki, Moodle and other tools, or prints it as a worksheet. The selection is kept in
-//! the query string.
+//! Exports the course's cards for Anki, Moodle and other tools, or prints them as a worksheet. A narrower selection is
+//! kept in the query string, where a link may also name other topics.
 
 use yew::prelude::*;
 
 use super::card_picker::CardPicker;
+use super::items::{self, Contents};
 use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
+use crate::lab_kit::guest::with_value;
 use crate::pages::query_state::use_query_state;
-use crate::pages::topic_picker::{TopicChange, TopicPicker, card_count};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::QUERY_MAX;
+use crate::platform::navigation::use_site;
+use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
 use crate::study::decks::{StorageStatus, use_decks};
 use crate::study::export::{Export, Format};
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{checkbox, client_only, dynamic_text, hint, select};
+use crate::ui::widgets::{checkbox, dynamic_text, hint, select, status};
 
 /// A way to take the cards away.
 struct Output {
@@ -62,13 +63,27 @@ const OUTPUTS: [Output; 5] = [
     },
 ];
 
+#[derive(Properties, PartialEq)]
+pub struct CardExportProps {
+    pub contents: Contents,
+}
+
 #[component]
-pub fn CardExportPage() -> Html {
+pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
     let site = use_site();
     let decks = use_decks();
-    let all_topics = decks.all_topics();
-    let (selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
-    let warnings = if decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
+    let ids: Vec<String> = contents.entries.iter().filter_map(items::Entry::topic_id).collect();
+    let mut all_topics = decks.all_topics();
+    all_topics.sort_by_key(|topic| ids.iter().position(|id| id == topic.id).unwrap_or(usize::MAX));
+    let of_course: Vec<&'static Topic> =
+        all_topics.iter().copied().filter(|it| ids.iter().any(|id| id == it.id)).collect();
+    let (mut selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
+    let follows_course = !of_course.is_empty() && !QueryParams::parse(&site.location.query).has("topics");
+    if follows_course {
+        selection.topics.clone_from(&of_course);
+    }
+    let is_own_query = site.location.query.starts_with(super::ADD);
+    let warnings = if is_own_query || decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
     let sources = selection.sources(&all_topics);
     let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
     let message = use_state(String::new);
@@ -80,6 +95,8 @@ pub fn CardExportPage() -> Html {
             let before = latest.borrow().clone();
             change(&mut latest.borrow_mut());
             let query = latest.borrow().to_query();
+            let is_whole_course = latest.borrow().topics == of_course;
+            let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
             if query.len() > QUERY_MAX {
                 latest.replace(before);
                 return message.set(QUERY_TOO_LONG.to_owned());
@@ -101,56 +118,43 @@ pub fn CardExportPage() -> Html {
             });
         }
     };
+    let formats = OUTPUTS.iter().enumerate().map(|(nth, output)| (nth.to_string(), output.name.to_owned())).collect();
+    let on_format = output.setter();
+    let on_format = Callback::from(move |nth: String| on_format.set(nth.parse().unwrap_or_default()));
+    let on_follow = site.replace_query.reform(|_: MouseEvent| String::new());
+    let titles: Vec<&str> = sources.iter().map(|topic| topic.title).collect();
+    let from = if titles.len() < 4 { titles.join("; ") } else { pluralise(titles.len(), "topic") };
     html! {
-        <div class="page card-export">
-            <header class="page-intro">
-                <h1 tabindex="-1">{ "Export or print cards" }</h1>
-                <Link to={Route::Teachers}>{ "Back to Teach" }</Link>
-            </header>
+        <div class="card-export">
             { query_warnings(&warnings) }
-            { client_only(|| html! {
-                <>
-                    <div class="export-form">
-                        { selection_form(&selection, &all_topics, change) }
-                        { output_choice(&output) }
-                        { hint(OUTPUTS[*output].help) }
-                        <div class="export-action">
-                            { export_button(&OUTPUTS[*output], is_loaded && !cards.is_empty(), save) }
-                            <p role="status">{ format!("{} chosen.", pluralise(cards.len(), "card")) }</p>
-                        </div>
-                        <p class="message" role="status">{ &*message }</p>
-                    </div>
-                    { worksheet(&cards, &sources, selection.has_answers, if is_loaded { None } else { Some(&loading) }) }
-                </>
-            }) }
+            <p class="hint" hidden={follows_course || titles.is_empty()}>
+                { dynamic_text(format!("These cards are from {from}. ")) }
+                <button type="button" class="plain" hidden={ids.is_empty()} onclick={on_follow}>{ "Use your course’s cards" }</button>
+            </p>
+            { select("Format", formats, &output.to_string(), on_format) }
+            { hint(OUTPUTS[*output].help) }
+            { selection_form(&selection, &all_topics, OUTPUTS[*output].format.is_none(), change) }
+            <div class="actions">
+                { export_button(&OUTPUTS[*output], is_loaded && !cards.is_empty(), save) }
+                { status(format!("{} chosen.", pluralise(cards.len(), "card"))) }
+            </div>
+            <p class="message" role="status">{ &*message }</p>
+            { loading.error_view() }
+            <div>{ for (is_loaded && OUTPUTS[*output].format.is_none()).then(|| worksheet(&cards, &sources, selection.has_answers)) }</div>
         </div>
     }
 }
 
 /// Error shown if a change would make the query string too long.
-const QUERY_TOO_LONG: &str =
-    "That is too many individual cards for one link. Tick their topic, then untick the cards you do not want.";
+const QUERY_TOO_LONG: &str = "That is too many individual cards for one link. Add their topic to your course, then untick the cards you do not want.";
 
-/// Renders the form for topics, card kinds, individual cards and whether to print answers.
+/// Renders the form for card kinds, individual cards and whether to print answers.
 fn selection_form(
     selection: &Selection,
     all_topics: &[&'static Topic],
+    is_for_paper: bool,
     change: impl Fn(&dyn Fn(&mut Selection)) + Clone + 'static,
 ) -> Html {
-    let topics = {
-        let (change, all) = (change.clone(), all_topics.to_vec());
-        let on_change = Callback::from(move |(topics, is_on): TopicChange| {
-            change(&|selection| topics.iter().for_each(|topic| selection.set_topic(topic, is_on, &all)));
-        });
-        TopicPicker {
-            topics: all_topics,
-            selected: &selection.topics,
-            note: String::new(),
-            detail: &card_count,
-            on_change,
-        }
-        .view()
-    };
     let kinds = {
         let change = change.clone();
         let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
@@ -172,24 +176,9 @@ fn selection_form(
     });
     html! {
         <div class="choosing">
-            { topics }
-            <div class="fields">{ kinds }{ answers }</div>
+            <div class="fields">{ kinds }<div hidden={!is_for_paper}>{ answers }</div></div>
             <CardPicker selection={selection.clone()} all_topics={all_topics.to_vec()} {on_toggle_cards} />
         </div>
-    }
-}
-
-/// Renders a radio button for each of [`OUTPUTS`].
-fn output_choice(chosen: &UseStateHandle<usize>) -> Html {
-    let radio = |(at, output): (usize, &Output)| {
-        let setter = chosen.setter();
-        let onchange = Callback::from(move |_: Event| setter.set(at));
-        html! {
-            <label><input type="radio" name="format" checked={at == **chosen} {onchange} /><span>{ output.name }</span></label>
-        }
-    };
-    html! {
-        <fieldset class="segments"><legend>{ "Format" }</legend>{ for OUTPUTS.iter().enumerate().map(radio) }</fieldset>
     }
 }
 

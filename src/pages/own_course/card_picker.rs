@@ -19,6 +19,9 @@ pub struct CardPickerProps {
     pub all_topics: Vec<&'static Topic>,
     /// Selects or deselects the given cards.
     pub on_toggle_cards: Callback<(Vec<Entry>, bool)>,
+    /// Whether the list is shown at once, without the button that opens it.
+    #[prop_or_default]
+    pub is_open: bool,
 }
 
 /// Never equal, because the callback is recreated with new behaviour on every render.
@@ -31,8 +34,8 @@ impl PartialEq for CardPickerProps {
 /// The search field and its results. A separate component, so that typing does not re-render the worksheet.
 #[component]
 pub fn CardPicker(props: &CardPickerProps) -> Html {
-    let CardPickerProps { selection, all_topics, on_toggle_cards } = props;
-    let is_open = use_state(|| false);
+    let CardPickerProps { selection, all_topics, on_toggle_cards, .. } = props;
+    let is_open = use_state(|| props.is_open);
     let search_text = use_state(String::new);
     let n_visible = use_state(|| PAGE_SIZE);
     let loading = use_text_bundles(if *is_open {
@@ -45,7 +48,9 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let list = || {
-        let results = matching_cards(&search_text, selection, all_topics);
+        // A list that is the whole dialogue must not shrink to the topics of the cards ticked so far.
+        let sources = if props.is_open { Vec::new() } else { selection.sources(all_topics) };
+        let results = matching_cards(&search_text, &sources, all_topics);
         let n = results.len();
         let toggle_all = |name: String, is_on: bool| {
             let (on_toggle_cards, results) = (on_toggle_cards.clone(), results.clone());
@@ -76,7 +81,7 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     };
     html! {
         <div class="picking">
-            <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose individual cards" }</button>
+            <button type="button" hidden={props.is_open} onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose individual cards" }</button>
             { if *is_open { list() } else { placeholder() } }
         </div>
     }
@@ -91,13 +96,12 @@ fn on_search_input(search_text: &UseStateSetter<String>, n_visible: &UseStateSet
     })
 }
 
-/// Returns the cards that contain all search words. An empty search lists the selection's topics, or all topics if
+/// Returns the cards that contain all search words. An empty search lists those of `sources`, or of all topics if
 /// there are none.
-fn matching_cards(search_text: &str, selection: &Selection, all_topics: &[&'static Topic]) -> Vec<Entry> {
+fn matching_cards(search_text: &str, sources: &[&'static Topic], all_topics: &[&'static Topic]) -> Vec<Entry> {
     let search_text = search_text.to_ascii_lowercase();
-    let sources = selection.sources(all_topics);
     if search_text.trim().is_empty() {
-        return entries(if sources.is_empty() { all_topics } else { &sources });
+        return entries(if sources.is_empty() { all_topics } else { sources });
     }
     let is_found = |(topic, card): &Entry| {
         let text = [topic.title, &plain(&card.prompt), &plain(&card.answer)].join(" ").to_ascii_lowercase();
@@ -135,7 +139,8 @@ mod tests {
     fn cards_are_found_by_their_words_and_their_topic() {
         let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         let n = |search_text: &str, query: &str| {
-            matching_cards(search_text, &Selection::from_query(query, &all_topics).0, &all_topics).len()
+            matching_cards(search_text, &Selection::from_query(query, &all_topics).0.sources(&all_topics), &all_topics)
+                .len()
         };
         let [all, of_cap] = ["", "topics=cap"].map(|query| n(" ", query));
         assert_eq!((of_cap, n("", "topics=")), (content::card_ids("cap").len(), all));

@@ -1,20 +1,16 @@
-//! The printable worksheet. On screen, the style sheet shows only its first cards, as a preview.
+//! The printable worksheet. The style sheet shows it only on paper.
 
 use yew::prelude::*;
 
 use super::selection::Entry;
 use crate::content::{Card, Inline, Topic};
-use crate::platform::loader::LoadState;
 use crate::study::export;
 use crate::study::practice::NumericQuestion;
 use crate::study::shuffle::shuffled;
 use crate::ui::rich_text::definition;
 
 /// Renders the printable worksheet.
-pub fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool, loading: Option<&LoadState>) -> Html {
-    if let Some(loading) = loading {
-        return loading.view();
-    }
+pub fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool) -> Html {
     let section = |topic: &&'static Topic| {
         let in_topic = cards.iter().filter(|(card_topic, _)| card_topic == topic);
         let entries: Vec<Html> = in_topic.map(|(_, card)| entry(card, has_answers)).collect();
@@ -29,7 +25,6 @@ pub fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool,
         <div class="sheet">
             <p class="for-name" hidden={has_answers}><span>{ "Name" }</span><span>{ "Date" }</span></p>
             { for sources.iter().map(section) }
-            <p class="hint">{ if cards.is_empty() { "Choose a topic to see a preview." } else { "Preview of the first cards" } }</p>
         </div>
     }
 }

@@ -1,25 +1,19 @@
 //! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
-//! gets a URL for students or an HTML snippet for a course page. The URL holds the whole task; nothing is uploaded.
+//! shares it as a link or an embed. The URL holds the whole task; nothing is uploaded.
 
 use faultline_script::challenges::{GUARANTEES, by_name};
 use web_sys::HtmlTextAreaElement;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
-use crate::pages::embed_snippet::markup::{escape_html, script};
+use crate::pages::share::{Output, ShareDialog};
 use crate::pages::teachers::packages::STANDARDS;
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{QUERY_MAX, QueryParams};
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::QUERY_MAX;
 use crate::platform::route::Route;
-use crate::ui::widgets::{button, checkbox, dynamic_text, hint, paragraph, select};
-
-/// Elements hidden in the embed, so that students solve the task themselves.
-const HIDDEN: &str = "hint,solution";
-/// Minimum height of the embed, in pixels.
-const HEIGHT: u32 = 900;
+use crate::platform::share_request::ShareRequest;
+use crate::ui::widgets::{button, checkbox, hint, paragraph, select};
 
 #[derive(Properties, PartialEq)]
 pub struct HomeworkProps {
@@ -59,14 +53,11 @@ impl HomeworkOptions {
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
     let options = use_state_eq(HomeworkOptions::default);
-    let copy_status = use_state(|| "");
+    let is_sharing = use_state_eq(|| false);
     let task = options.task(params);
     let set = {
-        let (options, copy_status) = (options.clone(), copy_status.setter());
-        move |next: HomeworkOptions| {
-            copy_status.set("");
-            options.set(next);
-        }
+        let options = options.setter();
+        move |next: HomeworkOptions| options.set(next)
     };
     let on_question = {
         let (options, set) = (options.clone(), set.clone());
@@ -96,14 +87,13 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
     let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
-    let on_link = {
-        let (site, query) = (site.clone(), query.clone());
-        copy_callback(move || homework_url(&site, &query), &copy_status)
-    };
-    let on_element = {
-        let (site, task) = (site.clone(), task.clone());
-        copy_callback(move || element(&site, &task), &copy_status)
-    };
+    let dialog = is_sharing.then(|| {
+        let (request, close) = (
+            ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None },
+            is_sharing.setter(),
+        );
+        html! { <ShareDialog {request} first={Output::Link} on_close={move |()| close.set(false)} /> }
+    });
     html! {
         <div class="homework">
             { paragraph(strings::HOMEWORK_LEAD) }
@@ -118,12 +108,11 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
                 { hint(strings::TOO_LONG) }
             } else {
                 <p class="actions">
-                    { button("Copy the link for students", on_link) }
-                    { button("Copy the HTML for a course page", on_element) }
+                    { button("Share the task", Callback::from(move |_| is_sharing.set(true))) }
                     <Link to={Route::ProtocolEditor} query={query.clone()}>{ "Open it as they see it" }</Link>
                 </p>
             }
-            <p role="status" class="hint">{ dynamic_text(*copy_status) }</p>
+            <div>{ for dialog }</div>
             <p class="on-a-host">
                 { strings::PACKAGES }
                 { for STANDARDS.iter().map(|(slug, standard)| {
@@ -131,42 +120,8 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
                     let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
                     html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
                 }) }
-                <Link to={Route::Teachers}>{ "all challenges" }</Link>{ "." }
+                <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
             </p>
         </div>
     }
-}
-
-/// Returns the homework's absolute URL.
-fn homework_url(site: &Site, query: &str) -> String {
-    browser::absolute_url(&site.href(&Route::ProtocolEditor, query))
-}
-
-/// Renders the `<faultline-lab>` snippet for a course page.
-fn element(site: &Site, task: &Task) -> String {
-    let query = task.to_query();
-    let attributes = QueryParams::parse(&query).take_all(&["say", "starter", "starter_language", "promise", "run"]);
-    let attributes: String =
-        attributes.iter().map(|(key, value)| format!(" {key}=\"{}\"", escape_html(value))).collect();
-    let (root, name) = (browser::absolute_url(&site.href(&Route::Home, "")), task.challenge.name);
-    let (link, title) = (escape_html(&homework_url(site, &query)), escape_html(task.challenge.title));
-    format!(
-        "{}\n<faultline-lab write=\"{name}\"{attributes} hide=\"{HIDDEN}\" height=\"{HEIGHT}\">\n  \
-         <a href=\"{link}\">{title}</a>\n</faultline-lab>\n",
-        script(&root),
-    )
-}
-
-/// Returns a click handler that builds a text and copies it to the clipboard.
-fn copy_callback(
-    text: impl Fn() -> String + 'static,
-    copy_status: &UseStateHandle<&'static str>,
-) -> Callback<MouseEvent> {
-    let copy_status = copy_status.setter();
-    Callback::from(move |_: MouseEvent| {
-        let (text, copy_status) = (text(), copy_status.clone());
-        spawn_local(async move {
-            copy_status.set(if browser::copy(&text).await.is_ok() { "Copied." } else { strings::NOT_COPIED });
-        });
-    })
 }

@@ -1,4 +1,4 @@
-//! "Plan my revision": a dialog for the date of the exam and its topics.
+//! "Plan my revision": a dialog for the date of the exam. The plan covers the topics that the Quiz page has ticked.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -6,13 +6,12 @@ use yew::prelude::*;
 use crate::content::{self, Topic};
 use crate::pages::due::StudyScope;
 use crate::pages::study_settings::{select_topics, update_settings};
-use crate::pages::topic_picker::{TopicPicker, card_count, toggled};
 use crate::platform::navigation::use_site;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
 use crate::ui::dialog::Dialog;
 use crate::ui::format::pluralise;
-use crate::ui::widgets::dynamic_text;
+use crate::ui::widgets::{dynamic_text, hint};
 
 /// The query that opens the dialog on arrival.
 const OPEN_QUERY: &str = "plan=1";
@@ -69,10 +68,10 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
     let typed = use_state(|| {
         handle.progress.settings.exam.filter(|exam| exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
-    let selected = use_state(|| scope.active.clone());
-    let workload = workload(&handle.progress, &selected, &typed, *today);
+    let selected = &scope.active;
+    let workload = workload(&handle.progress, selected, &typed, *today);
     let onsubmit = {
-        let (exam, selected) = (Day::parse(&typed), (*selected).clone());
+        let (exam, selected) = (Day::parse(&typed), selected.clone());
         Callback::from(move |_: SubmitEvent| {
             update_settings(&handle, |settings| settings.exam = exam);
             select_topics(&handle, &selected);
@@ -82,11 +81,6 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
         let typed = typed.setter();
         Callback::from(move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value()))
     };
-    let on_change = {
-        let (all, selected) = (scope.all_topics.clone(), selected.clone());
-        Callback::from(move |change| selected.set(toggled(&all, &selected, &change)))
-    };
-    let note = "Tick the topics in your exam.".to_owned();
     html! {
         <>
             <form id="plan" method="dialog" {onsubmit}>
@@ -95,7 +89,7 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
                     <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
                 </label>
                 <p role="status">{ dynamic_text(workload) }</p>
-                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &card_count, on_change }.view() }
+                { hint(format!("The plan covers the {} ticked on this page.", pluralise(selected.len(), "topic"))) }
             </form>
             <form method="dialog" class="actions">
                 <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>

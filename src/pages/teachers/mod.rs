@@ -1,17 +1,14 @@
-//! The Teach page, an overview of the tools for teachers, and its sub-page for exporting cards.
+//! The Teach page, an overview of the tools for teachers.
 
-mod card_export;
-mod card_picker;
 mod lecture;
+mod own_stories;
 pub mod packages;
-mod selection;
 mod tools;
-mod worksheet;
 
 use yew::prelude::*;
 
-pub use self::card_export::CardExportPage;
 use self::lecture::LecturePicker;
+use super::own_course::selection;
 use crate::platform::navigation::{Location, Site, use_site};
 use crate::platform::query::QueryParams;
 use crate::platform::route::Route;
@@ -37,7 +34,7 @@ pub fn TeachersPage() -> Html {
 
 /// Forwards released links such as `teachers/?topics=cap` to the export page, without adding a history entry.
 fn redirect_card_selection(site: &Site, query: &str) {
-    if !QueryParams::parse(query).take_all(&selection::KEYS).is_empty() {
+    if site.location.route == Route::Teachers && !QueryParams::parse(query).take_all(&selection::KEYS).is_empty() {
         browser::replace_url(&embed::with_options(site.href(&Route::CardExport, query)));
         site.push.emit(Location { route: Route::CardExport, query: query.to_owned() });
     }

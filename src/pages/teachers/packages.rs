@@ -1,4 +1,4 @@
-//! The menus that choose an LMS package (SCORM or cmi5) to download.
+//! The menus that choose a ready-made LMS package (SCORM or cmi5) to download.
 //!
 //! The build writes the packages next to the pages, and this module must use the same file names.
 
@@ -14,12 +14,13 @@ type Standard = (&'static str, &'static str);
 
 /// The standards that every package is available in.
 pub const STANDARDS: [Standard; 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "SCORM 2004")];
-const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
+pub const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
+pub const ALL_STANDARDS: [Standard; 3] = [STANDARDS[0], STANDARDS[1], CMI5];
 
 const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery, \
     because a student can answer a card again after seeing its answer. SCORM reports one score, which Moodle’s \
     default settings put in the gradebook. cmi5 reports a score for each topic once all its cards are answered.";
-const CMI5_NOTE: &str = "For Moodle, choose SCORM: its SCORM activity rejects cmi5 packages.";
+pub const CMI5_NOTE: &str = "For Moodle, choose SCORM: its SCORM activity rejects cmi5 packages.";
 const TOPIC_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery.";
 const CHALLENGES_NOTE: &str = "The programming challenges under Write. One is solved when we find no run that breaks the \
     student’s program, and the SCORM score is the percentage solved. To set a single challenge, open it and choose “Set \
@@ -83,7 +84,7 @@ pub fn PackagePicker() -> Html {
     html! {
         <>
             { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
-            { select("Format", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
+            { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
             { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
             <a class="button" {href} download={file}>{ "Download" }<span class="hidden-name">{ " the package" }</span></a>
             <details>

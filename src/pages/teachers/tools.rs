@@ -1,11 +1,11 @@
-//! The tiles of the Teach page: embeds, LMS packages, exams, class results, card exports and offline use.
+//! The tiles of the Teach page: own stories, the own course, class results and offline use.
 //!
 //! The single-file build has no sibling files, so it hides elements with the class `on-a-host`. A site built without
 //! packages hides the class `courses`.
 
 use yew::prelude::*;
 
-use super::packages::PackagePicker;
+use super::own_stories::OwnStories;
 use crate::pages::sketches::Sketch;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -22,11 +22,12 @@ struct Tool {
     sketch: Sketch,
 }
 
-const EMBED: Tool = Tool {
-    id: "embed",
+const STORY: Tool = Tool {
+    id: "story",
     class: "",
-    title: "Embed a lab",
-    text: "Put a live lab in your notes or slides. Any link to a lab keeps its settings and its run.",
+    title: "Make your own story",
+    text: "Act in any lab’s picture, and add your sentences, questions and goals. Then send it as a link, present it, \
+           embed it or print it.",
     sketch: Sketch {
         view_box: VIEW_BOX,
         paths: &[
@@ -39,37 +40,25 @@ const EMBED: Tool = Tool {
         labels: &[],
     },
 };
-const PACKAGES: Tool = Tool {
-    id: "packages",
-    class: "courses on-a-host",
-    title: "Add it to your LMS",
-    text: "Self-contained packages for Moodle, Canvas or Blackboard. Students read the lessons, try the labs and answer \
-           the cards inside your course.",
-    sketch: Sketch {
-        view_box: VIEW_BOX,
-        paths: &[
-            ("paper", "M44 24h66v56H44ZM166 14h96v76h-96Z"),
-            ("pen-line", "M122 52h30m-8-7 8 7-8 7M178 32l4 4 8-9M178 52l4 4 8-9"),
-            ("faint", "M200 32h48M200 52h48M200 72h48M178 72l4 4 8-9"),
-        ],
-        labels: &[("pen", ["77", "58"], ".zip")],
-    },
-};
-const EXAM: Tool = Tool {
-    id: "exam",
+const COURSE: Tool = Tool {
+    id: "course",
     class: "",
-    title: "Set a practice exam",
-    text: "One link gives everyone the same timed questions. A determined student can find the answers in the page, so \
-           do not use it for grades.",
+    title: "Your course",
+    text: "Choose and order the topics once, and add your stories and decks. You get a course link, a quiz, a practice \
+           exam, cards for Moodle or Anki, and a package for your LMS.",
     sketch: Sketch {
         view_box: VIEW_BOX,
         paths: &[
-            ("paper", "M70 10H180V110H70Z"),
-            ("faint", "M100 32h56M100 82h44"),
-            ("paper", "M176 56a30 30 0 1 0 60 0a30 30 0 1 0-60 0M198 18h16M206 18v8"),
-            ("pen-line", "M100 57h66M206 38V56l12 8"),
+            ("paper", "M34 14h96v76H34Z"),
+            ("pen-line", "M46 32l4 4 8-9M46 52l4 4 8-9M46 72l4 4 8-9M146 52h30m-8-7 8 7-8 7"),
+            ("faint", "M68 32h48M68 52h48M68 72h48"),
         ],
-        labels: &[("", ["86", "37"], "A"), ("pen", ["86", "62"], "B"), ("", ["86", "87"], "C")],
+        labels: &[
+            ("", ["222", "26"], "Link"),
+            ("", ["222", "47"], "Exam"),
+            ("", ["222", "68"], "Cards"),
+            ("", ["222", "89"], "LMS"),
+        ],
     },
 };
 const CLASS_RESULTS: Tool = Tool {
@@ -87,28 +76,6 @@ const CLASS_RESULTS: Tool = Tool {
             ("", ["52", "86"], "C"),
             ("pen", ["196", "59"], "correct"),
             ("", ["214", "86"], "common mistake"),
-        ],
-    },
-};
-const EXPORT: Tool = Tool {
-    id: "export",
-    class: "",
-    title: "Export or print cards",
-    text: "Take any of the cards to Anki, Moodle or a spreadsheet, or print a worksheet with or without answers.",
-    sketch: Sketch {
-        view_box: VIEW_BOX,
-        paths: &[
-            ("paper", "M32 23 145 13 151 83 38 93Z"),
-            ("paper", "M34 17H150V88H34Z"),
-            ("faint", "M52 34h80M52 46h60M54 60h18v18H54ZM112 60h18v18h-18Z"),
-            ("solid", "M83 60h18v18H83Z"),
-            ("pen-line", "M164 52h30m-8-7 8 7-8 7"),
-        ],
-        labels: &[
-            ("", ["232", "26"], "Anki"),
-            ("", ["232", "47"], "Moodle"),
-            ("", ["232", "68"], "CSV"),
-            ("", ["232", "89"], "Paper"),
         ],
     },
 };
@@ -137,7 +104,7 @@ impl Tool {
     }
 }
 
-/// Renders the tools in three columns. `root` is the site root relative to the page.
+/// Renders the tools in two rows. `root` is the site root relative to the page.
 pub fn tools(root: &str) -> Html {
     let link = |to: Route, class: &'static str, text: &'static str| html! { <Link {to} {class}>{ text }</Link> };
     let single_file = html! {
@@ -153,21 +120,16 @@ pub fn tools(root: &str) -> Html {
     };
     html! {
         <div class="teaching-tools">
-            <div>
-                <h2>{ "Set homework" }</h2>
-                { EMBED.view(vec![link(Route::EmbedBuilder, "button", "Make an embed"), link(Route::Embedding, "", "Step-by-step guide")]) }
-                { PACKAGES.view(vec![html! { <PackagePicker /> }]) }
-            </div>
-            <div>
-                <h2>{ "Check what stuck" }</h2>
-                { EXAM.view(vec![link(Route::Exam, "button", "Set up an exam")]) }
-                { CLASS_RESULTS.view(vec![link(Route::ClassResults, "button", "Open class results")]) }
-            </div>
-            <div>
-                <h2>{ "Take it with you" }</h2>
-                { EXPORT.view(vec![link(Route::CardExport, "button", "Choose cards"), link(Route::Deck, "", "Write your own")]) }
-                { OFFLINE.view(vec![single_file, store]) }
-            </div>
+            <h2>{ "Make it your own" }</h2>
+            { STORY.view(vec![html! { <OwnStories /> }]) }
+            { COURSE.view(vec![
+                link(Route::OwnCourse, "button", "Open your course"),
+                link(Route::Deck, "", "Write or import cards"),
+                link(Route::EmbedBuilder, "", "Embed a lab as it is"),
+            ]) }
+            <h2>{ "In class and afterwards" }</h2>
+            { CLASS_RESULTS.view(vec![link(Route::ClassResults, "button", "Open class results")]) }
+            { OFFLINE.view(vec![single_file, store]) }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The backup file: the student's progress, followed by their decks, programs and exam in the format of `lines`.
+//! The backup file: the student's progress, followed by their decks, programs, exam, stories and courses in the format of `lines`.
 //!
 //! Restoring only adds. Where the file and the browser differ, both versions are kept.
 
@@ -9,10 +9,11 @@ use wasm_bindgen::JsValue;
 pub use self::lines::{Work, split};
 use super::decks::{self, DeckCollection};
 use super::exam::{Attempt, AttemptTab};
+use super::own::drafts::{self, DraftStorage, Kind};
 use super::programs;
 use super::progress::ProgressHandle;
-use super::progress::storage::{DECKS, EXAM, LocalStorage, Storage, StoredTexts};
-use crate::platform::browser::storage::{self, StorageError};
+use super::progress::storage::{DECKS, EXAM, Storage, StoredTexts};
+use crate::platform::browser::storage::StorageError;
 
 /// The outcome of [`restore`]. The numbers count what was new.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -20,6 +21,8 @@ pub struct Restored {
     pub n_decks: usize,
     pub n_programs: usize,
     pub n_exams: usize,
+    pub n_stories: usize,
+    pub n_courses: usize,
     /// Whether the backup's exam was left out because a different one is stored.
     pub is_exam_skipped: bool,
     /// Whether anything was damaged, or written by a newer release.
@@ -33,22 +36,23 @@ pub struct Restored {
 /// # Errors
 /// Fails if the browser cannot create the file.
 pub fn download(progress: &ProgressHandle) -> Result<(), JsValue> {
-    progress.back_up(&lines::to_lines(&collect(&LocalStorage, storage::keys(), decks::unsaved_text())))
+    progress.back_up(&lines::to_lines(&collect(&DraftStorage, DraftStorage::keys(), decks::unsaved_text())))
 }
 
-/// Reads the decks, the exam, and the programs among `keys`.
+/// Reads the decks, the exam, and the programs, stories and courses among `keys`.
 fn collect(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Option<String>) -> StoredTexts {
     let mut texts = match unsaved_decks {
         Some(text) => vec![(DECKS.key.to_owned(), text)],
         None => DECKS.read_all(storage).unwrap_or_default(),
     };
     texts.extend(EXAM.read_all(storage).unwrap_or_default());
-    let programs = keys.into_iter().filter(|key| key.starts_with(programs::KEY_PREFIX));
-    texts.extend(programs.filter_map(|key| storage.read(&key).ok()?.map(|text| (key, text))));
+    let own =
+        keys.into_iter().filter(|key| [programs::KEY_PREFIX, drafts::KEY_PREFIX].iter().any(|it| key.starts_with(it)));
+    texts.extend(own.filter_map(|key| storage.read(&key).ok()?.map(|text| (key, text))));
     texts
 }
 
-/// Adds a backup's decks, programs and exam to those stored. `add_decks` saves decks and returns how many were new.
+/// Adds a backup's work to those stored. `add_decks` saves decks and returns how many were new.
 pub fn restore(
     storage: &dyn Storage,
     work: &Work,
@@ -64,6 +68,13 @@ pub fn restore(
             restored.has_unsaved |= added.is_err();
         } else if key.starts_with(EXAM.key) {
             restore_exam(storage, text, &mut restored);
+        } else if key.starts_with(drafts::KEY_PREFIX) {
+            match drafts::restore(storage, key, text) {
+                Some((Kind::Story, Ok(is_new))) => restored.n_stories += usize::from(is_new),
+                Some((Kind::Course, Ok(is_new))) => restored.n_courses += usize::from(is_new),
+                Some((_, Err(_))) => restored.has_unsaved = true,
+                None => restored.has_unreadable = true,
+            }
         } else {
             match programs::restore(storage, key, text) {
                 Ok(Some(is_new)) => restored.n_programs += usize::from(is_new),

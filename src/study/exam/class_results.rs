@@ -266,8 +266,9 @@ impl ClassResults {
         (10 * sum + self.submissions.len() / 2) / self.submissions.len().max(1)
     }
 
-    /// Returns each question with its number of correct answers.
-    pub fn questions(&self) -> Vec<(&str, usize)> {
+    /// Returns each question with its number of correct answers. One with different numbers for each student is
+    /// worded as in the first report, and says so.
+    pub fn questions(&self) -> Vec<(String, usize)> {
         let first = self.submissions.first().map_or(&[][..], |submission| &submission.answers);
         let n_right = |at: usize| {
             self.submissions
@@ -275,7 +276,13 @@ impl ClassResults {
                 .filter(|submission| submission.answers.get(at).is_some_and(|answer| answer.is_right))
                 .count()
         };
-        first.iter().enumerate().map(|(at, answer)| (answer.question.as_str(), n_right(at))).collect()
+        let question = |(at, ReportedAnswer { question, .. }): (usize, &ReportedAnswer)| {
+            let mut wordings = self.submissions.iter().filter_map(|submission| submission.answers.get(at));
+            let digits = |text: &str| text.matches(|c: char| c.is_ascii_digit()).collect::<String>();
+            let differs = wordings.any(|other| digits(&other.question) != digits(question));
+            (format!("{question}{}", if differs { " (The numbers differ between students.)" } else { "" }), n_right(at))
+        };
+        first.iter().enumerate().map(question).collect()
     }
 
     /// Returns the wrong answers shared by at least a fifth of the class (and two students), most common first.
@@ -371,7 +378,10 @@ mod tests {
         assert_eq!(notes, Vec::<String>::new());
         let [class] = classes.as_slice() else { panic!("{classes:?}") };
         assert_eq!((class.submissions.len(), class.average()), (3, 10));
-        assert_eq!(class.questions(), [("Ben reads x. What does he get?", 1), ("Which server is asked?", 2)]);
+        assert_eq!(
+            class.questions(),
+            [("Ben reads x. What does he get?".into(), 1), ("Which server is asked?".into(), 2)]
+        );
         let [mistake] = class.mistakes().try_into().expect("there is one common mistake");
         assert_eq!((mistake.n, mistake.answer.misconception.as_str()), (2, "Copies catch up first"));
         let run = mistake.answer.run.expect("the report includes a run");

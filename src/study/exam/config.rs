@@ -16,9 +16,16 @@ pub enum QuestionFilter {
     All,
     /// Only cards that ask for the outcome of a run.
     Predictions,
+    /// Only cards that ask for a number.
+    Calculations,
 }
 
-const KINDS: Choices<QuestionFilter> = &[("all", QuestionFilter::All), ("predict", QuestionFilter::Predictions)];
+pub const KINDS: Choices<QuestionFilter> = &[
+    ("all", QuestionFilter::All),
+    ("predict", QuestionFilter::Predictions),
+    ("calculate", QuestionFilter::Calculations),
+];
+const NUMBERS: Choices<bool> = &[("same", false), ("own", true)];
 
 /// A query with a seed and no `topics` means this many of the first built-in topics. It must never change, because
 /// released URLs and saved exams rely on it. So new topics go at the end of `content/topics.toml`.
@@ -38,17 +45,19 @@ pub struct ExamConfig {
     pub kinds: QuestionFilter,
     /// The latest edition of the cards that it draws from.
     pub edition: u8,
+    /// Whether each attempt draws its own numbers for the calculations.
+    pub has_own_numbers: bool,
 }
 
 impl ExamConfig {
-    /// Returns whether a topic is one of the user's own decks, which a link does not hold.
+    /// Returns whether a topic is one of the user's own decks, which only a course's exam link carries.
     pub fn has_own_deck(&self) -> bool {
         self.topics.iter().any(|topic| topic.id.starts_with(OWN_PREFIX))
     }
 
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
-    const KEYS: [&str; 6] = ["seed", "n", "minutes", "topics", "kinds", "edition"];
+    const KEYS: [&str; 7] = ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers"];
 
     /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, all_topics: &[&'static Topic]) -> (ExamConfig, Vec<QueryWarning>) {
@@ -64,6 +73,7 @@ impl ExamConfig {
             topics: take_topics(&mut params, all_topics, &default.topics),
             kinds: take_choice(&mut params, "kinds", default.kinds, KINDS),
             edition: take_edition(&mut params, ExamConfig::has_seed(query)),
+            has_own_numbers: take_choice(&mut params, "numbers", false, NUMBERS),
         };
         (config, params.finish(&ExamConfig::KEYS))
     }
@@ -71,9 +81,13 @@ impl ExamConfig {
     /// Serialises the config. Seed, size and time are written even if they equal the defaults, because defaults may
     /// change and a shared exam must not.
     pub fn to_query(&self) -> String {
+        self.to_query_about(&self.topics.iter().map(|topic| topic.id.to_owned()).collect::<Vec<_>>())
+    }
+
+    /// Like [`Self::to_query`], for the topics with these ids in place of the config's own.
+    pub fn to_query_about(&self, ids: &[String]) -> String {
         let implied = content::published_topics().take(N_IMPLIED_TOPICS).map(|topic| topic.id);
-        let ids: Vec<&str> = self.topics.iter().map(|topic| topic.id).collect();
-        let mut pairs = self.pairs((!implied.eq(ids.iter().copied())).then(|| ("topics", ids.join(","))));
+        let mut pairs = self.pairs((!implied.eq(ids)).then(|| ("topics", ids.join(","))));
         pairs.extend(edition_param(self.edition));
         query::write(&pairs)
     }
@@ -85,6 +99,7 @@ impl ExamConfig {
         if self.kinds != QuestionFilter::All {
             pairs.push(("kinds", choice_name(self.kinds, KINDS).to_owned()));
         }
+        pairs.extend(self.has_own_numbers.then(|| ("numbers", choice_name(true, NUMBERS).to_owned())));
         pairs
     }
 
@@ -100,7 +115,11 @@ impl ExamConfig {
 
     /// Returns whether a card passes the filter and can be graded automatically.
     pub fn is_eligible(&self, card: &'static Card) -> bool {
-        let is_wanted = self.kinds == QuestionFilter::All || matches!(card.kind, CardKind::Predict(_));
+        let is_wanted = match self.kinds {
+            QuestionFilter::All => true,
+            QuestionFilter::Predictions => matches!(card.kind, CardKind::Predict(_)),
+            QuestionFilter::Calculations => matches!(card.kind, CardKind::Numeric(_)),
+        };
         is_wanted && card.edition <= self.edition && QuestionKind::from_card(card, self.seed).is_some()
     }
 
@@ -119,6 +138,7 @@ impl Default for ExamConfig {
             topics: content::published_topics().collect(),
             kinds: QuestionFilter::All,
             edition: CARD_EDITION,
+            has_own_numbers: false,
         }
     }
 }

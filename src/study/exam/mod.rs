@@ -8,6 +8,9 @@
 //! are asked, their order and the order of their choices. Only cards that can be graded automatically are used. The
 //! attempt is stored as one text in localStorage, so closing the page loses nothing.
 //!
+//! With `numbers=own`, the time at which an attempt begins draws the numbers of its calculations. The fingerprint stays
+//! that of the exam, so all reports form one table.
+//!
 //! There is no protection against cheating, because everything runs in the student's browser. The exam fingerprint in a
 //! report tells the teacher which questions were asked, and nothing more.
 
@@ -21,7 +24,7 @@ mod sampling;
 mod tab;
 
 pub use attempt::{Answer, Attempt};
-pub use config::{ExamConfig, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
+pub use config::{ExamConfig, KINDS, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
 pub use question_set::QuestionSet;
 pub use report::{Report, format_duration};
 pub use tab::AttemptTab;

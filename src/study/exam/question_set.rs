@@ -5,7 +5,7 @@ use faultline_model::prng::{self, Fnv1a};
 use super::attempt::Attempt;
 use super::config::ExamConfig;
 use super::sampling::{Pool, sample};
-use crate::content::{Card, TextBundle, Topic, plain};
+use crate::content::{Card, CardKind, TextBundle, Topic, plain};
 use crate::study::question::{Question, QuestionKind};
 
 /// The questions of one exam.
@@ -27,7 +27,7 @@ impl QuestionSet {
         };
         let pools: Vec<Pool> = config.topics.iter().map(pool).collect();
         let items: Vec<Question> =
-            sample(config.seed, config.n.into(), &pools).into_iter().filter_map(|id| find(config, id)).collect();
+            sample(config.seed, config.n.into(), &pools).into_iter().filter_map(|id| find(config, id, None)).collect();
         let hash = fingerprint(&items, config.minutes);
         QuestionSet { items, fingerprint: hash }
     }
@@ -35,7 +35,8 @@ impl QuestionSet {
     /// Returns the questions that an attempt at this exam was begun with, even if cards have been added or reworded
     /// since. A damaged attempt, or one whose cards are gone, gets the exam's current questions.
     pub fn of_attempt(&self, config: &ExamConfig, attempt: &Attempt) -> QuestionSet {
-        let saved: Option<Vec<Question>> = attempt.answers.iter().map(|answer| find(config, &answer.card)).collect();
+        let numbers = config.has_own_numbers.then_some(attempt.clock.started_at);
+        let saved: Option<Vec<Question>> = attempt.answers.iter().map(|it| find(config, &it.card, numbers)).collect();
         match saved.filter(|items| items.len() == self.items.len() || attempt.fingerprint != self.fingerprint) {
             Some(items) if !items.is_empty() => QuestionSet { items, fingerprint: attempt.fingerprint.clone() },
             _ => self.clone(),
@@ -53,11 +54,14 @@ fn cards_of(topic: &'static Topic) -> &'static [Card] {
     TextBundle::Cards(topic).texts().map_or(&[], |texts| &texts.cards)
 }
 
-/// Instantiates the card with this id, if it is in one of the exam's topics.
-fn find(config: &ExamConfig, id: &str) -> Option<Question> {
+/// Instantiates the card with this id, if it is in one of the exam's topics. A calculation draws from the seed
+/// `numbers`, if there is one.
+fn find(config: &ExamConfig, id: &str, numbers: Option<u64>) -> Option<Question> {
     config.topics.iter().find_map(|topic| {
         let card = cards_of(topic).iter().find(|card| card.id == id)?;
-        Some(Question { topic, card, kind: QuestionKind::from_card(card, config.seed)? })
+        let is_calculation = matches!(card.kind, CardKind::Numeric(_));
+        let own = numbers.filter(|_| is_calculation).and_then(|seed| QuestionKind::from_card(card, seed));
+        Some(Question { topic, card, kind: own.or_else(|| QuestionKind::from_card(card, config.seed))? })
     })
 }
 

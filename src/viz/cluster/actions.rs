@@ -81,15 +81,7 @@ pub fn describe_action(action: &Action) -> String {
 pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> String {
     let name = |endpoint| name_among(server_names, to_participant(endpoint));
     let server = |server: &u8| name(Endpoint::Replica(*server));
-    let single_link = |links| {
-        let mut ends = None;
-        let mut n_links = 0;
-        for_each_link(links, &mut |from, to| {
-            ends = ends.or(Some((name(from), name(to))));
-            n_links += 1;
-        });
-        ends.filter(|_| n_links <= 2)
-    };
+    let single_link = |links| single_link(server_names, links);
     match action {
         Action::Crash(replica) => format!("{} has crashed.", server(replica)),
         Action::Restart(replica) => format!("{} is running again, with the data on its disk.", server(replica)),
@@ -118,6 +110,42 @@ pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> 
         Action::Duplicate(_) => "The network duplicates a message.".to_owned(),
         Action::Ask(request) => format!("{} sends a request.", name(Endpoint::Client(request.client))),
     }
+}
+
+/// Names an action as a button would.
+pub fn name_action(server_names: &[&'static str], action: &Action) -> String {
+    let server = |server: &u8| name_among(server_names, Participant::Server(*server));
+    let of_link = |verb: &str, links, otherwise: &str| match single_link(server_names, links) {
+        Some((a, b)) => format!("{verb} the link between {a} and {b}"),
+        None => otherwise.to_owned(),
+    };
+    match action {
+        Action::Crash(replica) => format!("Crash {}", server(replica)),
+        Action::Restart(replica) => format!("Restart {}", server(replica)),
+        Action::Slow(replica, by) if *by > Tick::ZERO => format!("Slow {} down", server(replica)),
+        Action::Slow(replica, _) => format!("Speed {} up again", server(replica)),
+        Action::Skew(replica, _) => format!("Change the clock of {}", server(replica)),
+        Action::Partition(links) => of_link("Cut", links, "Partition the network"),
+        Action::Heal(Some(links)) => of_link("Repair", links, "Heal the network"),
+        Action::Heal(None) => "Heal the network".to_owned(),
+        Action::Stand(replica) => format!("Let {} start an election", server(replica)),
+        Action::Hold(_) => "Delay messages".to_owned(),
+        Action::Release(_) => "Deliver the delayed messages".to_owned(),
+        Action::Drop(_) => "Drop a message".to_owned(),
+        Action::Duplicate(_) => "Duplicate a message".to_owned(),
+        Action::Ask(_) => "Send a request".to_owned(),
+    }
+}
+
+/// Returns the names of both ends, if `links` is one link.
+fn single_link(server_names: &[&'static str], links: &Links) -> Option<(&'static str, &'static str)> {
+    let name = |endpoint| name_among(server_names, to_participant(endpoint));
+    let (mut ends, mut n_links) = (None, 0);
+    for_each_link(links, &mut |from, to| {
+        ends = ends.or(Some((name(from), name(to))));
+        n_links += 1;
+    });
+    ends.filter(|_| n_links <= 2)
 }
 
 /// Formats the size of a clock skew: `2 s`, `50 ms`.

@@ -1,0 +1,99 @@
+//! A lecturer's own material in a lab: their story in place of the lab's, or the editor in which they make one.
+//!
+//! Both load lazily, above the labs. They reach a lab through the [`Guest`] context, and the editor gets the lab's run
+//! as a [`RunHandle`]. So no lab has code of its own for either.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::challenges::Judge;
+use super::layout::LabLayout;
+use crate::content::OwnStory;
+use crate::viz::cluster::view_model::OpStatus;
+
+/// What a lab hosts.
+#[derive(Clone, PartialEq)]
+pub enum Guest {
+    Story(&'static OwnStory),
+    /// Renders the editor for the run on screen.
+    Editor(Callback<RunHandle, Html>),
+}
+
+/// The run on screen, for the story editor and the Share dialogue. Its functions are slow, so they run on demand.
+#[derive(Clone)]
+pub struct RunHandle {
+    pub layout: LabLayout,
+    pub judge: Judge,
+    pub shared: Shared,
+}
+
+/// What a lab can tell about its run.
+#[derive(Clone)]
+pub struct Shared {
+    /// Returns the permalink's query string.
+    pub permalink: Rc<dyn Fn() -> String>,
+    /// Describes the run as text.
+    pub report: Rc<dyn Fn() -> String>,
+    /// Lists what happens in a live run after a time, as far as it has been simulated.
+    pub events: Option<Rc<dyn Fn(Tick) -> LiveEvents>>,
+}
+
+/// A stretch of a live run, in order of time.
+#[derive(Clone, Default)]
+pub struct LiveEvents {
+    pub actions: Vec<LiveAction>,
+    pub requests: Vec<LiveRequest>,
+}
+
+/// A fault, a repair or a changed setting.
+#[derive(Clone)]
+pub struct LiveAction {
+    pub at: Tick,
+    /// As a button would name it: "Crash A".
+    pub name: String,
+    /// Returns the query of the run without this action.
+    pub without: Rc<dyn Fn() -> String>,
+}
+
+/// A client's request with its result.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LiveRequest {
+    pub invoked: Tick,
+    pub returned: Tick,
+    /// The client's name, unless several systems answer or the run has no clients.
+    pub client: Option<String>,
+    pub is_read: bool,
+    pub status: OpStatus,
+    /// The value that it wrote or read.
+    pub value: Option<i64>,
+    /// The result in a few words.
+    pub caption: String,
+    /// The result and its cause, in plain text.
+    pub explanation: String,
+}
+
+impl Shared {
+    /// Creates the description of a run that is not live.
+    pub fn new(permalink: impl Fn() -> String + 'static, report: impl Fn() -> String + 'static) -> Shared {
+        Shared { permalink: Rc::new(permalink), report: Rc::new(report), events: None }
+    }
+}
+
+impl LiveEvents {
+    /// Returns the time at which a question about the stretch from `from` to `until` is asked: after its last action,
+    /// once its last request has been sent, and before that request's result.
+    pub fn question_time(&self, from: Tick, until: Tick) -> Tick {
+        let last_request = self.requests.iter().rfind(|request| request.returned <= until);
+        let before_result = last_request.map_or(until, |request| Tick(request.returned.0.saturating_sub(1)));
+        let actions = self.actions.iter().map(|action| action.at).filter(|at| *at <= before_result);
+        actions.chain(last_request.map(|request| request.invoked)).fold(from, Tick::max)
+    }
+}
+
+/// Returns a query in which `key` has `value`, or is left out if that is `None`.
+pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
+    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));
+    others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
+}

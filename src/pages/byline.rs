@@ -1,0 +1,16 @@
+//! The note that a story or a course is not Faultline's.
+
+use yew::prelude::*;
+
+use crate::ui::icon::{self, icon};
+
+/// Renders "Written by the sender". The name is in quotation marks, because nobody has verified it.
+pub fn byline(verb: &str, by: &str) -> Html {
+    let name = (!by.is_empty()).then(|| html! { <>{ " (“" }<bdi>{ by.to_owned() }</bdi>{ "”)" }</> });
+    html! {
+        <p class="byline">
+            { icon(icon::PEN) }<b>{ format!("{verb} by the sender") }</b><span class="sender">{ for name }</span>
+            <span>{ ", not by Faultline" }</span>
+        </p>
+    }
+}

@@ -1,0 +1,159 @@
+//! "Hand it out": the course's link, quiz, exam, export and package.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::card_export::CardExport;
+use super::embedded_cards::EmbeddedCards;
+use super::items::Contents;
+use super::links::{course_query, exam_query, quiz_query};
+use super::package::PackageForm;
+use crate::pages::exam::size_fields;
+use crate::pages::share::copy::{CopyButton, link_field, local_warning};
+use crate::platform::browser;
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::route::Route;
+use crate::study::exam::ExamConfig;
+use crate::study::own::pack::LINK_MAX;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::{checkbox, error_message, hint, select};
+
+const TOO_LONG: &str = "Your stories and decks are too long for a link. Remove some, or hand out the LMS package. If you \
+                        host Faultline, you can also put the course’s file on your site and link to course/#course=its-name.toml.";
+/// The number of different seeds that a course's id gives.
+const N_SEEDS: u64 = 1_000_000;
+
+#[derive(Properties, PartialEq)]
+pub struct HandoutsProps {
+    /// The id of the course's draft.
+    pub id: String,
+    pub contents: Contents,
+    /// Why the course cannot be handed out yet.
+    pub problem: Option<String>,
+}
+
+#[component]
+pub fn Handouts(HandoutsProps { id, contents, problem }: &HandoutsProps) -> Html {
+    let site = use_site();
+    let query = use_memo(contents.clone(), course_query);
+    let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
+    let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
+    let unless = |reason: Option<&String>, form: Html| reason.map_or(form, |reason| hint(reason.clone()));
+    let for_cards = |form| unless(blocker.as_ref().or(no_cards.as_ref()), form);
+    let is_export = site.location.route == Route::CardExport;
+    let contents = || contents.clone();
+    html! {
+        <section class="handouts" aria-labelledby="handouts">
+            <header><h2 id="handouts">{ "Hand it out" }</h2></header>
+            <div>
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, &query))) }
+                { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm contents={contents()} query={(*query).clone()} /> })) }
+                { handout("Practice exam or homework", "The same timed questions for everyone", false, for_cards(html! { <ExamForm key={id.clone()} id={id.clone()} contents={contents()} /> })) }
+                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} /> }) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm id={id.clone()} contents={contents()} {blocker} /> }) }
+            </div>
+        </section>
+    }
+}
+
+fn handout(name: &'static str, about: &'static str, open: bool, form: Html) -> Html {
+    html! {
+        <details name="handout" {open}>
+            <summary><b>{ name }</b>{ " " }<span>{ about }</span>{ icon(icon::DOWN) }</summary>
+            <div>{ form }</div>
+        </details>
+    }
+}
+
+/// Renders a link with the button that copies it, or why there is none.
+fn link(site: &Site, route: &Route, query: &str, [label, copy, open]: [&'static str; 3]) -> Html {
+    let href = site.href(route, query);
+    let url = browser::absolute_url(&href);
+    if url.len() > LINK_MAX {
+        return error_message(TOO_LONG);
+    }
+    html! {
+        <>
+            { local_warning(site) }
+            { link_field(label, &url) }
+            <div class="actions"><CopyButton name={copy} text={url.clone()} done="Link copied" /><a {href} target="_blank">{ open }</a></div>
+        </>
+    }
+}
+
+fn course_link(site: &Site, query: &str) -> Html {
+    html! {
+        <>
+            { link(site, &Route::Course, query, ["Course link", "Copy link", "See it as a student"]) }
+            { hint("The link includes your own stories and decks. If you change the list, send a new link.") }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct QuizFormProps {
+    contents: Contents,
+    /// The query of the course's link.
+    query: String,
+}
+
+#[component]
+fn QuizForm(QuizFormProps { contents, query }: &QuizFormProps) -> Html {
+    let (site, last, date) = (use_site(), use_state_eq(String::new), use_state_eq(String::new));
+    let with_cards =
+        || contents.entries.iter().enumerate().filter_map(|(index, it)| Some((index, it.topic_id()?, it.title())));
+    let n_items = with_cards().find(|(_, id, _)| *id == *last).map_or(contents.entries.len(), |(index, ..)| index + 1);
+    let options = [(String::new(), "The last topic".to_owned())].into_iter();
+    let options = options.chain(with_cards().map(|(_, id, title)| (id, title.to_owned()))).collect();
+    let (on_last, on_date) = (last.setter(), date.setter());
+    let oninput =
+        Callback::from(move |event: InputEvent| on_date.set(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let tomorrow = browser::local_time().day().plus(1).to_string();
+    html! {
+        <>
+            <div class="fields">
+                { select("Up to and including", options, &last, Callback::from(move |id| on_last.set(id))) }
+                <label class="field"><span>{ "Exam date (optional)" }</span><input type="date" min={tomorrow} {oninput} /></label>
+            </div>
+            { link(&site, &Route::Quiz, &quiz_query(query, n_items, &date), ["Quiz link", "Copy quiz link", "Try it"]) }
+            <EmbeddedCards topics={contents.topics()} />
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ExamFormProps {
+    id: String,
+    contents: Contents,
+}
+
+#[component]
+fn ExamForm(ExamFormProps { id, contents }: &ExamFormProps) -> Html {
+    let site = use_site();
+    // The same course gives the same exam on every visit, until the lecturer asks for other questions.
+    let seed = u64::from_str_radix(id.get(..7).unwrap_or(id), 36).unwrap_or_default() % N_SEEDS;
+    let config = use_state_eq(|| ExamConfig { seed, minutes: 30, has_own_numbers: true, ..ExamConfig::default() });
+    let change = {
+        let config = config.clone();
+        move |change: &dyn Fn(&mut ExamConfig)| {
+            let mut next = (*config).clone();
+            change(&mut next);
+            config.set(next);
+        }
+    };
+    let (on_numbers, on_reseed) = (change.clone(), change.clone());
+    let on_reseed =
+        Callback::from(move |_| on_reseed(&|config| config.seed = browser::new_seed().unwrap_or(config.seed + 1)));
+    html! {
+        <>
+            { size_fields(&config, change) }
+            { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
+            { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
+            <p class="actions">
+                <button type="button" class="plain" onclick={on_reseed}>{ "Draw other questions" }</button>
+                <Link to={Route::ClassResults}>{ "Class results" }</Link>
+            </p>
+            { hint("Only the calculations have numbers that can differ. All reports still form one table in Class results. Students can find the answers, so do not grade it.") }
+        </>
+    }
+}

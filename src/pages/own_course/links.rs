@@ -1,0 +1,36 @@
+//! The queries of the links that hand a course out: the course itself, its quiz and its exam.
+
+use super::items::{Contents, Entry};
+use crate::content::CARD_EDITION;
+use crate::platform::{attachment, query};
+use crate::study::decks::import::toml;
+use crate::study::exam::ExamConfig;
+use crate::study::own::pack::pack;
+use crate::study::own::sent_deck::for_link;
+
+/// The key in a quiz link for the number of items that it covers.
+pub const UP_TO: &str = "upto";
+/// The key in a quiz link for the date of the exam.
+pub const EXAM_DATE: &str = "date";
+
+pub fn course_query(contents: &Contents) -> String {
+    format!("{}={}", attachment::COURSE, pack(&contents.sent(for_link).to_file()))
+}
+
+/// Returns the query for the cards of the first `n_items`. `date` may be empty.
+pub fn quiz_query(course_query: &str, n_items: usize, date: &str) -> String {
+    let pairs = [(UP_TO, n_items.to_string()), (EXAM_DATE, date.to_owned())];
+    format!("{}&{course_query}", query::write(&pairs[..if date.is_empty() { 1 } else { 2 }]))
+}
+
+/// Returns the query of an exam on the course's cards, with its decks attached. The topics of `config` are ignored.
+pub fn exam_query(contents: &Contents, config: &ExamConfig) -> String {
+    let entries = contents.sent(for_link).entries;
+    let topics: Vec<String> = entries.iter().filter_map(Entry::topic_id).collect();
+    let deck = |entry: &Entry| match entry {
+        Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&toml::write(deck)))),
+        _ => None,
+    };
+    let exam = ExamConfig { edition: CARD_EDITION, ..config.clone() }.to_query_about(&topics);
+    entries.iter().filter_map(deck).fold(exam, |query, deck| query + &deck)
+}

@@ -1,0 +1,73 @@
+//! The course's items, each with the buttons that move and remove it.
+
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::items::Entry;
+use super::row::{own_detail, row};
+use super::state::CourseHandle;
+use crate::content::rows;
+use crate::pages::own_work::{edit_location, icon_button};
+use crate::pages::thumbnail::thumbnail;
+use crate::platform::browser;
+use crate::platform::navigation::{Link, Location};
+use crate::platform::route::Route;
+use crate::ui::format::pluralise;
+use crate::ui::icon;
+
+pub fn list(course: &CourseHandle, found: &[Result<Entry, String>]) -> Html {
+    if found.is_empty() {
+        return html! { <div class="course-list empty">{ thumbnail(&rows::QUORUM) }<p>{ "Which topics do you teach?" }</p></div> };
+    }
+    let item = |(index, entry): (usize, &Result<Entry, String>)| {
+        let title = entry.as_ref().map_or("the missing item", Entry::title);
+        let move_to = |to: Option<usize>, nth_button: u8| {
+            let to = to.filter(|to| *to < found.len())?;
+            Some(course.callback(move |course, _| {
+                course.edit("", |course| course.items.swap(index, to));
+                focus_later(format!(".course-list > :nth-child({}) > button:nth-of-type({nth_button})", to + 1));
+            }))
+        };
+        let on_remove = course.callback(move |course, _| {
+            course.edit("", |course| drop(course.items.remove(index)));
+            focus_later(".course-adding button".to_owned());
+        });
+        let content = match entry {
+            Ok(entry) => row(index, entry, detail(entry)),
+            Err(error) => html! { <><i>{ index + 1 }</i><p class="course-text fault">{ error.clone() }</p></> },
+        };
+        html! {
+            <li key={format!("{:?}", course.value.items[index])}>
+                { content }
+                { icon_button(icon::UP, format!("Move up: {title}"), move_to(index.checked_sub(1), 1)) }
+                { icon_button(icon::DOWN, format!("Move down: {title}"), move_to(Some(index + 1), 2)) }
+                { icon_button(icon::CROSS, format!("Remove: {title}"), Some(on_remove)) }
+            </li>
+        }
+    };
+    html! { <ol class="course-list">{ for found.iter().enumerate().map(item) }</ol> }
+}
+
+/// Gives the focus a place once the list has been rendered, if moving or removing an item has taken it away.
+fn focus_later(selector: String) {
+    Timeout::new(0, move || browser::focus_if_lost(&selector)).forget();
+}
+
+fn detail(entry: &Entry) -> Html {
+    let Location { route, query } = match entry {
+        Entry::Topic(topic) => {
+            let labs = (!topic.labs.is_empty()).then(|| pluralise(topic.labs.len(), "lab"));
+            let parts = [Some("Lesson".to_owned()), labs, Some(pluralise(topic.n_cards, "card"))];
+            return html! { { parts.into_iter().flatten().collect::<Vec<_>>().join(" · ") } };
+        }
+        Entry::Story { id, story } => edit_location(story.lab.get_ref(), id),
+        Entry::Deck(_) => Location { route: Route::Deck, query: String::new() },
+    };
+    html! {
+        <>
+            { own_detail(entry, "Your") }
+            <Link to={route} {query}>{ "Edit" }<span class="hidden-name">{ format!(": {}", entry.title()) }</span></Link>
+            { for entry.problem().map(|problem| html! { <span class="fault">{ problem }</span> }) }
+        </>
+    }
+}

@@ -1,0 +1,136 @@
+//! Your course: a lecturer chooses and orders topics, stories and decks once, and every handout follows that list.
+
+mod adding;
+mod card_export;
+mod card_picker;
+mod embedded_cards;
+mod handouts;
+pub mod items;
+pub mod links;
+mod list;
+mod package;
+pub mod row;
+pub mod selection;
+mod state;
+mod worksheet;
+
+use yew::prelude::*;
+
+use self::items::{Contents, Entry};
+use self::state::{CourseHandle, use_course};
+use super::own_work::{file_button, title_field, with_note};
+use super::share::save_toml;
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::query::{self, QueryParams};
+use crate::platform::route::Route;
+use crate::study::decks::use_decks;
+use crate::study::own::course::{Course, Item, TITLE_MAX};
+use crate::study::own::draft_tab::{Document, SaveStatus};
+use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::ui::format::pluralise;
+use crate::ui::widgets::{client_only, dynamic_text, select, tool_button};
+
+/// The query key that adds the story with this draft's id to the course.
+const ADD: &str = "add";
+
+/// Renders the link that adds a story to the course.
+pub fn add_story_link(id: &str) -> Html {
+    html! { <Link to={Route::OwnCourse} query={query::write(&[(ADD, id.to_owned())])}>{ "Add it to your course" }</Link> }
+}
+
+#[component]
+pub fn OwnCoursePage() -> Html {
+    html! {
+        <div class="page own-course">
+            <header class="page-intro">
+                <div>
+                    <h1 tabindex="-1">{ Route::OwnCourse.title() }</h1>
+                    <p>{ "Choose your topics once. Everything you hand out follows this list." }</p>
+                </div>
+            </header>
+            { client_only(|| html! { <Builder /> }) }
+        </div>
+    }
+}
+
+#[component]
+fn Builder() -> Html {
+    let (site, decks, course) = (use_site(), use_decks(), use_course());
+    use_added_story(&site, &course);
+    let found =
+        use_memo((course.value.items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
+            items.iter().map(|item| Entry::find(item, decks)).collect::<Vec<_>>()
+        });
+    let contents =
+        Contents { title: course.value.name().to_owned(), entries: found.iter().flatten().cloned().collect() };
+    let problem = (1..).zip(found.iter()).find_map(|(nth, entry)| {
+        let problem = entry.as_ref().map_or_else(|error| Some(error.clone()), Entry::problem)?;
+        Some(format!("Item {nth} is not ready. {problem} Mend it or remove it."))
+    });
+    let total = match contents.entries.is_empty() {
+        true => String::new(),
+        false => format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card")),
+    };
+    let on_title = course.callback(|course, title| course.edit("title", |course| course.title = title));
+    let on_file = {
+        let decks = decks.clone();
+        course.callback(move |course, text: Result<String, String>| course.open_file(text, &decks))
+    };
+    let on_save = {
+        let contents = contents.clone();
+        Callback::from(move |_| save_toml(&contents.title, &contents.to_file()))
+    };
+    html! {
+        <>
+            <div class="course-tools">
+                <span role="status" class={classes!((course.status == SaveStatus::Refused).then_some("fault"))}>{ dynamic_text(course.status.text()) }</span>
+                { tool_button("Undo", course.can_undo, course.callback(|course, _| course.undo())) }
+                <button type="button" onclick={on_save}>{ "Save as a file" }</button>
+                { file_button("Open a file", on_file) }
+            </div>
+            <p class="message notice" role="status">{ for Some(course.message.clone()).filter(|it| !it.is_empty()).map(dynamic_text) }</p>
+            <div class="course-columns">
+                <section aria-label="Contents">
+                    <header>
+                        <h2>{ title_field("Name of your course", &course.value.title, TITLE_MAX, on_title) }</h2>
+                        <p role="status">{ dynamic_text(total) }</p>
+                    </header>
+                    { list::list(&course, &found) }
+                    <adding::AddButtons course={course.clone()} decks={decks.collection.clone()} />
+                    { other_courses(&course) }
+                </section>
+                <handouts::Handouts id={course.id.clone()} {contents} {problem} />
+            </div>
+        </>
+    }
+}
+
+/// Adds the story that the URL names, and takes it out of the URL.
+#[hook]
+fn use_added_story(site: &Site, course: &CourseHandle) {
+    let (replace_query, course) = (site.replace_query.clone(), course.clone());
+    use_effect_with(QueryParams::parse(&site.location.query).take_text(ADD), move |id| {
+        if let Some(id) = id {
+            course.set_item(Item::SavedStory(id.clone()), true);
+            replace_query.emit(String::new());
+        }
+    });
+}
+
+/// Renders the way to the browser's other courses: those from files, backups and other tabs, and a new one.
+fn other_courses(course: &CourseHandle) -> Html {
+    let drafts = DraftStorage::list(Kind::Course);
+    let others = drafts
+        .iter()
+        .filter(|draft| draft.id != course.id)
+        .filter_map(|draft| Some((draft.id.clone(), with_note(Course::parse(&draft.text).ok()?.name(), &draft.note))));
+    let options: Vec<_> = [(String::new(), "Open another course …".to_owned())].into_iter().chain(others).collect();
+    let on_open = course.callback(|course, id: String| course.open(&id));
+    html! {
+        <div class="other-courses" hidden={drafts.is_empty()}>
+            <><div key={course.id.clone()} class="add-menu" hidden={options.len() < 2}>{ select("Your other courses", options, "", on_open) }</div></>
+            <button type="button" class="plain" onclick={course.callback(|course, _| course.start_another())}>{ "Start another course" }</button>
+            <button type="button" class="plain" onclick={course.callback(|course, _| course.delete())}>{ "Delete this course" }</button>
+        </div>
+    }
+}

@@ -1,0 +1,86 @@
+//! What the pages about a lecturer's own stories and courses share: new drafts, files, and editable titles.
+
+use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use crate::platform::file_import::{self, plain_text};
+use crate::platform::navigation::Location;
+use crate::platform::route::Route;
+use crate::platform::{attachment, browser};
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{Draft, DraftStorage};
+use crate::study::own::hashed_id;
+use crate::study::own::pack::TEXT_MAX;
+use crate::ui::icon::{self, icon};
+
+pub fn now() -> u64 {
+    browser::now_ms() as u64
+}
+
+/// Returns an id that no draft has.
+pub fn new_id() -> String {
+    hashed_id(&format!("{} {:?}", now(), browser::new_seed()))
+}
+
+/// Stores a story or course as a draft, unless it is one already. Returns its id.
+pub fn save_as_draft<T: Document>(document: &T) -> String {
+    save_with_id(document, "")
+}
+
+/// Like [`save_as_draft`], under `id` if that is free.
+pub fn save_with_id<T: Document>(document: &T, id: &str) -> String {
+    let draft = Draft { id: id.to_owned(), saved_at: now(), note: String::new(), text: document.to_text() };
+    // If storage refuses it, it lasts until the page is closed, and its editor says so.
+    T::KIND.add(&DraftStorage, draft, "a copy").0
+}
+
+/// Returns the location of the story editor with this draft.
+pub fn edit_location(lab: &str, id: &str) -> Location {
+    Location { route: Route::lab(lab), query: format!("{}={id}", attachment::EDIT) }
+}
+
+/// Returns a draft's title with the note on where it came from.
+pub fn with_note(title: &str, note: &str) -> String {
+    if note.is_empty() { title.to_owned() } else { format!("{title} ({note})") }
+}
+
+/// Renders a button that opens a story or course file. `on_text` gets its text, or why it cannot be read.
+pub fn file_button(name: &'static str, on_text: Callback<Result<String, String>>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let (Some(file), on_text) = (field.files().and_then(|files| files.get(0)), on_text.clone()) else { return };
+        field.set_value("");
+        spawn_local(async move {
+            // UTF-16 takes two bytes for most characters.
+            if file.size() > (2 * TEXT_MAX) as f64 {
+                return on_text.emit(Err(format!("{} is too large for a story or a course.", file.name())));
+            }
+            let text = file_import::read_bytes(&file).await.map(|bytes| plain_text(&bytes)).unwrap_or_default();
+            let error = || {
+                format!("{} is empty, or is not a text file. Choose the .toml file that Faultline saved.", file.name())
+            };
+            on_text.emit(Some(text).filter(|text| !text.trim().is_empty()).ok_or_else(error));
+        });
+    });
+    html! { <label class="button file"><span>{ name }</span><input type="file" accept=".toml,.txt" {onchange} /></label> }
+}
+
+/// Renders a heading's text as a field.
+pub fn title_field(label: &'static str, value: &str, chars_max: usize, on_input: Callback<String>) -> Html {
+    let oninput = on_input.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <label class="title-field">
+            <input type="text" aria-label={label} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
+            { icon(icon::PEN) }
+        </label>
+    }
+}
+
+/// Renders a button that shows only an icon. It stays focusable while disabled.
+pub fn icon_button(path: &'static str, name: String, on_press: Option<Callback<MouseEvent>>) -> Html {
+    html! {
+        <button type="button" class="icon-button" title={name.clone()} aria-label={name}
+            aria-disabled={on_press.is_none().to_string()} onclick={on_press}>{ icon(path) }</button>
+    }
+}

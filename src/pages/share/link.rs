@@ -1,0 +1,84 @@
+//! The outputs Link and Present.
+
+use yew::prelude::*;
+
+use super::copy::{CopyButton, link_field, local_warning};
+use super::halves;
+use super::preview::Preview;
+use crate::platform::browser;
+use crate::platform::navigation::{Location, Site};
+use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::study::own::pack::LINK_MAX;
+use crate::ui::icon::{self, icon};
+use crate::ui::presenter_link::{KEY, ON, PRESENT};
+use crate::ui::widgets::hint;
+
+const LAPTOP: (u32, u32) = (1_280, 800);
+const PROJECTOR: (u32, u32) = (1_280, 720);
+pub const TOO_LONG: &str = "This story is too long for a link. Share it as a file, or in your course’s LMS package.";
+
+/// Returns whether a request's story does not fit a link.
+pub fn is_too_long(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequest) -> bool {
+    story.is_some() && browser::absolute_url(&site.href(route, query)).len() > LINK_MAX
+}
+
+pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
+    let ShareRequest { route, query, story, run } = request;
+    let report = run.as_ref().filter(|_| story.is_none()).map(|run| run.report.clone());
+    let copy_result =
+        report.map(|text| html! { <CopyButton name="Copy result" {text} done="Result copied" class="" /> });
+    let no_link = run.as_ref().and_then(|run| run.no_link).or(is_too_long(site, request).then_some(TOO_LONG));
+    if let Some(reason) = no_link {
+        return halves(html! { <><p class="lead">{ reason }</p>{ for copy_result }</> }, Html::default());
+    }
+    let lead = match (story, run, route) {
+        (Some(_), ..) => "The link holds the whole story. Nothing is uploaded.",
+        (_, Some(_), _) => "The link replays the same run, with your settings and faults.",
+        (.., Route::ProtocolEditor) => "The link holds the whole task. Nothing is uploaded.",
+        _ => "The link opens this page for your students.",
+    };
+    let href = site.href(route, query);
+    let url = browser::absolute_url(&href);
+    let note = story.as_ref().map(|_| {
+        hint("If you edit the story later, send a new link. Students can find the answers in it, so do not grade it.")
+    });
+    let form = html! {
+        <>
+            <p class="lead">{ lead }</p>
+            { local_warning(site) }
+            { link_field("Link", &url) }
+            <CopyButton name="Copy link" text={url.clone()} done="Link copied" />
+            { for copy_result }
+            { for note }
+            { extras }
+        </>
+    };
+    halves(form, html! { <Preview src={href} size={LAPTOP} /> })
+}
+
+pub fn present(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequest, on_close: &Callback<()>) -> Html {
+    let query = format!("{query}&{KEY}={ON}");
+    let preview = html! { <Preview src={site.href(route, &format!("embed=1&motion=off&{query}"))} size={PROJECTOR} /> };
+    let (go, on_close, location) =
+        (site.push_in_page.clone(), on_close.clone(), Location { route: route.clone(), query });
+    let is_story = story.is_some() || location.query.starts_with("step=");
+    let onclick = Callback::from(move |_| {
+        // Browsers allow full screen only in response to a user gesture.
+        browser::set_fullscreen(true);
+        on_close.emit(());
+        go.emit(location.clone());
+    });
+    let lead = match is_story {
+        true => "The story fills the screen. The class votes, and then the run gives the answer.",
+        false => "The lab fills the screen, with room for your question to the class.",
+    };
+    let form = html! {
+        <>
+            <p class="lead">{ lead }</p>
+            <button type="button" class="primary" {onclick}>{ icon(icon::PLAY) }{ PRESENT }</button>
+            { hint("Page Down or a presentation remote moves on.") }
+        </>
+    };
+    halves(form, preview)
+}

@@ -1,0 +1,152 @@
+//! The output Picture. `static/picture.js` reads the pictures off the page, or off a hidden frame with the same run as
+//! an open question.
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::halves;
+use crate::platform::navigation::{Site, use_site};
+use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::platform::{browser, embed};
+use crate::ui::presenter_link;
+use crate::ui::widgets::{checkbox, error_message, select, status};
+
+const SCRIPT: &str = "faultline-picture";
+
+/// A picture as an SVG file.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Picture {
+    pub title: String,
+    /// Its text alternative.
+    pub shows: String,
+    /// The file as a `data:` URL.
+    pub src: String,
+    /// The file's name without its extension.
+    pub name: String,
+}
+
+/// What the script has read off a page.
+#[derive(Clone, PartialEq, Deserialize)]
+pub struct Drawn {
+    /// The main picture is the first.
+    pub pictures: Vec<Picture>,
+    /// The settings beside the picture, as labels and values.
+    pub settings: Vec<(String, String)>,
+    /// The conditions of the open goal.
+    pub checks: Vec<String>,
+}
+
+/// Returns whether this page can read another one in a frame.
+pub fn has_frames(site: &Site) -> bool {
+    !site.root.is_single_file() && !embed::is_embedded()
+}
+
+/// Returns the URL of a page that stands still, for a hidden frame.
+pub fn still_url(site: &Site, route: &Route, query: &str) -> String {
+    site.href(route, &format!("embed=1&motion=off&theme=light&{query}"))
+}
+
+/// Returns the URL of the shared run as an open question.
+pub fn question_url(site: &Site, ShareRequest { route, run, .. }: &ShareRequest) -> Option<String> {
+    let run = run.as_ref().filter(|run| run.no_link.is_none() && has_frames(site))?;
+    Some(still_url(site, route, &format!("{}&mode=play&scene=default&{}=%3F", run.question_query, presenter_link::KEY)))
+}
+
+/// Draws the pictures of the page at `url`, or of this page.
+///
+/// # Errors
+/// Returns a clause to end an error message with.
+pub async fn draw(url: Option<String>, is_white: bool, has_caption: bool) -> Result<Drawn, String> {
+    let request = json!({ "action": "draw", "url": url, "isWhite": is_white, "hasCaption": has_caption });
+    serde_json::from_str(&browser::ask_script(SCRIPT, &request.to_string()).await?).map_err(|error| error.to_string())
+}
+
+/// Saves or copies a picture, and returns what to tell the user. `action` is `svg`, `png` or `copy`.
+pub async fn save(action: &str, picture: &Picture) -> String {
+    let request: Value = json!({ "action": action, "picture": picture });
+    browser::ask_script(SCRIPT, &request.to_string())
+        .await
+        .unwrap_or_else(|error| format!("That did not work: {error}."))
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct Options {
+    hides_results: bool,
+    is_white: bool,
+    has_caption: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PictureOutputProps {
+    pub request: ShareRequest,
+}
+
+#[component]
+pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Html {
+    let url = question_url(&use_site(), request);
+    let options = use_state_eq(|| Options { hides_results: false, is_white: true, has_caption: true });
+    let (chosen, said) = (use_state_eq(|| 0), use_state_eq(String::new));
+    // Each result is stored with its options, because a slow one may arrive after a later one.
+    let results = use_mut_ref(Vec::<(Options, Result<Drawn, String>)>::new);
+    let redraw = use_force_update();
+    use_effect_with(*options, {
+        let (url, results) = (url.clone(), results.clone());
+        move |&options| {
+            spawn_local(async move {
+                let Options { hides_results, is_white, has_caption } = options;
+                // The caption and its link would give the result away.
+                let drawn =
+                    draw(url.filter(|_| hides_results), is_white || hides_results, has_caption && !hides_results).await;
+                results.borrow_mut().push((options, drawn));
+                redraw.force_update();
+            });
+        }
+    });
+    let drawn = results.borrow().iter().rfind(|(of, _)| *of == *options).map(|(_, drawn)| drawn.clone());
+    let pictures = drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map_or(&[][..], |drawn| &drawn.pictures);
+    let picture = pictures.get(*chosen).or(pictures.first());
+    let titles = pictures.iter().enumerate().map(|(nth, picture)| (nth.to_string(), picture.title.clone())).collect();
+    let on_choose = chosen.setter();
+    let on_choose = Callback::from(move |nth: String| on_choose.set(nth.parse().unwrap_or_default()));
+    let switch = |key, name: &str, get: fn(&mut Options) -> &mut bool| {
+        let options = options.clone();
+        checkbox(key, name.to_owned(), *get(&mut { *options }), move |is_on| {
+            let mut next = *options;
+            *get(&mut next) = is_on;
+            options.set(next);
+        })
+    };
+    let button = |name: &'static str, class: &'static str, action: &'static str| {
+        let (picture, said) = (picture.cloned(), said.setter());
+        let disabled = picture.is_none();
+        let onclick = Callback::from(move |_| {
+            let Some((picture, said)) = picture.clone().zip(Some(said.clone())) else { return };
+            spawn_local(async move { said.set(save(action, &picture).await) });
+        });
+        html! { <button type="button" {class} {disabled} {onclick}>{ name }</button> }
+    };
+    let form = html! {
+        <>
+            <p class="lead">{ "For your slides, your notes or an exam paper." }</p>
+            <div hidden={pictures.len() < 2}>{ select("Picture", titles, &chosen.to_string(), on_choose) }</div>
+            <div hidden={url.is_none()}>{ switch("results", "Without the results", |it| &mut it.hides_results) }</div>
+            <div hidden={options.hides_results}>
+                { switch("white", "On white", |it| &mut it.is_white) }
+                { switch("caption", "With a caption and the link", |it| &mut it.has_caption) }
+            </div>
+            <p class="actions">{ button("Save as SVG", "primary", "svg") }{ button("Save as PNG", "", "png") }{ button("Copy", "", "copy") }</p>
+            { status((*said).clone()) }
+        </>
+    };
+    let preview = match (picture, &drawn) {
+        (Some(Picture { title, shows, src, .. }), _) => {
+            html! { <img src={src.clone()} alt={format!("{title}. {shows}")} /> }
+        }
+        (_, Some(Err(error))) => error_message(format!("The picture could not be drawn: {error}.")),
+        _ => status("Drawing the picture …"),
+    };
+    halves(form, preview)
+}

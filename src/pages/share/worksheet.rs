@@ -1,0 +1,176 @@
+//! The output Worksheet: a story's questions and goals on paper, or the run on screen. Each picture stops before the
+//! answer. The sentences between the questions are left out, because a later one could give an earlier answer away.
+
+use std::rc::Rc;
+
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::halves;
+use super::picture::{Drawn, Picture, draw, has_frames, question_url, save, still_url};
+use crate::content::{self, Answer, Exercise, strip_terms};
+use crate::lab_kit::choices::choice_order;
+use crate::labs;
+use crate::pages::byline::byline;
+use crate::platform::browser;
+use crate::platform::navigation::{Site, use_site};
+use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::ui::widgets::{checkbox, hint, status};
+
+/// One numbered task.
+#[derive(Clone, PartialEq)]
+struct Task {
+    text: String,
+    /// The choices in the order that students see, each with whether it is correct.
+    choices: Vec<(String, bool)>,
+    answer: String,
+    /// The page with its picture.
+    url: Option<String>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct WorksheetOutputProps {
+    pub request: ShareRequest,
+}
+
+#[component]
+pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) -> Html {
+    let (site, has_answers) = (use_site(), use_state_eq(|| false));
+    let tasks = use_memo((), |()| tasks(&site, request));
+    let drawn = use_drawings(&tasks);
+    let is_ready = drawn.len() == tasks.len() && !tasks.is_empty();
+    let pictures: Vec<Picture> = drawn.iter().flatten().filter_map(|drawn| drawn.pictures.first().cloned()).collect();
+    let has_pictures = is_ready && !pictures.is_empty();
+    let on_save = Callback::from(move |_| {
+        let pictures = pictures.clone();
+        spawn_local(async move {
+            for (nth, picture) in (1..).zip(pictures) {
+                save("png", &Picture { name: format!("{}-{nth}", picture.name), ..picture }).await;
+            }
+        });
+    });
+    let progress = match () {
+        () if drawn.len() < tasks.len() => "Drawing the pictures …",
+        () if drawn.iter().any(Option::is_none) => {
+            "Some pictures could not be drawn here. Open the lab on a web server, by itself."
+        }
+        () => "",
+    };
+    // `static/print.js` prints the page behind the dialogue.
+    let print_run = request.run.as_ref().map(|_| {
+        html! {
+            <div class="take">
+                <button type="button" name="print">{ "Print this run instead" }</button>
+                { hint("One page with the picture, the settings, the results and a QR code.") }
+            </div>
+        }
+    });
+    let on_answers = has_answers.setter();
+    let form = html! {
+        <>
+            <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
+            { checkbox("answers", "Show the answers".to_owned(), *has_answers, move |is_on| on_answers.set(is_on)) }
+            <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
+            <button type="button" disabled={!has_pictures} onclick={on_save}>{ "Save the pictures" }</button>
+            { status(progress) }
+            { for print_run }
+        </>
+    };
+    let title = request.story.as_ref().map_or_else(|| request.route.title(), |story| story.title.clone());
+    let task = |(nth, task): (usize, &Task)| task.view(drawn.get(nth).and_then(Option::as_ref), *has_answers);
+    let sheet = html! {
+        <article class="worksheet">
+            <header><h3>{ title }</h3><span>{ "Name" }</span></header>
+            { for request.story.as_ref().map(|story| byline("Written", &story.by)) }
+            <ol>{ for tasks.iter().enumerate().map(task) }</ol>
+            <p hidden={!tasks.is_empty()}>{ "Add a question or a goal to the story to get a worksheet." }</p>
+        </article>
+    };
+    halves(form, sheet)
+}
+
+/// Draws the tasks' pictures one after another, and returns those so far. `None` stands for one that failed.
+#[hook]
+fn use_drawings(tasks: &Rc<Vec<Task>>) -> Vec<Option<Drawn>> {
+    let drawn = use_state(Vec::new);
+    let (setter, tasks) = (drawn.setter(), tasks.clone());
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            let mut all = Vec::new();
+            for task in tasks.iter() {
+                all.push(if task.url.is_some() { draw(task.url.clone(), true, false).await.ok() } else { None });
+                setter.set(all.clone());
+            }
+        });
+    });
+    (*drawn).clone()
+}
+
+fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
+    let ShareRequest { route, query, story, run } = request;
+    let Route::Lab(lab) = route else { return Vec::new() };
+    let (steps, attachment) = match story {
+        Some(story) => (&story.exercises.story, query.as_str()),
+        None if query.starts_with("step=") => (&content::exercises(lab.id).story, ""),
+        None => {
+            let (text, answer) = ("What happens, and why?".to_owned(), run.as_ref().map(|run| run.report.clone()));
+            return vec![Task {
+                text,
+                choices: Vec::new(),
+                answer: answer.unwrap_or_default(),
+                url: question_url(site, request),
+            }];
+        }
+    };
+    let task = |(index, step): (usize, &Exercise)| {
+        let url = has_frames(site).then(|| still_url(site, route, &format!("step={}&{attachment}", index + 1)));
+        Task::new(lab.id, step, steps.get(index + 1), url)
+    };
+    steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None).map(task).collect()
+}
+
+impl Task {
+    fn new(lab: &str, step: &Exercise, next: Option<&Exercise>, url: Option<String>) -> Task {
+        let is_right =
+            |nth: usize| step.outcomes.get(nth).map_or(step.correct() == Some(nth), |outcome| outcome.is_right);
+        let choices = choice_order(step).into_iter().map(|nth| (step.choices()[nth].clone(), is_right(nth))).collect();
+        let sentence = match (step.outcome(None), next) {
+            (Some(outcome), _) => outcome.shown.takeaway.clone(),
+            (None, Some(next)) if step.is_question() => format!("{} {}", next.prompt, next.takeaway),
+            _ => step.takeaway.clone(),
+        };
+        let number =
+            if let Answer::Number { answer, .. } = &step.answer { format!("{answer}. ") } else { String::new() };
+        let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+        let locked = settings.iter().filter(|(key, _)| step.locked.iter().any(|it| it == key)).map(|(_, label)| *label);
+        let locked = locked.collect::<Vec<_>>().join("; ");
+        let note = if locked.is_empty() { locked } else { format!(" Do not change: {locked}.") };
+        Task { text: strip_terms(&step.prompt) + &note, choices, answer: number + &strip_terms(&sentence), url }
+    }
+
+    fn view(&self, drawn: Option<&Drawn>, has_answers: bool) -> Html {
+        let choice = |(text, is_right): &(String, bool)| {
+            html! { <li><i>{ if has_answers && *is_right { "✓" } else { "" } }</i>{ text.clone() }</li> }
+        };
+        let checks = drawn.map(|drawn| drawn.checks.join("; ")).filter(|checks| !checks.is_empty());
+        let figure = drawn.and_then(|drawn| {
+            let Picture { shows, src, .. } = drawn.pictures.first()?;
+            let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
+            Some(html! { <figure><img src={src.clone()} alt={shows.clone()} /><figcaption>{ settings.join(" · ") }</figcaption></figure> })
+        });
+        html! {
+            <li>
+                <div>
+                    <p>{ self.text.clone() }</p>
+                    <div>{ for checks.map(|checks| html! { <p>{ format!("Limits: {checks}") }</p> }) }</div>
+                    <ul>{ for self.choices.iter().map(choice) }</ul>
+                    <p class="answer-line" hidden={!self.choices.is_empty() && !has_answers}>
+                        { if has_answers { self.answer.clone() } else { String::new() } }
+                    </p>
+                </div>
+                { for figure }
+            </li>
+        }
+    }
+}

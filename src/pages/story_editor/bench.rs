@@ -1,0 +1,148 @@
+//! The part of the editor that is rendered inside the lab. It shows the open step's picture, notices when the author
+//! changes that picture, and pauses a live run once the change has had its effect.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::capture::{end_of, events_since, is_live, pause_time, stopped_at};
+use super::state::{Editor, Place};
+use super::{film, form, happened};
+use crate::content::{Answer, Exercise, Scene};
+use crate::lab_kit::guest::{RunHandle, with_value};
+use crate::lab_kit::page_state::{Cause, Move};
+use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
+use crate::ui::portal::Portal;
+use crate::viz::playback::PlaySegment;
+
+/// The number of requests for which a live run plays on after an action: a write, and the read that follows it.
+const N_REQUESTS_PLAYED: usize = 2;
+
+#[derive(Properties)]
+pub struct BenchProps {
+    pub run: RunHandle,
+}
+
+/// Never equal, because the editor follows the playhead.
+impl PartialEq for BenchProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// The editor with the lab's run, as the forms get them.
+#[derive(Clone)]
+pub struct Desk {
+    pub editor: Editor,
+    pub run: RunHandle,
+    /// Plays a live run from a time on, until so many further requests have ended.
+    pub play_requests: Callback<(Tick, usize)>,
+}
+
+impl Desk {
+    pub fn callback<T>(&self, handle: impl Fn(&Desk, T) + 'static) -> Callback<T> {
+        let desk = self.clone();
+        Callback::from(move |value| handle(&desk, value))
+    }
+
+    /// Shows a scene, paused. `question_ms` hides its outcome, as a question that waits at that time does.
+    pub fn show(&self, scene: &str, question_ms: Option<u32>) {
+        // A live run with a playhead opens paused.
+        let query =
+            if is_live(scene) { with_value(scene, "at", Some(&end_of(scene).compact())) } else { scene.to_owned() };
+        let scene = Scene { query, from_ms: question_ms.unwrap_or_default().into(), until_ms: None };
+        let answer = if question_ms.is_some() { Answer::Spoken } else { Answer::None };
+        let view = Vec::from_iter(question_ms.map(|_| QUESTION_VIEW.to_owned()));
+        self.play_requests.emit((Tick::ZERO, 0));
+        self.run.layout.on_move.emit(Move::Show(Rc::new(Exercise { scene, answer, view, ..Exercise::default() })));
+    }
+
+    fn show_place(&self) {
+        let (steps, view) = (&self.editor.story.steps, &self.editor.view);
+        let step = match view.place {
+            Place::Step(index) => steps.get(index),
+            Place::New { index, .. } => index.checked_sub(1).and_then(|before| steps.get(before)),
+            Place::Learned => steps.last(),
+        };
+        let start = &self.run.layout.exercises.play.scene.query;
+        match step {
+            Some(step) if self.editor.step().is_some() && view.is_before_answer && kind(step).is_question() => {
+                self.show(step.scenario.as_deref().unwrap_or_default(), Some(step.from_ms));
+            }
+            Some(step) => self.show(story_step::scene(step), None),
+            None if is_live(start) => {
+                self.show(&stopped_at(start, Tick::ZERO), None);
+                self.play_requests.emit((Tick::ZERO, N_REQUESTS_PLAYED));
+            }
+            None => self.show(start, None),
+        }
+    }
+}
+
+#[component]
+pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
+    let editor = use_context::<Editor>().expect("the editor's page provides it");
+    let desk = Desk { editor, run: run.clone(), play_requests: use_pause(run) };
+    use_effect_with(desk.editor.view.n_cues, {
+        let desk = desk.clone();
+        move |n_cues| match (n_cues, desk.run.layout.playhead()) {
+            (0, Some(playhead)) if playhead.is_open_ended() => playhead.seek(playhead.now()),
+            (0, _) => {}
+            _ => desk.show_place(),
+        }
+    });
+    use_effect_with(run.layout.state_id, {
+        let desk = desk.clone();
+        move |_| follow_edit(&desk)
+    });
+    // The hosts exist only after the first render.
+    let is_mounted = use_state_eq(|| false);
+    use_effect_with((), move |()| is_mounted.set(true));
+    let portal = |content: Html, host: &NodeRef| {
+        host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
+    };
+    html! {
+        <>
+            { for portal(form::form(&desk), &run.layout.challenge_host) }
+            { for portal(html! { <>{ happened::happened(&desk) }<film::Film editor={desk.editor.clone()} /></> }, &run.layout.step_host) }
+        </>
+    }
+}
+
+/// Reacts to the author's own change of the picture. The editor's changes have [`Cause::Link`].
+fn follow_edit(Desk { editor, run, play_requests }: &Desk) {
+    let layout = &run.layout;
+    if layout.cause == Cause::Link {
+        return;
+    }
+    editor.leave_step();
+    if layout.is_asking() {
+        layout.on_move.emit(Move::Explore);
+    }
+    if let Some(playhead) = layout.playhead().filter(|playhead| playhead.is_open_ended()) {
+        play_requests.emit((playhead.now(), N_REQUESTS_PLAYED));
+    }
+}
+
+/// Returns the callback for [`Desk::play_requests`]. The run is simulated a little ahead of the playhead, so the time
+/// of the pause may be known only after it has played for a while.
+#[hook]
+fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
+    let wanted = use_state_eq(|| (Tick::ZERO, 0));
+    let ((since, n), playhead) = (*wanted, run.layout.playhead().filter(|_| run.shared.events.is_some()));
+    let until = (n > 0).then(|| pause_time(&events_since(run, since).requests, since, n)).flatten();
+    let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);
+    let setter = wanted.setter();
+    use_effect_with((since, n, until, has_arrived), move |_| match (playhead.filter(|_| n > 0), until) {
+        (Some(playhead), Some(until)) if has_arrived => {
+            playhead.seek(until);
+            wanted.set((Tick::ZERO, 0));
+        }
+        (Some(playhead), Some(_)) => playhead.request_segment(PlaySegment { from: None, until, lasts_ms: None }),
+        (Some(playhead), None) => playhead.jump(playhead.now(), true),
+        (None, _) => {}
+    });
+    Callback::from(move |value| setter.set(value))
+}

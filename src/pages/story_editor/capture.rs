@@ -1,0 +1,226 @@
+//! Reads a step off the lab: its run, and the words that the run suggests.
+
+use faultline_model::tick::Tick;
+use percent_encoding::percent_decode_str;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+use crate::content::Scene;
+use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle, with_value};
+use crate::lab_kit::page_state::scene::end_time;
+use crate::lab_kit::setting::FINGERPRINT_KEY;
+use crate::labs;
+use crate::platform::browser;
+use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
+use crate::viz::cluster::view_model::OpStatus;
+
+/// The longest value that a button names, in characters.
+const NAMED_VALUE_MAX: usize = 10;
+/// An action is timed up to a tenth of a millisecond after the playhead.
+const ACTION_ROOM: Tick = Tick(200);
+
+/// Returns the value of a key in a query that is not percent-encoded.
+pub fn value_of<'a>(scene: &'a str, key: &str) -> Option<&'a str> {
+    scene.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+}
+
+pub fn is_live(scene: &str) -> bool {
+    value_of(scene, "live").is_some()
+}
+
+/// Returns the time at which a scene stops, or zero.
+pub fn end_of(scene: &str) -> Tick {
+    end_time(&Scene { query: scene.to_owned(), ..Scene::default() }).unwrap_or_default()
+}
+
+/// Returns a scene that stops at another time.
+pub fn stopped_at(scene: &str, at: Tick) -> String {
+    match is_live(scene) {
+        // A live run's fingerprint covers the run up to its end.
+        true => with_value(&without_fingerprint(&with_value(scene, "at", None)), "live", Some(&at.compact())),
+        false => with_value(scene, "at", Some(&at.compact())),
+    }
+}
+
+pub fn without_fingerprint(scene: &str) -> String {
+    with_value(scene, FINGERPRINT_KEY, None)
+}
+
+/// Decodes a URL's query into the form of the story files.
+///
+/// # Errors
+/// Fails if a value has a character that this form cannot hold.
+pub fn decoded(query: &str) -> Result<String, String> {
+    let pair = |pair: &str| {
+        let text = percent_decode_str(&pair.replace('+', " ")).decode_utf8_lossy().into_owned();
+        match text.contains(['&', '\n']) {
+            true => {
+                Err("A step cannot hold a setting with “&” or a line break in it. Write it without one.".to_owned())
+            }
+            false => Ok(text),
+        }
+    };
+    Ok(query.split('&').map(pair).collect::<Result<Vec<_>, _>>()?.join("&"))
+}
+
+/// Returns the scene on screen, up to the playhead. A run that has not been played yet is taken to its end.
+///
+/// # Errors
+/// Says why no step can hold it.
+pub fn scene_on_screen(run: &RunHandle) -> Result<String, String> {
+    if let Some(reason) = run.layout.no_link {
+        return Err(reason.to_owned());
+    }
+    let scene = decoded(&(run.shared.permalink)())?;
+    Ok(match run.layout.playhead().map(|playhead| (playhead.now(), playhead.end)) {
+        Some(_) if is_live(&scene) && value_of(&scene, "at").is_none() => scene,
+        Some((Tick::ZERO, end)) if !is_live(&scene) => stopped_at(&scene, end),
+        Some((now, _)) => stopped_at(&scene, now),
+        None => scene,
+    })
+}
+
+/// Returns whether `scene` plays on from where `before` stops.
+pub fn continues(scene: &str, before: &str) -> bool {
+    let settings = |scene: &str| without_fingerprint(&with_value(scene, "at", None));
+    end_of(before) <= end_of(scene)
+        && if is_live(scene) { is_live(before) } else { settings(scene) == settings(before) }
+}
+
+pub fn events_since(run: &RunHandle, from: Tick) -> LiveEvents {
+    run.shared.events.as_ref().map(|events| events(from)).unwrap_or_default()
+}
+
+/// Returns the run of a step that plays `scene` from a time on. That scene must be the one on screen.
+pub fn step_run(run: &RunHandle, scene: String, from: Tick) -> StepRun {
+    let asked_at = match run.shared.events {
+        Some(_) => events_since(run, from).question_time(from, end_of(&scene)),
+        None => from,
+    };
+    let question_scene = if run.layout.playhead().is_some() { stopped_at(&scene, asked_at) } else { scene.clone() };
+    let ms = |at: Tick| (at.0 / 1_000) as u32;
+    StepRun { scene, from_ms: ms(from), question_scene, question_ms: ms(asked_at) }
+}
+
+/// Returns the last request that has ended by `until`.
+pub fn last_request(events: &LiveEvents, until: Tick) -> Option<&LiveRequest> {
+    events.requests.iter().rfind(|request| request.returned <= until)
+}
+
+/// Proposes a step's sentence: why its last request ended as it did, or else the picture's caption.
+pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
+    let caption = || {
+        let found = browser::document()?.query_selector("#picture :is(.stage-caption, .caption)").ok()??;
+        Some(found.dyn_ref::<HtmlElement>()?.inner_text().lines().next()?.to_owned())
+    };
+    let text = match last {
+        Some(LiveRequest { caption, explanation, .. }) if explanation.starts_with(caption) => explanation.clone(),
+        Some(LiveRequest { caption, explanation, .. }) => format!("{caption}. {explanation}"),
+        // Leave out the caption's advice on how to operate the picture.
+        None => caption().unwrap_or_default().split_inclusive(". ").filter(|it| !it.starts_with("Press ")).collect(),
+    };
+    let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    while text.chars().count() > TEXT_MAX {
+        text.truncate(text[..text.len() - 1].rfind(". ").map_or(0, |end| end + 1));
+    }
+    text
+}
+
+/// Proposes a question about a step's last request, with its answer.
+pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
+    let Some((request, client)) = last.and_then(|request| Some((request, request.client.as_ref()?))) else {
+        return Proposal::default();
+    };
+    let number = request.value.filter(|_| request.is_read && request.status != OpStatus::Failed);
+    let (question, choices, correct): (_, &[&str], _) = match request.is_read {
+        true => (
+            format!("What does {client} get?"),
+            &["The latest value", "An old value", "No value"],
+            match request.status {
+                OpStatus::Ok => 0,
+                OpStatus::Anomaly => 1,
+                OpStatus::Failed => 2,
+            },
+        ),
+        false => (
+            format!("What happens to {client}’s write?"),
+            &["It is confirmed", "It is not confirmed"],
+            usize::from(request.status == OpStatus::Failed),
+        ),
+    };
+    Proposal { question, choices, correct, number: number.map(|value| value.to_string()).unwrap_or_default() }
+}
+
+/// Proposes the button that leads from the scene `before` to `scene`. Empty if nothing stands out.
+pub fn proposed_button(lab: &str, before: &str, scene: &str, events: &LiveEvents) -> String {
+    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+    let mut changed = settings.iter().filter(|(key, _)| value_of(scene, key) != value_of(before, key));
+    let action = events.actions.iter().find(|action| action.at <= end_of(scene));
+    let button = match (action, changed.next(), changed.next()) {
+        (Some(action), ..) => action.name.clone(),
+        (None, Some((key, label)), None) if !is_live(scene) => {
+            let is_short =
+                |value: &&str| value.starts_with(|c: char| c.is_ascii_digit()) && value.len() <= NAMED_VALUE_MAX;
+            value_of(scene, key).filter(is_short).map(|value| format!("{label}: {value}")).unwrap_or_default()
+        }
+        _ => String::new(),
+    };
+    if button.chars().count() <= BUTTON_MAX { button } else { String::new() }
+}
+
+/// Returns the time at which a live run pauses once the `n` requests that start after `since` have ended.
+pub fn pause_time(requests: &[LiveRequest], since: Tick, n: usize) -> Option<Tick> {
+    let mut starts: Vec<Tick> = requests.iter().map(|request| request.invoked).filter(|at| *at >= since).collect();
+    // Systems side by side get the same request at the same time.
+    starts.sort_unstable();
+    starts.dedup();
+    let last_start = *starts.get(n - 1)?;
+    let end = requests.iter().filter(|request| request.invoked <= last_start).map(|request| request.returned).max()?;
+    // The late replies may arrive too, but the author's next action must come before the next request.
+    let next_start =
+        starts.iter().find(|start| **start > end).map_or(u64::MAX, |start| start.0.saturating_sub(ACTION_ROOM.0));
+    Some(Tick((end.0 + (end.0 - last_start.0) / 2).min(next_start).max(end.0)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::content;
+    use crate::platform::query::encode_query;
+
+    #[test]
+    fn a_step_can_hold_every_scene_of_the_course() {
+        for lab in labs::DESCRIPTORS {
+            let exercises = content::exercises(lab.lab.id);
+            for exercise in exercises.story.iter().chain(&exercises.challenges).chain([&exercises.play]) {
+                let query = (lab.canonical)(&encode_query(&exercise.scene.query));
+                assert_eq!(decoded(&query).map(|scene| encode_query(&scene)), Ok(query), "{}", lab.lab.id);
+            }
+        }
+        assert!(decoded("reads=a%26b").is_err());
+    }
+
+    #[test]
+    fn a_run_pauses_between_requests() {
+        let request = |(invoked, returned): (u64, u64)| LiveRequest {
+            invoked: Tick(invoked),
+            returned: Tick(returned),
+            client: None,
+            is_read: false,
+            status: OpStatus::Ok,
+            value: None,
+            caption: String::new(),
+            explanation: String::new(),
+        };
+        let requests = [(0, 1_000), (2_000, 2_400), (2_000, 3_000), (3_300, 4_000)].map(request);
+        let pause = |n| pause_time(&requests, Tick(5), n).map(|at| at.0);
+        assert_eq!([pause(1), pause(2), pause(3)], [Some(3_100), Some(4_350), None]);
+    }
+
+    #[test]
+    fn a_step_continues_only_its_own_run() {
+        assert!(continues("live=50ms&do=40 crash r0", "live=33ms"));
+        assert!(continues("n=3&at=9ms&trace=2.a", "n=3&at=5ms"));
+        assert!(!continues("n=4&at=9ms", "n=3&at=5ms") && !continues("live=20ms", "live=33ms"));
+    }
+}

@@ -1,0 +1,68 @@
+//! The row of all steps, each with its picture, its kind and the start of its text.
+
+use yew::prelude::*;
+
+use super::capture::without_fingerprint;
+use super::state::{Editor, Place};
+use crate::labs::{self, StaticViewProps};
+use crate::platform::query::encode_query;
+use crate::study::own::story_file::StoryStep;
+use crate::study::own::story_step::{kind, problem, scene};
+use crate::ui::icon::{self, icon};
+use crate::ui::lazy::{LazyView, use_lazy_idle};
+use crate::ui::widgets::dynamic_text;
+
+#[derive(Properties, PartialEq)]
+pub struct FilmProps {
+    pub editor: Editor,
+}
+
+#[component]
+pub fn Film(FilmProps { editor }: &FilmProps) -> Html {
+    let (place, view) = (editor.view.place, labs::static_view(editor.story.lab.get_ref()));
+    let tile = |key: String, class: &'static str, to: Place, is_current: bool, content: Html| {
+        let onclick = editor.callback(move |editor, _| editor.open(to));
+        html! { <li {key} {class}><button type="button" aria-current={is_current.then_some("step")} {onclick}>{ content }</button></li> }
+    };
+    let step = |(index, step): (usize, &StoryStep)| {
+        let picture =
+            view.map(|view| html! { <Still view={ViewRef(view)} scene={without_fingerprint(scene(step))} /> });
+        let name = format!("{} · {}", index + 1, problem(step).unwrap_or(kind(step).name()));
+        let text = [&step.say, &step.ask, &step.then].map(String::as_str).join(" ");
+        let content = html! {
+            <>{ for picture }<b class={classes!(problem(step).map(|_| "fault"))}>{ dynamic_text(name) }</b>{ " " }{ dynamic_text(text) }</>
+        };
+        tile(index.to_string(), "", Place::Step(index), place == Place::Step(index), content)
+    };
+    let named = |path, name: &'static str| html! { <>{ icon(path) }<b>{ name }</b></> };
+    let new = Place::New { index: editor.story.steps.len(), has_origin: false };
+    let last = [
+        tile("new".to_owned(), "new", new, matches!(place, Place::New { .. }), named(icon::PLUS, "New step")),
+        tile("end".to_owned(), "end", Place::Learned, place == Place::Learned, named(icon::TICK, "What you learned")),
+    ];
+    html! { <ol class="film" aria-label="Steps of your story">{ for editor.story.steps.iter().enumerate().map(step).chain(last) }</ol> }
+}
+
+#[derive(Clone, Copy)]
+struct ViewRef(&'static LazyView<StaticViewProps>);
+
+/// The editor stays in one lab.
+impl PartialEq for ViewRef {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StillProps {
+    view: ViewRef,
+    scene: String,
+}
+
+/// A step's picture. As a component, it is simulated again only when its scene changes.
+#[component]
+fn Still(StillProps { view, scene }: &StillProps) -> Html {
+    let view = use_lazy_idle(view.0);
+    let props = StaticViewProps { query: encode_query(scene), ..StaticViewProps::default() };
+    html! { <div class="thumbnail" aria-hidden="true" inert=true>{ view.render(&props) }</div> }
+}

@@ -1,0 +1,167 @@
+//! The fields of a step that sets a goal: its limits, in the lab's own words, and the settings that stay fixed.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::bench::Desk;
+use super::state::Editor;
+use crate::content::{Answer, Requirement, strip_terms};
+use crate::lab_kit::challenges::{Condition, Judge};
+use crate::lab_kit::guest::RunHandle;
+use crate::labs::{self, EmbedOption};
+use crate::pages::own_work::icon_button;
+use crate::study::own::story_file::StoryStep;
+use crate::study::own::story_step::{Limit, add_limit};
+use crate::study::typed_number;
+use crate::ui::icon::{self, icon};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{dynamic_text, hint, select};
+
+/// Returns the limits that can be judged on this run, in words. They are those of the lab's challenges.
+fn offered(RunHandle { layout, judge, .. }: &RunHandle) -> Vec<(Limit, Condition)> {
+    let mut limits: Vec<(Limit, Condition)> = Vec::new();
+    for Requirement { name, value, .. } in layout.exercises.goals().flat_map(|goal| goal.requirements()) {
+        // The author types a number, so one example of it is enough.
+        let is_known = |(limit, _): &(Limit, Condition)| matches!(limit, Limit::Condition(other, known) if other == name && (is_number(value) || known == value));
+        if !limits.iter().any(is_known) {
+            limits.extend(judge.condition(name, value).map(|it| (Limit::Condition(name.clone(), value.clone()), it)));
+        }
+    }
+    for goal in layout.exercises.goals().filter(|_| matches!(judge, Judge::Live { .. })) {
+        if let Answer::Count { of, needed } = goal.answer.clone() {
+            limits.push((Limit::Count(of, needed), Condition { text: strip_terms(&goal.prompt), is_met: false }));
+        }
+    }
+    limits
+}
+
+/// Returns the limit with which a goal starts, and its words: if possible, one that the run does not meet yet.
+pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
+    offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met).map(|(limit, it)| (limit, it.text))
+}
+
+fn is_number(value: &str) -> bool {
+    typed_number::parse(value).is_ok()
+}
+
+#[derive(Properties)]
+pub struct GoalFormProps {
+    pub desk: Desk,
+    pub step: StoryStep,
+}
+
+/// Never equal, because the limits follow the run.
+impl PartialEq for GoalFormProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+#[component]
+pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFormProps) -> Html {
+    let of_run = if let Judge::Finished { memo_key, .. } = &run.judge { Some(memo_key.clone()) } else { None };
+    // Some conditions run the simulation again.
+    let offered = use_memo((run.layout.state_id, of_run.clone()), |_| offered(run));
+    let judged = use_memo((run.layout.state_id, of_run, step.goal.clone()), |(.., goal)| {
+        let text = |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+        let judge = |(name, value): (&String, &toml::Value)| {
+            (name.clone(), text(value), run.judge.condition(name, &text(value)))
+        };
+        goal.iter().map(judge).collect::<Vec<_>>()
+    });
+    let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
+        let text = condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.clone());
+        let removed = name.clone();
+        let on_remove = editor.callback(move |editor, _| editor.change_step(|step| drop(step.goal.remove(&removed))));
+        html! {
+            <li key={name.clone()}>
+                <span>{ dynamic_text(text.clone()) }</span>
+                { for is_number(value).then(|| number_field(editor, &run.judge, name, value)) }
+                { icon_button(icon::CROSS, format!("Remove the limit: {text}"), (judged.len() > 1).then_some(on_remove)) }
+            </li>
+        }
+    };
+    let counted = step.count.as_ref().map(|count| Limit::Count(count.of.clone(), count.needed));
+    let count = offered.iter().filter(|(limit, _)| Some(limit) == counted.as_ref()).take(1);
+    let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.clone()) }</span></li> });
+    let is_free = |(_, (limit, _)): &(usize, &(Limit, Condition))| match limit {
+        Limit::Condition(name, value) => !judged.iter().any(|it| it.0 == *name && (is_number(value) || it.1 == *value)),
+        Limit::Count(..) => Some(limit) != counted.as_ref(),
+    };
+    let option = |(nth, (limit, it)): (usize, &(Limit, Condition))| {
+        let replaces = counted.is_some() || matches!(limit, Limit::Count(..));
+        (nth.to_string(), format!("{}{}", if replaces { "Instead: " } else { "" }, it.text))
+    };
+    let options = offered.iter().enumerate().filter(is_free).map(option).collect();
+    let on_add = {
+        let offered = offered.clone();
+        editor.callback(move |editor, nth: String| {
+            if let Some((limit, _)) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
+                editor.change_step(|step| add_limit(step, limit));
+            }
+        })
+    };
+    let is_met =
+        !judged.is_empty() && judged.iter().all(|(.., condition)| condition.as_ref().is_some_and(|it| it.is_met));
+    html! {
+        <>
+            <div class="step-limits" role="group" aria-label="Limits">
+                <b>{ "Reached when" }</b>
+                <ul>{ for judged.iter().map(condition).chain(count) }</ul>
+                <div>{ for is_met.then(|| hint("The picture meets this goal already, so students would have nothing to do.")) }</div>
+                { menu("Add a limit", options, on_add) }
+            </div>
+            { locks(editor, run.layout.lab, &step.lock) }
+        </>
+    }
+}
+
+/// Renders a list whose choice is an action. It is rebuilt when its options change, and so returns to its label.
+fn menu(label: &'static str, options: Vec<(String, String)>, on_select: Callback<String>) -> Html {
+    let key: String = options.iter().map(|(value, _)| value.as_str()).collect();
+    let hidden = options.is_empty();
+    let options = [(String::new(), format!("{label} …"))].into_iter().chain(options).collect();
+    html! { <><div {key} class="add-menu" {hidden}>{ select(label, options, "", on_select) }</div></> }
+}
+
+fn number_field(editor: &Editor, judge: &Judge, name: &str, value: &str) -> Html {
+    let (judge, condition, unit) = (judge.clone(), name.to_owned(), typed_number::unit(value).to_owned());
+    let validate: Validator = Rc::new(move |text| {
+        let (number, typed_unit) = typed_number::parse(text).map_err(error_sentence)?;
+        let value = format!("{number}{}", if unit.is_empty() || typed_unit.is_empty() { &unit } else { &typed_unit });
+        judge
+            .condition(&condition, &value)
+            .map(|_| value)
+            .ok_or_else(|| error_sentence("This limit cannot have that value."))
+    });
+    let condition = name.to_owned();
+    let on_input =
+        editor.on_step_input(name, move |step, value| drop(step.goal.insert(condition.clone(), value.into())));
+    let on_input = on_input.reform(|input: InputValue| input.text);
+    html! { <TextField id={format!("limit-{name}")} label="Limit" value={value.to_owned()} {validate} {on_input} is_live=true /> }
+}
+
+fn locks(editor: &Editor, lab: &str, locked: &str) -> Html {
+    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+    let (fixed, free): (Vec<EmbedOption>, Vec<EmbedOption>) =
+        settings.iter().partition(|(key, _)| locked.split(' ').any(|it| it == *key));
+    let chip = |&(key, label): &EmbedOption| {
+        let onclick = editor.callback(move |editor, _| {
+            editor.change_step(|step| {
+                step.lock = step.lock.split(' ').filter(|it| *it != key).collect::<Vec<_>>().join(" ")
+            });
+        });
+        html! { <button {key} type="button" class="chip own" aria-label={format!("Unlock: {label}")} {onclick}>{ label }{ icon(icon::CROSS) }</button> }
+    };
+    let on_lock = editor.callback(|editor, key: String| {
+        editor.change_step(|step| step.lock = format!("{} {key}", step.lock).trim().to_owned())
+    });
+    let options = free.iter().map(|(key, label)| ((*key).to_owned(), (*label).to_owned())).collect();
+    html! {
+        <div class="step-limits" role="group" aria-label="Students cannot change">
+            <p hidden={fixed.is_empty()}><b>{ "Students cannot change" }</b><>{ for fixed.iter().map(chip) }</></p>
+            { menu("Lock a setting", options, on_lock) }
+        </div>
+    }
+}

@@ -1,0 +1,132 @@
+//! The row below the picture: what happens in the step, and the switch between a question and its answer.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::bench::Desk;
+use super::capture::{decoded, end_of, events_since, is_live, scene_on_screen, stopped_at};
+use super::state::Place;
+use crate::lab_kit::guest::{LiveAction, LiveRequest};
+use crate::study::own::story_file::StoryStep;
+use crate::study::own::story_step::{kind, scene};
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::{dynamic_text, radio_group};
+
+/// The most requests that the row lists. Earlier ones are counted.
+const N_LISTED_MAX: usize = 4;
+
+pub fn start_of(step: &StoryStep) -> Tick {
+    Tick(u64::from(step.from_ms) * 1_000)
+}
+
+/// Returns the stretch of a live run that the open place covers.
+pub fn stretch(Desk { editor, run, .. }: &Desk) -> Option<(Tick, Tick)> {
+    let now = run.layout.playhead()?.at;
+    match editor.view.place {
+        Place::Step(index) => editor.story.steps.get(index).map(|step| (start_of(step), end_of(scene(step)))),
+        Place::New { index, has_origin } => {
+            let before = index.checked_sub(1).and_then(|before| editor.story.steps.get(before));
+            let from = match before.filter(|before| is_live(scene(before))) {
+                Some(before) if has_origin && now <= end_of(scene(before)) => start_of(before),
+                before => before.map(|before| end_of(scene(before))).unwrap_or_default(),
+            };
+            Some((if from <= now { from } else { Tick::ZERO }, now))
+        }
+        Place::Learned => None,
+    }
+}
+
+pub fn happened(desk: &Desk) -> Html {
+    let editor = &desk.editor;
+    let when = editor.step().filter(|(_, step)| kind(step).is_question()).map(|_| {
+        let on_select = editor.callback(|editor, nth| editor.show_before_answer(nth == 0));
+        radio_group(
+            "What students see",
+            &["Before the answer", "After"],
+            usize::from(!editor.view.is_before_answer),
+            on_select,
+        )
+    });
+    let events =
+        stretch(desk).filter(|_| desk.run.shared.events.is_some()).map(|(from, until)| events(desk, from, until));
+    html! { <div class="happened"><>{ for events }</><>{ for when }</></div> }
+}
+
+fn events(desk: &Desk, from: Tick, until: Tick) -> Html {
+    let events = events_since(&desk.run, from);
+    let (done, coming): (Vec<&LiveRequest>, Vec<&LiveRequest>) =
+        events.requests.iter().partition(|it| it.returned <= until);
+    let n_unlisted = done.len().saturating_sub(N_LISTED_MAX);
+    let request = |(nth, request): (usize, &&LiveRequest)| {
+        let before = nth.checked_sub(1).filter(|_| nth + 1 == done.len()).map(|before| done[before].returned);
+        (
+            request.returned,
+            chip("", &request.caption, before.map(|end| desk.callback(move |desk, _| shorten(desk, end)))),
+        )
+    };
+    let action = |action: &LiveAction| {
+        let without = action.without.clone();
+        (
+            action.at,
+            chip("own", &action.name, Some(desk.callback(move |desk, _| reshow(desk, decoded(&without()), until)))),
+        )
+    };
+    let actions = events.actions.iter().filter(|action| action.at <= until).map(action);
+    let mut chips: Vec<(Tick, Html)> = actions.chain(done.iter().enumerate().skip(n_unlisted).map(request)).collect();
+    chips.sort_by_key(|(at, _)| *at);
+    let note = match n_unlisted {
+        0 if chips.is_empty() => "nothing has happened yet".to_owned(),
+        0 => String::new(),
+        n => format!("{n} earlier results, then"),
+    };
+    let next = coming.iter().find(|request| request.invoked >= until);
+    let name = match next.and_then(|request| Some((request.client.as_ref()?, request.is_read))) {
+        Some((client, is_read)) => format!("Let {client} {}", if is_read { "read" } else { "write" }),
+        None => "Next request".to_owned(),
+    };
+    let on_next = desk.callback(move |desk, _| {
+        if desk.run.layout.is_asking() {
+            reshow(desk, current_scene(desk), until);
+        }
+        desk.editor.leave_step();
+        desk.play_requests.emit((until, 1));
+    });
+    html! {
+        <>
+            <b>{ "In this step" }</b>
+            <p>{ dynamic_text(note) }{ for chips.into_iter().map(|(_, chip)| chip) }</p>
+            <button type="button" onclick={on_next}>{ icon(icon::STEP_FORWARD) }{ dynamic_text(name) }</button>
+        </>
+    }
+}
+
+fn chip(class: &'static str, text: &str, on_remove: Option<Callback<MouseEvent>>) -> Html {
+    let text = text.to_owned();
+    match on_remove {
+        Some(onclick) => html! {
+            <button type="button" class={classes!("chip", class)} aria-label={format!("Remove: {text}")} {onclick}>
+                { dynamic_text(text) }{ icon(icon::CROSS) }
+            </button>
+        },
+        None => html! { <span class="chip">{ dynamic_text(text) }</span> },
+    }
+}
+
+fn current_scene(desk: &Desk) -> Result<String, String> {
+    desk.editor.step().map_or_else(|| scene_on_screen(&desk.run), |(_, step)| Ok(scene(step).to_owned()))
+}
+
+fn shorten(desk: &Desk, end: Tick) {
+    reshow(desk, current_scene(desk), end);
+}
+
+/// Shows a changed run up to `until`, as a picture that is not part of the story yet.
+fn reshow(desk: &Desk, scene: Result<String, String>, until: Tick) {
+    match scene {
+        Ok(scene) => {
+            desk.show(&stopped_at(&scene, until), None);
+            desk.editor.leave_step();
+        }
+        Err(error) => desk.editor.say(error),
+    }
+}

@@ -1,0 +1,197 @@
+//! The story editor: a lecturer acts in a lab's picture, adds what happened as a step, and writes about it.
+//!
+//! ```text
+//! mod     the page's heading, around the lab in Play mode
+//! state   the draft, and the place in it that is open
+//! bench   rendered inside the lab: keeps its picture and the open place in step
+//! capture reads a step's run off the lab; happened lists it
+//! form, question_form, goal_form    the open step, beside the picture
+//! film    all steps, below it
+//! ```
+
+mod bench;
+mod capture;
+mod film;
+mod form;
+mod goal_form;
+mod happened;
+mod question_form;
+mod state;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use self::state::{Editor, EditorState, Place};
+use super::own::{LabView, failure};
+use super::own_course::add_story_link;
+use super::own_work::{new_id, title_field};
+use super::share::{Output, ShareDialog};
+use crate::content::Lab;
+use crate::lab_kit::guest::{Guest, with_value};
+use crate::lab_kit::page_state::scene_query;
+use crate::platform::loader::{STORY_EDITOR_STYLES, load_stylesheet};
+use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::platform::{attachment, browser};
+use crate::study::own::draft_tab::{Document, DraftTab, SaveStatus};
+use crate::study::own::drafts::{DraftStorage, is_id};
+use crate::study::own::pack::pack;
+use crate::study::own::story_file::{Story, TITLE_MAX, check, compile, finished, first_problem};
+use crate::study::progress::storage_events::use_storage_listener;
+use crate::ui::icon::{self, icon};
+use crate::ui::term::Definitions;
+use crate::ui::widgets::{dynamic_text, placeholder, tool_button};
+
+/// Set on the root element while the editor is open. `static/theme.js` then leaves the medium layout off.
+const EDITING_ATTR: &str = "data-editing";
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct EditorProps {
+    pub lab: &'static Lab,
+    pub view: LabView,
+    /// The id of the draft, as the URL has it.
+    pub id: String,
+}
+
+pub fn render(props: &EditorProps) -> Html {
+    html! { <DraftLoader key={props.id.clone()} ..props.clone() /> }
+}
+
+/// Opens the draft. A new one first gets its id, so that reloading the page returns to it.
+#[component]
+fn DraftLoader(props: &EditorProps) -> Html {
+    let (site, lab, is_styled) = (use_site(), props.lab, use_state_eq(|| false));
+    let on_styled = is_styled.setter();
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            if let Some(loading) = load_stylesheet(STORY_EDITOR_STYLES) {
+                let _ = loading.await;
+            }
+            on_styled.set(true);
+        });
+    });
+    let is_new = props.id == attachment::NEW_DRAFT || !is_id(&props.id);
+    let has_scene = !scene_query(&site.location.query).is_empty();
+    use_effect_with((), move |()| {
+        if is_new {
+            site.replace_query.emit(with_value(&site.location.query, attachment::EDIT, Some(&new_id())));
+        }
+    });
+    let opened = use_memo((), |()| {
+        let tab = DraftTab::open(&DraftStorage, &props.id, Story::new(lab.id, format!("My story: {}", lab.title)))?;
+        match tab.value.lab.get_ref() == lab.id {
+            true => Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene)))),
+            false => Err("This story belongs to another lab. Open it from the page Teach.".to_owned()),
+        }
+    });
+    match &*opened {
+        _ if is_new || !*is_styled => placeholder(),
+        Ok(state) => html! { <StoryEditor {lab} view={props.view} state={state.clone()} /> },
+        Err(error) => failure(&Route::Lab(lab), error),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StoryEditorProps {
+    lab: &'static Lab,
+    view: LabView,
+    state: Rc<RefCell<EditorState>>,
+}
+
+#[component]
+fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html {
+    let (site, is_sharing) = (use_site(), use_state_eq(|| false));
+    let editor = Editor::new(state.clone(), use_force_update());
+    let follower = editor.clone();
+    use_storage_listener(move || follower.follow_other_tab());
+    use_effect_with((), |()| {
+        let set = |value| {
+            browser::set_root_attribute(EDITING_ATTR, value);
+            browser::dispatch_resize();
+        };
+        set(Some(""));
+        move || set(None)
+    });
+    let guest = use_memo((), |()| Guest::Editor(Callback::from(|run| html! { <bench::Bench {run} /> })));
+    let on_title = editor.on_input("title", |story, title| story.title = title);
+    let on_preview = {
+        let (site, editor, route) = (site.clone(), editor.clone(), Route::Lab(lab));
+        Callback::from(move |_| {
+            if let Some(story) = ready(&editor) {
+                site.push.emit(Location { route: route.clone(), query: story_query(&pack(&story.to_text())) });
+            }
+        })
+    };
+    let on_share = {
+        let (editor, is_sharing) = (editor.clone(), is_sharing.setter());
+        Callback::from(move |_| is_sharing.set(ready(&editor).is_some()))
+    };
+    let is_unsaved = editor.status == SaveStatus::Refused;
+    html! {
+        <div class="page lab story-editor">
+            <header class="lab-head">
+                <h1 tabindex="-1">{ title_field("Title of your story", &editor.story.title, TITLE_MAX, on_title) }</h1>
+                <p role="status" class={classes!(is_unsaved.then_some("fault"))}>{ dynamic_text(editor.status.text()) }</p>
+                <nav aria-label="This story">
+                    { tool_button("Undo", editor.can_undo, editor.callback(|editor, _| editor.undo())) }
+                    <Link to={Route::Teachers}>{ "Close" }</Link>
+                    <button type="button" onclick={on_preview}>{ icon(icon::PLAY) }{ "Preview" }</button>
+                    <button type="button" aria-haspopup="dialog" onclick={on_share}>{ "Share" }</button>
+                </nav>
+            </header>
+            <ContextProvider<Editor> context={editor.clone()}>
+                <ContextProvider<Guest> context={(*guest).clone()}>{ view.0() }</ContextProvider<Guest>>
+            </ContextProvider<Editor>>
+            <Definitions />
+            <div>{ for is_sharing.then(|| share_dialog(lab, &editor, is_sharing.setter())) }</div>
+        </div>
+    }
+}
+
+fn story_query(link: &str) -> String {
+    format!("{}={link}", attachment::STORY)
+}
+
+/// Returns the story as students get it. If it is not ready, leads to the first step that is not.
+fn ready(editor: &Editor) -> Option<Story> {
+    let story = finished(&editor.story);
+    match (first_problem(&editor.story), check(&story)) {
+        (Some((index, problem)), _) => {
+            editor.open(Place::Step(index));
+            editor.say(format!("Step {} is not ready: {}.", index + 1, problem.to_lowercase()));
+        }
+        _ if story.steps.is_empty() => editor.say("Add a step first.".to_owned()),
+        (None, Err(error)) => editor.say(error),
+        (None, Ok(())) => return Some(story),
+    }
+    form::focus_first_field();
+    None
+}
+
+fn share_dialog(lab: &'static Lab, editor: &Editor, is_sharing: UseStateSetter<bool>) -> Html {
+    let story = finished(&editor.story);
+    let story = compile(&story, pack(&story.to_text()), &[]);
+    let request = ShareRequest {
+        route: Route::Lab(lab),
+        query: story_query(&story.link),
+        story: Some(Rc::new(story)),
+        run: None,
+    };
+    let oninput = editor.on_input("by", |story, by| story.by = by);
+    let oninput = oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let link_extras = html! {
+        <>
+            <label class="field">
+                <span>{ "Your name or course (optional)" }</span>
+                <input type="text" maxlength={TITLE_MAX.to_string()} value={editor.story.by.clone()} {oninput} />
+            </label>
+            { add_story_link(&editor.id) }
+        </>
+    };
+    html! { <ShareDialog {request} first={Output::Link} {link_extras} on_close={move |()| is_sharing.set(false)} /> }
+}

@@ -1,0 +1,78 @@
+//! The ways into the story editor: a new story in a chosen lab, a draft in this browser, or a file.
+
+use yew::prelude::*;
+
+use crate::content::{self, rows};
+use crate::pages::own_work::{edit_location, file_button, icon_button, save_as_draft, with_note};
+use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::{attachment, course_path};
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{Draft, DraftStorage, Kind};
+use crate::study::own::story_file::{self, Story};
+use crate::study::progress::storage::Storage;
+use crate::study::progress::storage_events::use_storage_refresh;
+use crate::ui::format::pluralise;
+use crate::ui::icon;
+use crate::ui::widgets::{error_message, select};
+
+#[component]
+pub fn OwnStories() -> Html {
+    let (site, lab) = (use_site(), use_state_eq(|| rows::QUORUM.id.to_owned()));
+    let (drafts, deleted, error) = (use_state_eq(Vec::new), use_state_eq(|| None::<Draft>), use_state_eq(|| None));
+    let reload = {
+        let drafts = drafts.setter();
+        move || drafts.set(DraftStorage::list(Kind::Story))
+    };
+    use_storage_refresh(reload.clone());
+    let labs =
+        course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
+    let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
+    let on_lab = lab.setter();
+    let on_file = {
+        let error = error.setter();
+        Callback::from(move |text: Result<String, String>| match text.and_then(|text| Story::parse(&text)) {
+            Ok(story) => site.push.emit(edit_location(story.lab.get_ref(), &save_as_draft(&story))),
+            Err(why) => error.set(Some(why)),
+        })
+    };
+    let item = |draft: &Draft| {
+        let story = Story::parse(&draft.text).ok()?;
+        let (title, lab) = (with_note(story_file::name(&story), &draft.note), content::lab(story.lab.get_ref())?);
+        let Location { route, query } = edit_location(lab.id, &draft.id);
+        let (key, draft, deleted, reload) = (draft.id.clone(), draft.clone(), deleted.setter(), reload.clone());
+        let on_delete = Callback::from(move |_| {
+            let _ = DraftStorage.remove(&Kind::Story.key(&draft.id));
+            deleted.set(Some(draft.clone()));
+            reload();
+        });
+        Some(html! {
+            <li {key}>
+                <Link to={route} {query}>{ title.clone() }</Link>
+                <small>{ format!("{} · {}", lab.title, pluralise(story.steps.len(), "step")) }</small>
+                { icon_button(icon::BIN, format!("Delete: {title}"), Some(on_delete)) }
+            </li>
+        })
+    };
+    let undo = (*deleted).clone().map(|draft| {
+        let (deleted, reload) = (deleted.setter(), reload.clone());
+        let onclick = Callback::from(move |_| {
+            // If storage refuses it, it lasts until the page is closed.
+            let _ = Kind::Story.add(&DraftStorage, draft.clone(), "restored");
+            deleted.set(None);
+            reload();
+        });
+        html! { <>{ "The story is deleted. " }<button type="button" class="plain" {onclick}>{ "Undo" }</button></> }
+    });
+    html! {
+        <>
+            { select("Lab", labs.collect(), &lab, Callback::from(move |id| on_lab.set(id))) }
+            <Link to={route} {query} class="button">{ "Make a story" }</Link>
+            { file_button("Open a story file", on_file) }
+            <div class="own-stories">
+                <div>{ for (*error).clone().map(error_message) }</div>
+                <ul aria-label="Your stories">{ for drafts.iter().filter_map(item) }</ul>
+                <div role="status">{ for undo }</div>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,70 @@
+//! A lecturer's course: a title, and topics, stories and decks in their order.
+//!
+//! A draft refers to the stories and decks in the browser, so that it follows their edits. A file or a link has their
+//! files inside.
+
+use serde::{Deserialize, Serialize};
+
+use super::draft_tab::Document;
+use super::drafts::Kind;
+use super::{FORMAT, parse_toml};
+
+pub const TITLE_MAX: usize = 60;
+pub const N_ITEMS_MAX: usize = 60;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Course {
+    format: u32,
+    pub title: String,
+    #[serde(default)]
+    pub items: Vec<Item>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Item {
+    /// The id of one of the site's topics.
+    Topic(String),
+    /// The id of a story's draft in this browser.
+    SavedStory(String),
+    /// The id of a deck in this browser.
+    SavedDeck(String),
+    /// A story's file, with the id of the draft that it came from.
+    Story { id: String, file: String },
+    /// A deck's file.
+    Deck(String),
+}
+
+impl Course {
+    pub fn new(title: String, items: Vec<Item>) -> Course {
+        Course { format: FORMAT, title, items }
+    }
+
+    /// Returns the title, or a stand-in if it is blank.
+    pub fn name(&self) -> &str {
+        Some(self.title.trim()).filter(|title| !title.is_empty()).unwrap_or("Untitled course")
+    }
+}
+
+impl Default for Course {
+    fn default() -> Course {
+        Course::new("My course".to_owned(), Vec::new())
+    }
+}
+
+impl Document for Course {
+    const KIND: Kind = Kind::Course;
+
+    fn parse(text: &str) -> Result<Course, String> {
+        let course: Course = parse_toml(text, "course")?;
+        match course.items.len() > N_ITEMS_MAX || course.title.chars().count() > TITLE_MAX {
+            true => Err(format!("A course has at most {N_ITEMS_MAX} items, and a title of {TITLE_MAX} characters.")),
+            false => Ok(course),
+        }
+    }
+
+    fn to_text(&self) -> String {
+        toml::to_string(self).expect("strings and lists always serialise")
+    }
+}

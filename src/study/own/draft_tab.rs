@@ -1,0 +1,232 @@
+//! One tab's copy of a draft. Every change is saved at once and can be undone.
+
+use super::drafts::{Draft, Kind};
+use super::newer_version;
+use crate::study::progress::storage::Storage;
+
+const UNDO_MAX: usize = 100;
+
+/// What a draft holds.
+pub trait Document: Clone + PartialEq {
+    const KIND: Kind;
+
+    /// # Errors
+    /// Returns sentences with the problem and its fix.
+    fn parse(text: &str) -> Result<Self, String>;
+
+    fn to_text(&self) -> String;
+}
+
+/// What has happened to the latest change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SaveStatus {
+    /// Nothing has been changed or stored yet.
+    Blank,
+    Saved,
+    /// Another tab's change has replaced this tab's version, which Undo brings back.
+    FromOtherTab,
+    /// Both tabs had changed the draft, so the other tab's version is now a copy.
+    KeptBoth,
+    /// Storage is blocked or full.
+    Refused,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct DraftTab<T> {
+    pub id: String,
+    pub value: T,
+    pub status: SaveStatus,
+    /// The file as this tab last read or wrote it.
+    seen: Option<String>,
+    past: Vec<T>,
+    /// The field that was typed in last. Further typing there joins the same undo step.
+    field: String,
+}
+
+impl SaveStatus {
+    pub fn text(self) -> &'static str {
+        match self {
+            SaveStatus::Blank => "Saved in this browser as you type",
+            SaveStatus::Saved => "Saved in this browser",
+            SaveStatus::FromOtherTab => "Updated from another tab",
+            SaveStatus::KeptBoth => "Saved. Another tab’s version is kept as a copy",
+            SaveStatus::Refused => "Not saved: storage is blocked or full. Download the file before you leave",
+        }
+    }
+}
+
+impl<T: Document> DraftTab<T> {
+    /// Opens the draft with this id, or starts it as `blank`.
+    ///
+    /// # Errors
+    /// Fails if something is stored that cannot be read. It is left as it is.
+    pub fn open(storage: &dyn Storage, id: &str, blank: T) -> Result<DraftTab<T>, String> {
+        let stored = storage.read(&T::KIND.key(id)).unwrap_or_default();
+        let draft = stored.map(|stored| T::KIND.parse(id, &stored).ok_or_else(|| newer_version(T::KIND.noun())));
+        let seen = draft.transpose()?.map(|draft| draft.text);
+        let value = seen.as_deref().map_or(Ok(blank), T::parse)?;
+        let status = if seen.is_some() { SaveStatus::Saved } else { SaveStatus::Blank };
+        Ok(DraftTab { id: id.to_owned(), value, status, seen, past: Vec::new(), field: String::new() })
+    }
+
+    pub fn can_undo(&self) -> bool {
+        !self.past.is_empty()
+    }
+
+    /// Changes and saves the draft. `field` names the text field that is being typed in, or is empty.
+    pub fn change(&mut self, storage: &dyn Storage, now: u64, field: &str, change: impl FnOnce(&mut T)) {
+        let before = self.value.clone();
+        change(&mut self.value);
+        if self.value == before {
+            return;
+        }
+        if field.is_empty() || field != self.field {
+            self.remember(before);
+        }
+        field.clone_into(&mut self.field);
+        self.save(storage, now);
+    }
+
+    pub fn undo(&mut self, storage: &dyn Storage, now: u64) {
+        if let Some(before) = self.past.pop() {
+            (self.value, self.field) = (before, String::new());
+            self.save(storage, now);
+        }
+    }
+
+    /// Removes the draft from storage, and starts again as `blank`. Undo brings it back.
+    pub fn delete(&mut self, storage: &dyn Storage, blank: T) {
+        // Blocked storage has nothing to remove.
+        let _ = storage.remove(&T::KIND.key(&self.id));
+        let before = std::mem::replace(&mut self.value, blank);
+        self.remember(before);
+        (self.seen, self.status, self.field) = (None, SaveStatus::Blank, String::new());
+    }
+
+    /// Follows what another tab has saved. Returns whether the draft has changed.
+    pub fn refresh(&mut self, storage: &dyn Storage) -> bool {
+        let theirs = self.unseen(storage).and_then(|draft| Some((T::parse(&draft.text).ok()?, draft.text)));
+        let Some((value, text)) = theirs else { return false };
+        let before = std::mem::replace(&mut self.value, value);
+        self.remember(before);
+        (self.seen, self.status, self.field) = (Some(text), SaveStatus::FromOtherTab, String::new());
+        true
+    }
+
+    fn remember(&mut self, before: T) {
+        self.past.push(before);
+        self.past.drain(..self.past.len().saturating_sub(UNDO_MAX));
+    }
+
+    fn unseen(&self, storage: &dyn Storage) -> Option<Draft> {
+        T::KIND.load(storage, &self.id).filter(|draft| Some(&draft.text) != self.seen.as_ref())
+    }
+
+    fn save(&mut self, storage: &dyn Storage, now: u64) {
+        let draft = Draft { id: self.id.clone(), saved_at: now, note: String::new(), text: self.value.to_text() };
+        let theirs = self.unseen(storage).filter(|theirs| theirs.text != draft.text);
+        let copied =
+            theirs.map(|theirs| T::KIND.add(storage, Draft { id: String::new(), ..theirs }, "from another tab").1);
+        // Without room for the copy, saving would destroy the other tab's version.
+        let saved = copied.unwrap_or(Ok(false)).and_then(|_| {
+            self.seen = Some(draft.text.clone());
+            T::KIND.save(storage, &draft)
+        });
+        self.status = match saved {
+            Err(_) => SaveStatus::Refused,
+            Ok(()) if copied.is_some() => SaveStatus::KeptBoth,
+            Ok(()) => SaveStatus::Saved,
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::RefCell;
+    use std::collections::BTreeMap;
+
+    use super::*;
+    use crate::platform::browser::storage::StorageError;
+    use crate::study::own::course::Course;
+    use crate::study::own::drafts::restore;
+
+    #[derive(Default)]
+    struct Memory(RefCell<BTreeMap<String, String>>);
+
+    impl Storage for Memory {
+        fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
+            Ok(self.0.borrow().get(key).cloned())
+        }
+
+        fn write(&self, key: &str, text: &str) -> Result<(), StorageError> {
+            self.0.borrow_mut().insert(key.to_owned(), text.to_owned());
+            Ok(())
+        }
+
+        fn remove(&self, key: &str) -> Result<(), StorageError> {
+            self.0.borrow_mut().remove(key);
+            Ok(())
+        }
+    }
+
+    impl Memory {
+        fn open(&self) -> DraftTab<Course> {
+            DraftTab::open(self, "a", Course::default()).expect("readable")
+        }
+
+        /// Returns each course's title and note, sorted.
+        fn titles(&self) -> Vec<String> {
+            let keys: Vec<String> = self.0.borrow().keys().cloned().collect();
+            let title =
+                |draft: Draft| format!("{} {}", Course::parse(&draft.text).expect("a course").title, draft.note);
+            let mut titles: Vec<String> = Kind::Course.list(self, &keys).into_iter().map(title).collect();
+            titles.sort();
+            titles
+        }
+    }
+
+    fn rename(tab: &mut DraftTab<Course>, storage: &Memory, title: &str) {
+        tab.change(storage, 1, "title", |course| course.title = title.to_owned());
+    }
+
+    #[test]
+    fn typing_is_saved_and_is_one_undo_step() {
+        let storage = Memory::default();
+        let mut tab = storage.open();
+        ["W", "We", "Week"].into_iter().for_each(|title| rename(&mut tab, &storage, title));
+        assert_eq!(storage.open().value.title, "Week");
+        tab.undo(&storage, 2);
+        assert_eq!((storage.open().value, tab.can_undo()), (Course::default(), false));
+    }
+
+    #[test]
+    fn a_tab_follows_the_other_or_keeps_its_version_as_a_copy() {
+        let storage = Memory::default();
+        let (mut one, mut other) = (storage.open(), storage.open());
+        rename(&mut one, &storage, "One");
+        assert!(other.refresh(&storage) && other.value.title == "One");
+        rename(&mut one, &storage, "Two");
+        rename(&mut other, &storage, "Three");
+        assert_eq!(other.status, SaveStatus::KeptBoth);
+        assert_eq!(storage.titles(), ["Three ", "Two from another tab"]);
+    }
+
+    #[test]
+    fn a_backup_replaces_nothing_and_adds_nothing_twice() {
+        let (storage, key) = (Memory::default(), Kind::Course.key("a"));
+        let mut tab = storage.open();
+        rename(&mut tab, &storage, "Old");
+        let backup = storage.0.borrow()[&key].clone();
+        rename(&mut tab, &storage, "New");
+        assert_eq!(restore(&storage, &key, &backup), Some((Kind::Course, Ok(true))));
+        assert_eq!(restore(&storage, &key, &backup), Some((Kind::Course, Ok(false))));
+        assert_eq!(storage.titles(), ["New ", "Old from a backup"]);
+    }
+
+    #[test]
+    fn a_draft_from_a_newer_version_is_not_opened() {
+        let storage = Memory::default();
+        storage.write(&Kind::Course.key("a"), "faultline-course,2,1,\nformat = 2").expect("room");
+        assert!(DraftTab::open(&storage, "a", Course::default()).is_err_and(|error| error.contains("newer version")));
+    }
+}

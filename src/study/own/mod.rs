@@ -1,0 +1,57 @@
+//! A lecturer's own stories and courses: their files, their links and their drafts.
+//!
+//! ```text
+//! editor ⇄ draft (localStorage) ──▶ TOML file ──pack──▶ link ──▶ checked, and compiled like the course's own stories
+//! ```
+//!
+//! Whatever arrives in a link or a file is the sender's: it is checked against limits, shown as plain text, and stored
+//! beside the user's own work and never over it.
+
+pub mod course;
+pub mod draft_tab;
+pub mod drafts;
+pub mod joined;
+pub mod pack;
+pub mod sent_deck;
+pub mod story_copy;
+pub mod story_file;
+pub mod story_step;
+pub mod story_text;
+
+use faultline_model::prng::{self, Fnv1a};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+
+use crate::platform::query::truncate;
+
+/// The version of the story and course files, which they give as `format`.
+const FORMAT: u32 = 1;
+
+/// Parses a story or course file. `noun` names it in errors.
+fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str) -> Result<T, String> {
+    #[derive(Deserialize)]
+    struct Header {
+        format: Option<u32>,
+    }
+    let text = text.trim_start_matches('\u{feff}');
+    let describe = |error: toml::de::Error| {
+        let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
+        let problem = truncate(error.message().split(", expected one of").next().unwrap_or_default());
+        format!("This is not a valid {noun} file. Line {}: {problem}.", before.matches('\n').count() + 1)
+    };
+    match toml::from_str::<Header>(text).map_err(describe)?.format {
+        Some(format) if format > FORMAT => Err(newer_version(noun)),
+        _ => toml::from_str(text).map_err(describe),
+    }
+}
+
+fn newer_version(noun: &str) -> String {
+    format!("This {noun} is from a newer version of Faultline. Reload the page, or open it on the sender’s site.")
+}
+
+/// Returns a short, stable id for a text.
+pub fn hashed_id(text: &str) -> String {
+    let mut hash = Fnv1a::default();
+    hash.bytes(text.as_bytes());
+    prng::base32_id(hash.finalize())
+}

@@ -1,0 +1,231 @@
+//! A story step as the editor sees it: a run, and one of four kinds of text about it.
+//!
+//! A step holds its whole run, so editing, moving or deleting one never changes what another shows. A question's own
+//! scenario stops before the outcome, and `common` has the rest of the run and the sentence about it.
+
+use faultline_content::story::{AnswerKind, Count, NumberAnswer, StepOutcome};
+
+use super::story_file::StoryStep;
+use crate::study::typed_number;
+
+/// The longest sentence and the longest choice or button that the editor accepts, in characters.
+pub const TEXT_MAX: usize = 220;
+pub const CHOICE_MAX: usize = 30;
+pub const BUTTON_MAX: usize = 50;
+pub const N_CHOICES: usize = 4;
+/// The picture's option while a question is open: the working would give the answer away.
+pub const QUESTION_VIEW: &str = "no-working";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StepKind {
+    Sentence,
+    Choices,
+    Number,
+    Goal,
+    /// A step from a file or a built-in story that the editor cannot make. Only its texts can be edited.
+    Scripted,
+}
+
+/// The run that a step plays. The queries are not percent-encoded.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct StepRun {
+    pub scene: String,
+    /// Where playback starts, in milliseconds.
+    pub from_ms: u32,
+    /// The scene in which a question is asked, and the time from which its answer plays.
+    pub question_scene: String,
+    pub question_ms: u32,
+}
+
+/// A question that the run suggests.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Proposal {
+    pub question: String,
+    pub choices: &'static [&'static str],
+    /// Index into `choices`.
+    pub correct: usize,
+    pub number: String,
+}
+
+/// Something that a goal asks for.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Limit {
+    /// One of the lab's conditions, with its value.
+    Condition(String, String),
+    /// One of a live run's counters, with the count that reaches the goal.
+    Count(String, u32),
+}
+
+impl StepKind {
+    pub const EDITABLE: [StepKind; 4] = [StepKind::Sentence, StepKind::Choices, StepKind::Number, StepKind::Goal];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            StepKind::Sentence => "Sentence",
+            StepKind::Choices => "Choices",
+            StepKind::Number => "Number",
+            StepKind::Goal => "Goal",
+            StepKind::Scripted => "Scripted",
+        }
+    }
+
+    pub fn is_question(self) -> bool {
+        matches!(self, StepKind::Choices | StepKind::Number)
+    }
+}
+
+pub fn kind(step: &StoryStep) -> StepKind {
+    let is_label =
+        |it: &StepOutcome| *it == StepOutcome { choice: it.choice.clone(), right: it.right, ..Default::default() };
+    let has_labels = step.answer == Some(AnswerKind::Prediction) && step.outcomes.iter().all(is_label);
+    let is_goal = !step.goal.is_empty() || step.count.is_some();
+    match () {
+        () if step.number.is_some() => StepKind::Number,
+        () if has_labels => StepKind::Choices,
+        () if !step.outcomes.is_empty() || !step.choices.is_empty() => StepKind::Scripted,
+        () if is_goal && step.control.is_empty() => StepKind::Goal,
+        () if is_goal => StepKind::Scripted,
+        () => StepKind::Sentence,
+    }
+}
+
+/// Returns the query of the run at the end of a step.
+pub fn scene(step: &StoryStep) -> &str {
+    let right = step.outcomes.iter().find(|outcome| outcome.right).and_then(|outcome| outcome.scenario.as_ref());
+    let common = step.common.scenario.as_ref();
+    let mut known = right.into_iter().chain(common).chain(&step.scenario).filter(|scene| !scene.contains("{value}"));
+    known.next().map_or("", String::as_str)
+}
+
+/// Returns the sentence about a step's run. That of a question follows the answer.
+pub fn sentence(step: &StoryStep) -> &str {
+    if kind(step).is_question() { &step.common.then } else { &step.say }
+}
+
+/// Creates a step of this kind. It takes the texts of `former`, and what a question lacks from `proposal`.
+/// A goal starts with `limit`.
+pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit: Option<&Limit>) -> StoryStep {
+    let sentence = format!("{} {}", sentence(former), former.then).trim().to_owned();
+    let view = former.common.view.clone().unwrap_or_else(|| former.view.clone());
+    let mut step = StoryStep { next: former.next.clone(), view, ..StoryStep::default() };
+    if !kind.is_question() {
+        limit.filter(|_| kind == StepKind::Goal).into_iter().for_each(|limit| add_limit(&mut step, limit));
+        return StoryStep { say: sentence, ..step };
+    }
+    step.ask = if former.ask.is_empty() { proposal.question.clone() } else { former.ask.clone() };
+    (step.common.then, step.common.view) = (sentence, Some(step.view.clone()));
+    step.view = format!("{} {QUESTION_VIEW}", step.view).trim().to_owned();
+    if kind == StepKind::Number {
+        step.number = Some(NumberAnswer { answer: proposal.number.clone(), tolerance: String::new() });
+    } else {
+        let choice = |(nth, text): (usize, &&str)| StepOutcome {
+            choice: (*text).to_owned(),
+            right: nth == proposal.correct,
+            ..StepOutcome::default()
+        };
+        (step.answer, step.outcomes) =
+            (Some(AnswerKind::Prediction), proposal.choices.iter().enumerate().map(choice).collect());
+    }
+    step
+}
+
+/// Adds a limit to a goal. A goal has either conditions or one count.
+pub fn add_limit(step: &mut StoryStep, limit: &Limit) {
+    match limit.clone() {
+        Limit::Condition(name, value) => {
+            step.goal.insert(name, value.into());
+            step.count = None;
+        }
+        Limit::Count(of, needed) => {
+            step.goal.clear();
+            step.count = Some(Count { of, needed });
+        }
+    }
+}
+
+/// Gives a step of an editable kind its run.
+pub fn set_run(step: &mut StoryStep, run: &StepRun) {
+    step.from_ms = run.from_ms;
+    if kind(step).is_question() {
+        step.scenario = Some(run.question_scene.clone());
+        (step.common.scenario, step.common.from_ms) = (Some(run.scene.clone()), Some(run.question_ms));
+    } else {
+        step.scenario = Some(run.scene.clone());
+    }
+}
+
+/// Returns what a step needs before students may see it.
+pub fn problem(step: &StoryStep) -> Option<&'static str> {
+    let is_blank = |text: &str| text.trim().is_empty();
+    let choices = || step.outcomes.iter().filter(|outcome| !is_blank(&outcome.choice));
+    let is_repeated = |it: &StepOutcome| choices().filter(|other| other.choice.trim() == it.choice.trim()).count() > 1;
+    match kind(step) {
+        _ if step.changed => Some("Picture changed"),
+        StepKind::Choices | StepKind::Number if is_blank(&step.ask) => Some("Needs a question"),
+        StepKind::Choices if choices().count() < 2 => Some("Needs two choices"),
+        StepKind::Choices if choices().any(is_repeated) => Some("Needs different choices"),
+        StepKind::Choices if !choices().any(|outcome| outcome.right) => Some("Needs a correct choice"),
+        StepKind::Number if number_problem(step).is_some() => Some("Needs a number"),
+        StepKind::Goal if is_blank(&step.say) => Some("Needs a task"),
+        StepKind::Scripted => None,
+        _ => (is_blank(sentence(step)) && is_blank(&step.then)).then_some("Needs a sentence"),
+    }
+}
+
+/// Returns what is wrong with the answer or the tolerance of a step that asks for a number.
+pub fn number_problem(step: &StoryStep) -> Option<String> {
+    let NumberAnswer { answer, tolerance } = step.number.as_ref()?;
+    let (_, unit) = match typed_number::parse(answer) {
+        Ok(parsed) => parsed,
+        Err(error) => return Some(error),
+    };
+    match typed_number::parse(tolerance) {
+        _ if tolerance.trim().is_empty() => None,
+        Ok((_, own)) if !own.is_empty() && own != unit => Some("Give the tolerance in the answer’s unit.".to_owned()),
+        parsed => parsed.err(),
+    }
+}
+
+/// Rearranges the steps. The button that opens a step is stored in the one before, so it is moved along.
+pub fn rearrange(steps: &mut Vec<StoryStep>, change: impl FnOnce(&mut Vec<(String, StoryStep)>)) {
+    let mut button = String::new();
+    let with_button = |mut step: StoryStep| (std::mem::replace(&mut button, std::mem::take(&mut step.next)), step);
+    let mut opened: Vec<(String, StoryStep)> = steps.drain(..).map(with_button).collect();
+    change(&mut opened);
+    for (button, step) in opened {
+        if let Some(before) = steps.last_mut().filter(|before| before.choices.is_empty()) {
+            before.next = button;
+        }
+        steps.push(step);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn said(say: &str, next: &str) -> StoryStep {
+        StoryStep { say: say.to_owned(), next: next.to_owned(), ..StoryStep::default() }
+    }
+
+    #[test]
+    fn a_step_keeps_its_sentence_and_its_run_through_every_kind() {
+        let run = StepRun { scene: "live=9ms".into(), from_ms: 2, question_scene: "live=5ms".into(), question_ms: 5 };
+        let proposal = Proposal { question: "What?".into(), choices: &["Old", "New"], correct: 1, number: "2".into() };
+        let mut step = said("Ben gets 2.", "Crash A");
+        for next in [StepKind::Choices, StepKind::Number, StepKind::Goal, StepKind::Sentence] {
+            step = with_kind(&step, next, &proposal, Some(&Limit::Count("stale_reads".into(), 1)));
+            set_run(&mut step, &run);
+            assert_eq!((kind(&step), sentence(&step), scene(&step)), (next, "Ben gets 2.", "live=9ms"));
+            assert_eq!(step.scenario.as_deref() == Some("live=5ms"), next.is_question());
+            assert_eq!(problem(&step), None);
+        }
+    }
+
+    #[test]
+    fn a_button_stays_with_the_step_that_it_opens() {
+        let mut steps = vec![said("1", "Open 2"), said("2", "Open 3"), said("3", "")];
+        rearrange(&mut steps, |steps| steps.swap(1, 2));
+        assert_eq!(steps, [said("1", "Open 3"), said("3", "Open 2"), said("2", "")]);
+    }
+}

@@ -1,0 +1,175 @@
+// @ts-check
+// Makes the LMS package of a lecturer's course, in the browser.
+//
+// It starts from the site's package with one item for each topic, which has every page that a course can need. It
+// replaces that package's launch pages and the items of its manifest, and adds the lecturer's stories and decks as
+// files. The lecturer's text goes into the pages and the manifest only through the DOM, and so stays text.
+
+import { strFromU8, strToU8, unzipSync, zipSync } from "./fflate.js";
+
+/**
+ * @typedef {object} Unit A topic, a story or a deck, as `course/course.js` reads it.
+ * @property {string} id
+ * @property {string} [title]
+ * @property {{ page?: string }[]} [steps]
+ * @property {string} [file] The text of a story or a deck. A topic has none.
+ */
+
+/**
+ * @typedef {object} Request
+ * @property {string} root The URL of the site.
+ * @property {string} name The name of the file to save.
+ * @property {string} id
+ * @property {string} title
+ * @property {string} standard
+ * @property {boolean} isCombined Whether the LMS gets one item and one score for all units.
+ * @property {Unit[]} units
+ */
+
+/** @typedef {Record<string, Uint8Array>} Files */
+
+const LAUNCH_PAGE = /^[^/]+\.html$/;
+const REVOKE_DELAY_MS = 10_000;
+
+/** @param {URL} url */
+async function download(url) {
+  const response = await fetch(url).catch(() => undefined);
+  if (!response) throw new Error("the network did not answer");
+  if (!response.ok) throw new Error(`the server answered with status ${response.status} for ${url.pathname}`);
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+/**
+ * @param {Uint8Array} bytes
+ * @param {DOMParserSupportedType} type
+ */
+function parse(bytes, type) {
+  return new DOMParser().parseFromString(strFromU8(bytes), type);
+}
+
+/**
+ * @param {ParentNode} parent
+ * @param {string} selector
+ */
+function find(parent, selector) {
+  const found = parent.querySelector(selector);
+  if (!found) throw new Error(`the site’s package has no ${selector}`);
+  return found;
+}
+
+/**
+ * Returns the launch page for an item, made from another item's.
+ * @param {Uint8Array} template
+ * @param {Unit & { standard: string }} item
+ */
+function launchPage(template, item) {
+  const page = parse(template, "text/html");
+  page.title = `${item.title} · Faultline`;
+  find(page, "h1").textContent = item.title ?? "";
+  find(page, "#course").textContent = JSON.stringify(item).replaceAll("<", "\\u003c");
+  return strToU8(`<!doctype html>\n${page.documentElement.outerHTML}\n`);
+}
+
+/**
+ * Replaces all elements that match by a copy of the first for each item.
+ * @param {Document} manifest
+ * @param {string} selector
+ * @param {Unit[]} items
+ * @param {(copy: Element, item: Unit) => void} fill
+ */
+function repeat(manifest, selector, items, fill) {
+  const old = [...manifest.querySelectorAll(selector)];
+  for (const item of items) {
+    const copy = /** @type {Element} */ (old[0].cloneNode(true));
+    fill(copy, item);
+    old[0].before(copy);
+  }
+  for (const element of old) element.remove();
+}
+
+/**
+ * @param {Document} manifest
+ * @param {Request} request
+ * @param {Unit[]} items
+ * @param {string[]} added The paths of the files that the site's package does not have.
+ */
+function rewriteScorm(manifest, { id, title }, items, added) {
+  manifest.documentElement.setAttribute("identifier", `faultline-${id}`);
+  find(manifest, "organization > title").textContent = title;
+  repeat(manifest, "item", items, (copy, item) => {
+    copy.setAttribute("identifier", `item-${item.id}`);
+    copy.setAttribute("identifierref", `sco-${item.id}`);
+    find(copy, "title").textContent = item.title ?? "";
+  });
+  repeat(manifest, "resource[href]", items, (copy, item) => {
+    copy.setAttribute("identifier", `sco-${item.id}`);
+    for (const element of [copy, find(copy, "file")]) element.setAttribute("href", `${item.id}.html`);
+  });
+  const file = find(manifest, "resource[identifier=shared] > file");
+  for (const path of added) {
+    const copy = /** @type {Element} */ (file.cloneNode());
+    copy.setAttribute("href", path);
+    file.before(copy);
+  }
+}
+
+/**
+ * @param {Document} manifest
+ * @param {Request} request
+ * @param {Unit[]} items
+ */
+function rewriteCmi5(manifest, { id, title }, items) {
+  find(manifest, "course").setAttribute("id", `urn:faultline-${id}:course`);
+  find(manifest, "course > title > langstring").textContent = title;
+  repeat(manifest, "au", items, (copy, item) => {
+    copy.setAttribute("id", `urn:faultline:${id}:${item.id}`);
+    for (const text of copy.querySelectorAll("langstring")) text.textContent = item.title ?? "";
+    find(copy, "url").textContent = `${item.id}.html`;
+  });
+}
+
+/**
+ * Returns the files of the course's package.
+ * @param {Request} request
+ */
+async function packageFiles(request) {
+  const { root, id, title, standard, isCombined } = request;
+  /** @type {Files} */
+  const base = unzipSync(await download(new URL(`packages/faultline-${standard}.zip`, root)));
+  const files = Object.fromEntries(Object.entries(base).filter(([path]) => !LAUNCH_PAGE.test(path)));
+  const template = base[Object.keys(base).find((path) => LAUNCH_PAGE.test(path)) ?? ""];
+  /** @type {Unit[]} */
+  const units = [];
+  for (const { file, ...unit } of request.units) {
+    if (file === undefined) {
+      units.push(JSON.parse(find(parse(base[`${unit.id}.html`], "text/html"), "#course").textContent ?? ""));
+      continue;
+    }
+    units.push(unit);
+    files[`site/own/${unit.id}.toml`] = strToU8(file);
+    const page = `${unit.steps?.[0].page}index.html`;
+    files[`site/${page}`] ??= await download(new URL(page, root));
+  }
+  const added = Object.keys(files).filter((path) => !(path in base));
+  const items = isCombined ? [{ id, title, units }] : units;
+  for (const item of items) files[`${item.id}.html`] = launchPage(template, { ...item, standard });
+
+  const name = standard === "cmi5" ? "cmi5.xml" : "imsmanifest.xml";
+  const manifest = parse(base[name], "application/xml");
+  (standard === "cmi5" ? rewriteCmi5 : rewriteScorm)(manifest, request, items, added);
+  const xml = new XMLSerializer().serializeToString(manifest.documentElement);
+  files[name] = strToU8(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}\n`);
+  return files;
+}
+
+/**
+ * Makes and saves the package. Returns the name of its file.
+ * @param {Request} request
+ */
+export default async function makePackage(request) {
+  const zip = new Blob([zipSync(await packageFiles(request))], { type: "application/zip" });
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(zip), download: request.name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_DELAY_MS);
+  return request.name;
+}

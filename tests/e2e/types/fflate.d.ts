@@ -1,0 +1,2 @@
+// The build copies the library to `static/fflate.js`.
+export * from "fflate";

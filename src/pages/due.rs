@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
 use crate::platform::course_path::{CORE_LABS, in_course_order};
-use crate::study::decks::{self, DecksHandle, use_decks};
+use crate::study::decks::{DecksHandle, use_deck_topics};
 use crate::study::progress::activity::{Activity, use_activity};
 use crate::study::progress::{Mastery, Progress, StorageStatus, use_progress};
 use crate::study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
@@ -26,19 +26,23 @@ pub struct StudyScope {
 
 #[hook]
 pub fn use_study_scope() -> StudyScope {
-    let decks = use_decks();
-    use_study_scope_with(&decks)
+    let decks = use_deck_topics();
+    use_scope(decks)
 }
 
 /// Like [`use_study_scope`], for a page that changes the decks and so has their handle.
 #[hook]
 pub fn use_study_scope_with(decks: &DecksHandle) -> StudyScope {
+    use_scope((decks.status != StorageStatus::NotLoaded).then(|| decks.topics.clone()))
+}
+
+/// `decks` is `None` until they have been read.
+#[hook]
+fn use_scope(decks: Option<Vec<&'static Topic>>) -> StudyScope {
     let (handle, activity) = (use_progress(), use_activity());
-    let is_loaded = *handle.status != StorageStatus::NotLoaded && decks.status != decks::StorageStatus::NotLoaded;
-    StudyScope {
-        is_loaded,
-        ..StudyScope::new(decks.all_topics(), &handle.selected_topics, &activity, &handle.progress)
-    }
+    let is_loaded = *handle.status != StorageStatus::NotLoaded && decks.is_some();
+    let all_topics = content::published_topics().chain(decks.unwrap_or_default()).collect();
+    StudyScope { is_loaded, ..StudyScope::new(all_topics, &handle.selected_topics, &activity, &handle.progress) }
 }
 
 impl StudyScope {

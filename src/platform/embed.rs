@@ -37,7 +37,10 @@ pub fn split(query: &str) -> (String, String) {
     let is_pair = |pair: &&str| !pair.is_empty();
     let pairs = || query.split('&').filter(is_pair);
     let is_embedded = pairs().any(|pair| pair == "embed=1");
-    let is_embed_option = |pair: &&str| key_of(pair) == PRESET || is_embedded && KEYS.contains(&key_of(pair));
+    // At `embed/`, which names a lab, the preset is one of the choices in the Share dialogue.
+    let has_preset = !pairs().any(|pair| key_of(&pair) == "lab");
+    let is_embed_option =
+        |pair: &&str| if is_embedded { KEYS.contains(&key_of(pair)) } else { has_preset && key_of(pair) == PRESET };
     let (options, page): (Vec<&str>, Vec<&str>) = pairs().partition(is_embed_option);
     (page.join("&"), options.join("&"))
 }

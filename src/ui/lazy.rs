@@ -39,6 +39,26 @@ pub struct LazyView<T: 'static, R: 'static = Html> {
     pub fetch: fn() -> FetchFuture,
 }
 
+impl<T, R> LazyView<T, R> {
+    /// Unsplit build: passes the function to `then` at once.
+    #[cfg(not(feature = "split"))]
+    pub fn when_loaded(&'static self, then: impl FnOnce(Option<RenderFn<T, R>>) + 'static) {
+        then(Some(self.view));
+    }
+
+    /// Fetches the function's chunk if needed, and passes the function to `then`, or `None` if that failed.
+    #[cfg(feature = "split")]
+    pub fn when_loaded(&'static self, then: impl FnOnce(Option<RenderFn<T, R>>) + 'static) {
+        match self.loaded.get() {
+            Some(view) => then(Some(*view)),
+            None => yew::platform::spawn_local(async move {
+                let _ = (self.fetch)().await;
+                then(self.loaded.get().copied());
+            }),
+        }
+    }
+}
+
 /// Declares a [`LazyView`] in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
 macro_rules! lazy_view {
     ($vis:vis static $lazy:ident: $props:ty = $chunk:ident::$name:ident($view:path);) => {

@@ -8,7 +8,7 @@
 // that says why. Of messages, only those of this frame, from its origin and in a known shape are heard.
 //
 // Less than 3 kB when it is minified, which a test holds it to.
-(() => {
+{
   const VERSION = 1;
   const TOLD = /^(ready|change|result|goal|answer|key|error)$/;
   /** What a host asks of the frame; all attributes but those of other use are the page's own settings. */
@@ -20,30 +20,27 @@
   const HEIGHT_MAX = 20_000;
 
   // A module has no current script.
-  const script = document.currentScript ?? document.querySelector('[src*="embed.js"]');
-  const site = new URL(script.src);
+  const site = new URL((document.currentScript ?? document.querySelector('[src*="embed.js"]')).src);
   const make = (tag) => document.createElement(tag);
   const pairs = (query) => new URLSearchParams(query);
 
+  const near = new IntersectionObserver(
+    (seen) => seen.forEach((entry) => entry.isIntersecting && entry.target.load()),
+    { rootMargin: "300px" },
+  );
   const look = new CSSStyleSheet();
   look.replaceSync(
     ":host{display:block;position:relative}.on~*{display:none}" +
       "iframe{display:block;width:100%;height:100%;border:0}iframe:not(.on){position:absolute;visibility:hidden}",
   );
-  const near = new IntersectionObserver(
-    (seen) => seen.forEach((entry) => entry.isIntersecting && entry.target.load()),
-    { rootMargin: "300px" },
-  );
 
   class FaultlineLab extends HTMLElement {
     #shadow = this.attachShadow({ mode: "open" });
     #frame;
-    #origin;
     #timer;
     /** The frame's address without the page's own settings, and these. */
     #address;
     #query;
-    #isReady;
     /** Who waits for a result. A frame that loads, as it does when a locked setting changes, hears nothing. */
     #asking = [];
 
@@ -63,7 +60,7 @@
     /** Opens a state of the page: a query such as `n=3&w=2`, or an object of its settings. */
     set(query) {
       this.#query = `${pairs(query)}`;
-      if (this.#isReady) this.#post({ type: "set", query: this.#query });
+      this.#post({ type: "set", query: this.#query });
     }
 
     /** Asks what came of the present run: a promise of the query, the fingerprint and the report. */
@@ -77,11 +74,7 @@
       near.unobserve(this);
       if (this.#frame) return;
       const frame = (this.#frame = make("iframe"));
-      this.#origin = site.origin;
-      if (this.#get("sandbox") !== null) {
-        frame.sandbox = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
-        this.#origin = "null";
-      }
+      if (this.attributes.sandbox) frame.sandbox = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
       frame.allow = "clipboard-write";
       frame.src = this.#address.replace(/#|$/, `&${this.#query}$&`);
       frame.onload = () => this.#wait(BEGIN_MS);
@@ -92,14 +85,13 @@
     /** Gives the page so long to say something, or all the time in the world. */
     #wait(ms) {
       clearTimeout(this.#timer);
-      if (ms) this.#timer = setTimeout(() => this.#fail(`no page at ${this.#address}`), ms);
-    }
-
-    #get(name) {
-      return this.getAttribute(name);
+      this.#timer = ms && setTimeout(() => this.#fail(`no page at ${this.#address}`), ms);
     }
 
     #read() {
+      const lab = this.getAttribute("lab");
+      const topic = this.getAttribute("topic");
+      const page = lab ? `labs/${lab}/` : this.getAttribute("write") ? "write/" : topic ? `cards/${topic}/` : "cards/";
       const frame = pairs("embed=1");
       const own = pairs();
       let hash = "";
@@ -109,24 +101,19 @@
         else if (/^(story|deck)=.*\./.test(name + "=" + value)) hash = `#${name}=${value}`;
         else if (!OTHER.test(name)) own.append(name, value);
       }
-      const lab = this.#get("lab");
-      const topic = this.#get("topic");
-      const cards = "cards/" + (topic ? topic + "/" : "");
-      const page = lab ? `labs/${lab}/` : this.#get("write") ? "write/" : cards;
-      return [`${new URL(page, site)}?${frame}${hash}`, `${own}`];
+      return [new URL(page, site) + "?" + frame + hash, `${own}`];
     }
 
     /** Takes the frame away and begins anew with what the attributes say. */
     #stop() {
       this.#wait();
-      this.#frame = this.#isReady = null;
+      this.#frame = null;
       [this.#address, this.#query] = this.#read();
-      this.style.minHeight = `${this.#get("height") || 400}px`;
+      this.style.minHeight = `${this.getAttribute("height") || 400}px`;
       const slot = make("slot");
-      const link = make("a");
+      const link = slot.appendChild(make("a"));
       link.href = this.#address.replace(/\?[^#]*/, "?" + this.#query);
-      link.append("Open in Faultline");
-      slot.append(link);
+      link.text = "Open in Faultline";
       this.#shadow.replaceChildren(slot);
     }
 
@@ -141,22 +128,24 @@
       }
     });
 
+    /** Tells the frame something, if it is ready: only then has it a class. */
     #post(message) {
+      const frame = this.#frame;
       // A sandboxed frame has no origin that it could be addressed by.
-      this.#frame?.contentWindow.postMessage({ ...message, faultline: VERSION }, this.#origin.replace(/^null$/, "*"));
+      if (frame?.className) frame.contentWindow.postMessage({ ...message, faultline: VERSION }, frame.sandbox[0] ? "*" : site.origin);
     }
 
     /** Hears a message. */
     handleEvent({ source, origin, data }) {
       const frame = this.#frame;
-      if (source !== frame?.contentWindow || origin !== this.#origin || data?.faultline !== VERSION) return;
-      const { type, height, title, message } = data;
+      const type = data?.type;
+      if (source !== frame?.contentWindow || data?.faultline !== VERSION) return;
+      if (origin !== (frame.sandbox[0] ? "null" : site.origin)) return;
       frame.onload = this.#wait();
-      if (type === "height") frame.style.height = Math.min(height, HEIGHT_MAX) + "px";
-      if (type === "error" && !this.#isReady) return this.#fail(message);
+      if (type === "height") frame.style.height = Math.min(data.height, HEIGHT_MAX) + "px";
+      if (type === "error" && !frame.className) return this.#fail(data.message);
       if (type === "ready") {
-        this.#isReady = true;
-        frame.title = this.title || "Faultline: " + title;
+        frame.title = this.title || "Faultline: " + data.title;
         frame.className = "on";
         this.set(this.#query); // it may be another one by now
         if (this.#asking[0]) this.ask();
@@ -171,9 +160,7 @@
 
     #fail(why) {
       this.#stop();
-      const line = make("p");
-      line.append(`Faultline cannot be shown here: ${why}.`);
-      this.#shadow.append(line);
+      this.#shadow.appendChild(make("p")).append(`Faultline cannot be shown here: ${why}.`);
       this.#tell("error", { message: why });
     }
   }
@@ -183,4 +170,4 @@
   } catch {
     // The page names the script twice.
   }
-})();
+}

@@ -354,7 +354,7 @@ fn presets_ask_a_question_and_have_distinct_runs() {
 
 #[test]
 fn the_example_card_in_the_guide_is_valid() {
-    let guide = std::fs::read_to_string(project::root().join("docs/authoring.md")).expect("the guide is there");
+    let guide = std::fs::read_to_string(project::root().join("docs/content.md")).expect("the guide is there");
     let (_, rest) = guide.split_once("```toml\n[[cards]]").expect("the guide has a card");
     let (card, _) = rest.split_once("```").expect("the card ends");
     let content = project::TemporaryFolder::new("guide");

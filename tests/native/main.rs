@@ -19,6 +19,7 @@ mod guessing;
 mod lab_claims;
 mod library;
 mod links;
+mod own_material;
 mod pages;
 mod parity;
 mod project;

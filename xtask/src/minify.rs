@@ -29,7 +29,11 @@ pub fn run(dir: &Path) -> Result<()> {
         esbuild.args(["--minify", "--allow-overwrite", "--log-level=warning", "--outdir=.", "--outbase=."]);
         shell::run_logged(&mut esbuild, "minifying scripts and style sheets", "esbuild")
     };
+    let (whole, scripts): (Vec<String>, Vec<String>) =
+        scripts.into_iter().partition(|path| path.ends_with("/embed.js"));
     esbuild(&scripts, &[])?;
+    // It has no imports or exports. Told so, esbuild minifies it further.
+    esbuild(&whole, &["--bundle", "--format=esm"])?;
     // Lightning CSS keeps a licence comment only at the top of a file, and esbuild would move it to the end.
     esbuild(&style_sheets, &["--bundle", "--external:*.woff2", "--legal-comments=inline"])?;
     let lightningcss = setup::lightningcss()?;

@@ -14,7 +14,7 @@ use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::{CHOSEN_KEY, ROUND_KEY, Route};
 use crate::platform::{browser, embed};
-use crate::study::decks::{StorageStatus, use_decks};
+use crate::study::decks::{self, use_deck_topics};
 use crate::study::progress::{self, Mastery, Progress, use_progress};
 use crate::study::round::{ROUND_LENGTH, round_around};
 use crate::ui::next_link::{after_story_link, next_link};
@@ -33,11 +33,15 @@ pub struct CardListProps {
 
 #[component]
 pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
-    let (site, saved, decks) = (use_site(), use_progress(), use_decks());
+    let (site, saved, decks) = (use_site(), use_progress(), use_deck_topics());
     let (progress, is_loaded) = (saved.progress, *saved.status != progress::StorageStatus::NotLoaded);
     let mut params = QueryParams::parse(&site.location.query);
     let deck = (*route == Route::Cards).then(|| params.take_text("deck")).flatten();
-    let own = deck.as_deref().and_then(|id| decks.topic(id));
+    let own = decks
+        .iter()
+        .flatten()
+        .find(|topic| deck.is_some() && topic.id.strip_prefix(decks::PREFIX) == deck.as_deref())
+        .copied();
     let is_everything = texts.is_none() && deck.is_none();
     let listing = use_text_bundles(if is_everything { vec![TextBundle::Lists] } else { Vec::new() });
     let available = match texts.or_else(|| TextBundle::Cards(own?).texts()) {
@@ -66,7 +70,7 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
             }
         });
     }
-    let Some(handle) = handle else { return no_cards(deck.is_some(), decks.status == StorageStatus::NotLoaded) };
+    let Some(handle) = handle else { return no_cards(deck.is_some(), decks.is_none()) };
     let interview = texts.filter(|_| *route == Route::InterviewPrep);
     if let Some(texts) = interview.filter(|_| list.page == Some(ANSWERS)) {
         return html! { <AnswerSheet questions={texts.interview_questions.as_slice()} /> };

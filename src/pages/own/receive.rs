@@ -8,7 +8,7 @@ use crate::pages::own_course::items::{Contents, Entry};
 use crate::pages::own_course::links::{EXAM_DATE, UP_TO};
 use crate::pages::study_settings::update_settings;
 use crate::platform::navigation::use_site;
-use crate::platform::query::QueryParams;
+use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
 use crate::platform::{attachment, browser};
 use crate::study::decks::{DeckCollection, DecksHandle, UserDeck, use_decks};
@@ -46,6 +46,9 @@ pub fn Receive() -> Html {
             received.course.iter().for_each(|(contents, link)| join(&progress, contents, link, &query));
             match site.location.route {
                 Route::Course if received.course.is_some() => {}
+                Route::Cards if query.is_empty() && received.decks.len() == 1 => {
+                    site.replace_query.emit(query::write(&[(attachment::DECK, received.decks[0].id.clone())]));
+                }
                 Route::Quiz => site.replace_query.emit(String::new()),
                 _ => site.replace_query.emit(query),
             }

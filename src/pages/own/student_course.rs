@@ -30,11 +30,12 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, contents: &Content
         <div class="page student-course">
             <header class="page-intro"><h1 tabindex="-1">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
             { byline("Put together", "") }
+            <h2 class="hidden-name">{ "Contents" }</h2>
             <ol class="course-list">{ for contents.entries.iter().enumerate().map(item) }</ol>
             <p>
                 <button type="button" class="plain" onclick={leave}>{ format!("See all {} topics", course_path::topics().count()) }</button>
             </p>
-            <p class="hint">{ "Until then, Course and Quiz follow this list in this browser. Your answers and your own decks stay as they are." }</p>
+            <p class="hint">{ "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they are." }</p>
         </div>
     }
 }

@@ -95,7 +95,7 @@ pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
             let before = latest.borrow().clone();
             change(&mut latest.borrow_mut());
             let query = latest.borrow().to_query();
-            let is_whole_course = latest.borrow().topics == of_course;
+            let is_whole_course = !of_course.is_empty() && latest.borrow().topics == of_course;
             let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
             if query.len() > QUERY_MAX {
                 latest.replace(before);
@@ -127,8 +127,8 @@ pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
     html! {
         <div class="card-export">
             { query_warnings(&warnings) }
-            <p class="hint" hidden={follows_course || titles.is_empty()}>
-                { dynamic_text(format!("These cards are from {from}. ")) }
+            <p class="hint" hidden={follows_course || titles.is_empty() && ids.is_empty()}>
+                <span hidden={titles.is_empty()}>{ dynamic_text(format!("These cards are from {from}. ")) }</span>
                 <button type="button" class="plain" hidden={ids.is_empty()} onclick={on_follow}>{ "Use your course’s cards" }</button>
             </p>
             { select("Format", formats, &output.to_string(), on_format) }

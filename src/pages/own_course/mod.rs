@@ -28,7 +28,10 @@ use crate::study::own::course::{Course, Item, TITLE_MAX};
 use crate::study::own::draft_tab::{Document, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
 use crate::ui::format::pluralise;
+use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::widgets::{client_only, dynamic_text, select, tool_button};
+
+lazy_view! { static BUILDER: () = teaching_own::load_course_builder(render_builder); }
 
 /// The query key that adds the story with this draft's id to the course.
 const ADD: &str = "add";
@@ -40,6 +43,7 @@ pub fn add_story_link(id: &str) -> Html {
 
 #[component]
 pub fn OwnCoursePage() -> Html {
+    let builder = use_lazy_fn(&BUILDER, true);
     html! {
         <div class="page own-course">
             <header class="page-intro">
@@ -48,9 +52,13 @@ pub fn OwnCoursePage() -> Html {
                     <p>{ "Choose your topics once. Everything you hand out follows this list." }</p>
                 </div>
             </header>
-            { client_only(|| html! { <Builder /> }) }
+            { client_only(|| builder.map_or_else(|loading| loading, |view| view(&()))) }
         </div>
     }
+}
+
+fn render_builder((): &()) -> Html {
+    html! { <Builder /> }
 }
 
 #[component]

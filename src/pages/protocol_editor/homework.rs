@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
-use crate::pages::share::{Output, ShareDialog};
 use crate::pages::teachers::packages::STANDARDS;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QUERY_MAX;
@@ -53,7 +52,6 @@ impl HomeworkOptions {
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
     let options = use_state_eq(HomeworkOptions::default);
-    let is_sharing = use_state_eq(|| false);
     let task = options.task(params);
     let set = {
         let options = options.setter();
@@ -87,13 +85,7 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
     let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
-    let dialog = is_sharing.then(|| {
-        let (request, close) = (
-            ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None },
-            is_sharing.setter(),
-        );
-        html! { <ShareDialog {request} first={Output::Link} on_close={move |()| close.set(false)} /> }
-    });
+    let request = ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None };
     html! {
         <div class="homework">
             { paragraph(strings::HOMEWORK_LEAD) }
@@ -108,11 +100,10 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
                 { hint(strings::TOO_LONG) }
             } else {
                 <p class="actions">
-                    { button("Share the task", Callback::from(move |_| is_sharing.set(true))) }
+                    { button("Share the task", site.share.reform(move |_| request.clone())) }
                     <Link to={Route::ProtocolEditor} query={query.clone()}>{ "Open it as they see it" }</Link>
                 </p>
             }
-            <div>{ for dialog }</div>
             <p class="on-a-host">
                 { strings::PACKAGES }
                 { for STANDARDS.iter().map(|(slug, standard)| {

@@ -176,7 +176,7 @@ fn options(config: &EmbedConfig, change: &Change) -> Html {
             { option_list("Lock settings", lockable.collect(), &config.locked, change, |it| &mut it.locked) }
             <div>{ for lock_note }</div>
             { option_list("Hide parts", config.hideable(), &config.hidden, change, |it| &mut it.hidden) }
-            <Link to={Route::Embedding}>{ "Step-by-step guide" }</Link>
+            <p>{ "There is also a " }<Link to={Route::Embedding}>{ "step-by-step guide" }</Link>{ "." }</p>
         </>
     }
 }

@@ -155,10 +155,10 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
 pub fn proposed_button(lab: &str, before: &str, scene: &str, events: &LiveEvents) -> String {
     let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
     let mut changed = settings.iter().filter(|(key, _)| value_of(scene, key) != value_of(before, key));
-    let action = events.actions.iter().find(|action| action.at <= end_of(scene));
-    let button = match (action, changed.next(), changed.next()) {
-        (Some(action), ..) => action.name.clone(),
-        (None, Some((key, label)), None) if !is_live(scene) => {
+    let actions: Vec<_> = events.actions.iter().filter(|action| action.at <= end_of(scene)).collect();
+    let button = match (&actions[..], changed.next(), changed.next()) {
+        ([action], ..) => action.name.clone(),
+        ([], Some((key, label)), None) if !is_live(scene) => {
             let is_short =
                 |value: &&str| value.starts_with(|c: char| c.is_ascii_digit()) && value.len() <= NAMED_VALUE_MAX;
             value_of(scene, key).filter(is_short).map(|value| format!("{label}: {value}")).unwrap_or_default()

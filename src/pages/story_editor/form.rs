@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::bench::Desk;
 use super::capture::{self, continues, end_of, events_since, is_live, last_request, scene_on_screen, step_run};
-use super::goal_form::{GoalForm, first_limit};
+use super::goal_form::{GoalForm, as_task, first_limit};
 use super::happened::{start_of, stretch};
 use super::question_form;
 use super::state::{Editor, Place};
@@ -261,7 +261,7 @@ fn set_kind(Desk { editor, run, .. }: &Desk, kind: StepKind) {
         story_step::with_kind(former, kind, &capture::proposal(last), limit.as_ref().map(|(limit, _)| limit));
     // What the run proposed describes it, and is no task.
     if let Some((_, words)) = limit.filter(|_| step.say == capture::proposed_sentence(last)) {
-        step.say = format!("{}.", words.trim_end_matches('.'));
+        step.say = as_task(&words);
     }
     // Students change a goal's run, so it has no fingerprint to keep to.
     let shown = if kind == StepKind::Goal { capture::without_fingerprint(shown) } else { shown.to_owned() };

@@ -41,6 +41,38 @@ pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
     offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met).map(|(limit, it)| (limit, it.text))
 }
 
+/// Changes a goal's limits. Its task follows them, unless the author has reworded it.
+type ChangeGoal = Rc<dyn Fn(&mut StoryStep, &dyn Fn(&mut StoryStep))>;
+
+fn goal_changer(judge: Judge, offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoal {
+    let task = move |step: &StoryStep| {
+        let conditions = step.goal.iter().filter_map(|(name, value)| judge.condition(name, &text_of(value)));
+        let count = offered.iter().find(|(limit, _)| Some(limit) == counted(step).as_ref());
+        let texts = conditions.map(|it| it.text).chain(count.map(|(_, it)| it.text.clone()));
+        texts.map(|text| as_task(&text)).collect::<Vec<_>>().join(" ")
+    };
+    Rc::new(move |step, change| {
+        let is_proposed = step.say == task(step);
+        change(step);
+        if is_proposed {
+            step.say = task(step);
+        }
+    })
+}
+
+/// Turns a limit's words into a sentence.
+pub fn as_task(words: &str) -> String {
+    format!("{}.", words.trim_end_matches('.'))
+}
+
+fn counted(step: &StoryStep) -> Option<Limit> {
+    step.count.as_ref().map(|count| Limit::Count(count.of.clone(), count.needed))
+}
+
+fn text_of(value: &toml::Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
 fn is_number(value: &str) -> bool {
     typed_number::parse(value).is_ok()
 }
@@ -64,25 +96,27 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     // Some conditions run the simulation again.
     let offered = use_memo((run.layout.state_id, of_run.clone()), |_| offered(run));
     let judged = use_memo((run.layout.state_id, of_run, step.goal.clone()), |(.., goal)| {
-        let text = |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         let judge = |(name, value): (&String, &toml::Value)| {
-            (name.clone(), text(value), run.judge.condition(name, &text(value)))
+            (name.clone(), text_of(value), run.judge.condition(name, &text_of(value)))
         };
         goal.iter().map(judge).collect::<Vec<_>>()
     });
+    let change_goal = goal_changer(run.judge.clone(), offered.clone());
     let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
         let text = condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.clone());
-        let removed = name.clone();
-        let on_remove = editor.callback(move |editor, _| editor.change_step(|step| drop(step.goal.remove(&removed))));
+        let (removed, change) = (name.clone(), change_goal.clone());
+        let on_remove = editor.callback(move |editor, _| {
+            editor.change_step(|step| change(step, &|step| drop(step.goal.remove(&removed))));
+        });
         html! {
             <li key={name.clone()}>
                 <span>{ dynamic_text(text.clone()) }</span>
-                { for is_number(value).then(|| number_field(editor, &run.judge, name, value)) }
+                { for is_number(value).then(|| number_field(editor, &run.judge, change_goal.clone(), name, value)) }
                 { icon_button(icon::CROSS, format!("Remove the limit: {text}"), (judged.len() > 1).then_some(on_remove)) }
             </li>
         }
     };
-    let counted = step.count.as_ref().map(|count| Limit::Count(count.of.clone(), count.needed));
+    let counted = counted(step);
     let count = offered.iter().filter(|(limit, _)| Some(limit) == counted.as_ref()).take(1);
     let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.clone()) }</span></li> });
     let is_free = |(_, (limit, _)): &(usize, &(Limit, Condition))| match limit {
@@ -95,10 +129,10 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     };
     let options = offered.iter().enumerate().filter(is_free).map(option).collect();
     let on_add = {
-        let offered = offered.clone();
+        let (offered, change) = (offered.clone(), change_goal.clone());
         editor.callback(move |editor, nth: String| {
             if let Some((limit, _)) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
-                editor.change_step(|step| add_limit(step, limit));
+                editor.change_step(|step| change(step, &|step| add_limit(step, limit)));
             }
         })
     };
@@ -125,7 +159,7 @@ fn menu(label: &'static str, options: Vec<(String, String)>, on_select: Callback
     html! { <><div {key} class="add-menu" {hidden}>{ select(label, options, "", on_select) }</div></> }
 }
 
-fn number_field(editor: &Editor, judge: &Judge, name: &str, value: &str) -> Html {
+fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, value: &str) -> Html {
     let (judge, condition, unit) = (judge.clone(), name.to_owned(), typed_number::unit(value).to_owned());
     let validate: Validator = Rc::new(move |text| {
         let (number, typed_unit) = typed_number::parse(text).map_err(error_sentence)?;
@@ -136,8 +170,9 @@ fn number_field(editor: &Editor, judge: &Judge, name: &str, value: &str) -> Html
             .ok_or_else(|| error_sentence("This limit cannot have that value."))
     });
     let condition = name.to_owned();
-    let on_input =
-        editor.on_step_input(name, move |step, value| drop(step.goal.insert(condition.clone(), value.into())));
+    let on_input = editor.on_step_input(name, move |step, value| {
+        change(step, &|step| drop(step.goal.insert(condition.clone(), value.clone().into())));
+    });
     let on_input = on_input.reform(|input: InputValue| input.text);
     html! { <TextField id={format!("limit-{name}")} label="Limit" value={value.to_owned()} {validate} {on_input} is_live=true /> }
 }

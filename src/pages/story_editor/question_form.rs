@@ -54,10 +54,13 @@ fn choices(editor: &Editor, step: &StoryStep) -> Html {
             </span>
         }
     };
+    let is_full = step.outcomes.iter().any(|it| it.choice.chars().count() >= CHOICE_MAX);
+    let note = is_full.then(|| html! { { format!("At most {CHOICE_MAX} characters, so that it fits a phone.") } });
     html! {
         <fieldset class="step-choices">
             <legend>{ "Choices, with the correct one marked" }</legend>
             { for (0..N_CHOICES).map(choice) }
+            <small role="status">{ for note }</small>
         </fieldset>
     }
 }

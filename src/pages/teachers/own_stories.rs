@@ -13,21 +13,41 @@ use crate::study::progress::storage::Storage;
 use crate::study::progress::storage_events::use_storage_refresh;
 use crate::ui::format::pluralise;
 use crate::ui::icon;
+use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::widgets::{error_message, select};
+
+lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); }
 
 #[component]
 pub fn OwnStories() -> Html {
-    let (site, lab) = (use_site(), use_state_eq(|| rows::QUORUM.id.to_owned()));
+    let (lab, saved) = (use_state_eq(|| rows::QUORUM.id.to_owned()), use_lazy(&SAVED));
+    let labs =
+        course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
+    let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
+    let on_lab = lab.setter();
+    html! {
+        <>
+            { select("Lab", labs.collect(), &lab, Callback::from(move |id| on_lab.set(id))) }
+            <Link to={route} {query} class="button">{ "Make a story" }</Link>
+            { saved.render(&()) }
+        </>
+    }
+}
+
+fn render_saved((): &()) -> Html {
+    html! { <SavedStories /> }
+}
+
+/// The drafts in this browser, and the button that opens a file.
+#[component]
+fn SavedStories() -> Html {
+    let site = use_site();
     let (drafts, deleted, error) = (use_state_eq(Vec::new), use_state_eq(|| None::<Draft>), use_state_eq(|| None));
     let reload = {
         let drafts = drafts.setter();
         move || drafts.set(DraftStorage::list(Kind::Story))
     };
     use_storage_refresh(reload.clone());
-    let labs =
-        course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
-    let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
-    let on_lab = lab.setter();
     let on_file = {
         let error = error.setter();
         Callback::from(move |text: Result<String, String>| match text.and_then(|text| Story::parse(&text)) {
@@ -65,8 +85,6 @@ pub fn OwnStories() -> Html {
     });
     html! {
         <>
-            { select("Lab", labs.collect(), &lab, Callback::from(move |id| on_lab.set(id))) }
-            <Link to={route} {query} class="button">{ "Make a story" }</Link>
             { file_button("Open a story file", on_file) }
             <div class="own-stories">
                 <div>{ for (*error).clone().map(error_message) }</div>

@@ -41,7 +41,8 @@ const STORY: Tool = Tool {
     },
 };
 const COURSE: Tool = Tool {
-    id: "course",
+    // Released links end in `#packages`.
+    id: "packages",
     class: "",
     title: "Your course",
     text: "Choose and order the topics once, and add your stories and decks. You get a course link, a quiz, a practice \

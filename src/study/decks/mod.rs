@@ -24,6 +24,7 @@ mod inline_markdown;
 mod numeric_card;
 mod reimport;
 mod storage;
+mod studied;
 mod topic;
 
 pub use crate::platform::file_import::{ImportError, Position, TEXT_MAX};
@@ -33,6 +34,7 @@ pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
 pub use reimport::{n_new, reuse_ids};
 pub use storage::{DecksHandle, unsaved_text, use_decks};
+pub use studied::use_deck_topics;
 pub use topic::{deck_to_topic, topic_to_deck};
 
 use crate::platform::file_import::{ImportBlocked, ImportOptions};

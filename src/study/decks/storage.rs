@@ -91,11 +91,6 @@ impl DecksHandle {
         self.state.dispatch(Action::Change(Box::new(change)));
     }
 
-    /// Returns the topic for a deck id.
-    pub fn topic(&self, deck: &str) -> Option<&'static Topic> {
-        self.topics.iter().copied().find(|topic| topic.id.strip_prefix(super::PREFIX) == Some(deck))
-    }
-
     /// Returns the built-in topics followed by the user's decks.
     pub fn all_topics(&self) -> Vec<&'static Topic> {
         content::published_topics().chain(self.topics.iter().copied()).collect()
@@ -123,6 +118,21 @@ pub fn unsaved_text() -> Option<String> {
         let state = state.as_ref().filter(|state| !state.status.is_persisted())?;
         (!state.collection.decks().is_empty()).then(|| state.collection.to_text())
     })
+}
+
+/// Returns whether there is anything to read, in storage or in this page's memory.
+pub(super) fn may_have_decks() -> bool {
+    LAST_STATE.with_borrow(Option::is_some) || DECKS.read_all(&LocalStorage).is_ok_and(|texts| !texts.is_empty())
+}
+
+/// Returns the decks as topics, as they were last read.
+pub(super) fn last_topics() -> Option<Vec<&'static Topic>> {
+    LAST_STATE.with_borrow(|state| state.as_ref().map(|state| state.topics.clone()))
+}
+
+/// Reads the decks, and returns them as topics.
+pub(super) fn read_topics((): &()) -> Vec<&'static Topic> {
+    Rc::new(DecksState::last()).reduce(Action::Refresh).topics.clone()
 }
 
 thread_local! {
@@ -162,6 +172,10 @@ impl Reducible for DecksState {
 }
 
 impl DecksState {
+    fn last() -> DecksState {
+        LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(DecksState::unloaded)
+    }
+
     fn unloaded() -> DecksState {
         DecksState {
             collection: Rc::default(),
@@ -234,7 +248,7 @@ impl DecksState {
 /// Loads the user's decks after the first render, and again whenever another tab writes to storage.
 #[hook]
 pub fn use_decks() -> DecksHandle {
-    let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(DecksState::unloaded));
+    let state = use_reducer_eq(DecksState::last);
     let dispatcher = state.dispatcher();
     use_storage_refresh(move || dispatcher.dispatch(Action::Refresh));
     let DecksState { collection, status, topics, .. } = (*state).clone();

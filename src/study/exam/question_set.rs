@@ -104,6 +104,22 @@ mod tests {
     }
 
     #[test]
+    fn with_own_numbers_each_attempt_has_the_same_cards_and_keeps_its_numbers() {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        let begun_at = |query: &str, now: u64| {
+            let (config, _) = ExamConfig::from_query(query, &all_topics);
+            let questions = QuestionSet::new(&config);
+            questions.of_attempt(&config, &Attempt::begin(&questions, query.to_owned(), now))
+        };
+        let [ana, ana_again, ben] = [1, 1, 2].map(|now| begun_at("kinds=numeric&n=10&numbers=own", now));
+        let cards = |set: &QuestionSet| set.items.iter().map(|item| item.card.id.clone()).collect::<Vec<_>>();
+        assert_eq!((cards(&ana), &ana.fingerprint), (cards(&ben), &ben.fingerprint));
+        assert_ne!(ana.items, ben.items);
+        assert_eq!(ana, ana_again);
+        assert_eq!(begun_at("kinds=numeric&n=10", 1), begun_at("kinds=numeric&n=10", 2));
+    }
+
+    #[test]
     fn a_released_attempt_opens_with_its_cards_answers_and_marks() {
         let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         for (text, score) in [

@@ -9,11 +9,10 @@
 //! module never parses. A text that this tab has not seen is never overwritten: it is kept as a copy.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
 use super::hashed_id;
 use crate::platform::browser::storage::{self, StorageError};
-use crate::study::progress::storage::{LocalStorage, Storage};
+use crate::study::progress::storage::{LocalStorage, Storage, StoredTexts};
 
 /// The start of every draft's key.
 pub const KEY_PREFIX: &str = "faultline.own.";
@@ -119,19 +118,17 @@ pub fn restore(storage: &dyn Storage, key: &str, stored: &str) -> Option<(Kind, 
 }
 
 thread_local! {
-    static REFUSED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
+    static REFUSED: RefCell<StoredTexts> = const { RefCell::new(Vec::new()) };
 }
 
 /// localStorage, with what it has refused kept until the page is closed. So a draft survives its own preview.
 pub struct DraftStorage;
 
 impl DraftStorage {
-    /// Returns all keys, sorted.
     pub fn keys() -> Vec<String> {
         let mut keys = storage::keys();
-        REFUSED.with_borrow(|refused| keys.extend(refused.keys().cloned()));
-        keys.sort();
-        keys.dedup();
+        keys.retain(|key| !DraftStorage::has_refused(key));
+        REFUSED.with_borrow(|refused| keys.extend(refused.iter().map(|(key, _)| key.clone())));
         keys
     }
 
@@ -140,28 +137,29 @@ impl DraftStorage {
     }
 
     pub fn has_refused(key: &str) -> bool {
-        REFUSED.with_borrow(|refused| refused.contains_key(key))
+        REFUSED.with_borrow(|refused| refused.iter().any(|(it, _)| it == key))
+    }
+
+    fn forget_refused(key: &str) {
+        REFUSED.with_borrow_mut(|refused| refused.retain(|(it, _)| it != key));
     }
 }
 
 impl Storage for DraftStorage {
     fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
         REFUSED
-            .with_borrow(|refused| refused.get(key).cloned())
+            .with_borrow(|refused| refused.iter().find(|(it, _)| it == key).map(|(_, text)| text.clone()))
             .map_or_else(|| LocalStorage.read(key), |it| Ok(Some(it)))
     }
 
     fn write(&self, key: &str, text: &str) -> Result<(), StorageError> {
-        let written = LocalStorage.write(key, text);
-        REFUSED.with_borrow_mut(|refused| match written {
-            Ok(()) => refused.remove(key),
-            Err(_) => refused.insert(key.to_owned(), text.to_owned()),
-        });
-        written
+        DraftStorage::forget_refused(key);
+        let keep = |_: &_| REFUSED.with_borrow_mut(|refused| refused.push((key.to_owned(), text.to_owned())));
+        LocalStorage.write(key, text).inspect_err(keep)
     }
 
     fn remove(&self, key: &str) -> Result<(), StorageError> {
-        REFUSED.with_borrow_mut(|refused| refused.remove(key));
+        DraftStorage::forget_refused(key);
         LocalStorage.remove(key)
     }
 }

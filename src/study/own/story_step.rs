@@ -10,7 +10,7 @@ use crate::study::typed_number;
 
 /// The longest sentence and the longest choice or button that the editor accepts, in characters.
 pub const TEXT_MAX: usize = 220;
-pub const CHOICE_MAX: usize = 30;
+pub const CHOICE_MAX: usize = 60;
 pub const BUTTON_MAX: usize = 50;
 pub const N_CHOICES: usize = 4;
 /// The picture's option while a question is open: the working would give the answer away.

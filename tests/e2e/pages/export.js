@@ -1,17 +1,17 @@
-// Page object for exporting from a lab: the image dialog and the print sheet.
+// Page object for exporting from a lab: the output Picture of the Share dialogue, and the print sheet.
 import { readFileSync } from "node:fs";
 import { expect } from "../support/faultline.js";
 
 /** Returns the locators and actions of the image dialog for a lab's page object. */
-export function imageDialog({ page, share }) {
-  const dialog = page.getByRole("dialog", { name: "Save picture" });
-  const pictures = dialog.getByLabel("Picture");
+export function imageDialog({ share }) {
+  const dialog = share.panel;
+  const pictures = dialog.locator("select");
   return {
     dialog,
     pictures,
     async open() {
-      await share.saveImageButton.click();
-      await expect(pictures).toBeVisible();
+      await share.open("Picture");
+      await expect(dialog.getByRole("img")).toBeVisible();
     },
     /** Downloads the selected picture as "SVG" or "PNG", and returns the file's name and bytes. */
     async save(format) {
@@ -29,6 +29,7 @@ export async function print({ page, share }) {
     delete document.documentElement.dataset.printed;
     window.print = () => document.documentElement.setAttribute("data-printed", "yes");
   });
+  await share.open("Worksheet");
   await share.printButton.click();
   await expect(page.locator("html")).toHaveAttribute("data-printed", "yes");
   await page.emulateMedia({ media: "print" });
@@ -36,9 +37,10 @@ export async function print({ page, share }) {
 }
 
 /** Returns to the screen, as closing the browser's print dialog does. */
-export async function finishPrinting({ page }) {
+export async function finishPrinting({ page, share }) {
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await page.emulateMedia({ media: "screen" });
+  await share.close();
 }
 
 /** Parses an SVG file in the browser and summarises its content. */

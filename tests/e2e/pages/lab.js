@@ -316,12 +316,12 @@ function playback(page) {
   };
 }
 
-const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", Share: "tab-share", "On a real system": "tab-real" };
+const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", "On a real system": "tab-real" };
 
 function tabs(page) {
-  const tab = (name) => page.locator(`.drawer-names [aria-controls=${TAB_IDS[name]}]`);
+  const tab = (name) => page.locator(`.drawer-names ${name === "Share" ? "[aria-haspopup]" : `[aria-controls=${TAB_IDS[name]}]`}`);
   return {
-    /** `name` is "Theory", "This run", "On a real system", "Settings" or "Share". */
+    /** `name` is "Theory", "This run", "On a real system", "Settings" or "Share", which opens a dialogue. */
     tab,
     panel: (name) => page.locator(`#${TAB_IDS[name]}`),
     panels: page.locator(".drawer"),
@@ -375,33 +375,42 @@ function verdicts(page) {
 }
 
 function share(page) {
-  /** A click with `detail: -1` makes the app hand over the text in an event instead of copying it. */
+  /** The app hands the text of a hidden button to scripts. */
   const read = (name) =>
     page.evaluate((name) => {
       let text = "";
       document.addEventListener("faultline-taken", ({ detail }) => (text = detail.text), { once: true });
-      const click = new MouseEvent("click", { bubbles: true, detail: -1 });
-      document.querySelector(`.take [name=${name}]`)?.dispatchEvent(click);
+      document.querySelector(`.take [name=${name}]`)?.click();
       return text;
     }, name);
+  const panel = page.getByRole("dialog", { name: "Share" });
+  const open = async (output) => {
+    if (!(await panel.isVisible())) await tabs(page).tab("Share").click();
+    await panel.getByRole("radio", { name: output, exact: true }).check();
+  };
+  const close = () => panel.getByRole("button", { name: "Close" }).click();
   const copy = async (button, confirmation) => {
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await open("Link");
     await button.click();
-    await expect(page.getByRole("status").filter({ hasText: confirmation })).toBeVisible();
+    await expect(panel.getByRole("status").filter({ hasText: confirmation })).toBeVisible();
+    await close();
     return page.evaluate(() => navigator.clipboard.readText());
   };
   const copyLinkButton = page.getByRole("button", { name: "Copy link", exact: true });
   const copyReportButton = page.getByRole("button", { name: "Copy result" });
   return {
-    panel: page.locator(".take"),
+    panel,
+    /** Opens the dialogue at "Link", "Present", "Embed", "Picture", "File" or "Worksheet". */
+    open,
+    close,
     copyLinkButton,
     copyReportButton,
-    saveImageButton: page.getByRole("button", { name: "Save picture" }),
-    printButton: page.getByRole("button", { name: "Print", exact: true }),
+    printButton: page.getByRole("button", { name: "Print this run instead" }),
     /** These two click the button and return the clipboard's text. */
     copyLink: () => copy(copyLinkButton, "Link copied"),
     copyReport: () => copy(copyReportButton, "Result copied"),
-    /** These two return the same text without the clipboard, even while the tab is closed. */
+    /** These two return the same text without the clipboard, while the dialogue is closed. */
     link: () => read("link"),
     report: () => read("report"),
   };

@@ -17,19 +17,24 @@ test("the story names each arrangement, shows its working and hides only the out
   await expect(terms.inPicture("series")).toBeHidden();
   await story.showMe.click();
   await terms.inPicture("series").click();
-  await expect(terms.definition).toContainText("availabilities multiply");
+  await expect(terms.definition).toContainText("every component is needed");
   await page.keyboard.press("Escape");
 
   await story.follow("Restart it");
   await expect(story.choices).toHaveCount(3);
   await expect(bench).not.toContainText(/98\.01|0\.9801|7 d 6 h|single point|outages/, { useInnerText: true });
   await story.follow("About 7 days a year");
-  await expect(calculation).toBeVisible();
-  await expect(calculation).toContainText("0.99 × 0.99 = 0.9801");
   await expect(result).toContainText("7 d 6 h");
+  await expect(bench, "the next step asks for the rule").not.toContainText(/×|multiply/, { useInnerText: true });
   await expect(result).not.toContainText("target");
 
-  await story.follow("Crash the database");
+  await story.follow("Try worse parts");
+  await expect(bench).not.toContainText(/40 %|0\.4\b/, { useInnerText: true });
+  await story.follow("40 %");
+  await expect(calculation).toBeVisible();
+  await expect(calculation).toContainText("0.5 × 0.8 = 0.4");
+
+  await story.follow("Back to the real shop");
   await expect(terms.inPicture("parallel")).toBeHidden();
   await story.follow("Add a database");
   await expect(terms.inPicture("parallel")).toBeVisible();
@@ -38,7 +43,10 @@ test("the story names each arrangement, shows its working and hides only the out
   await story.showMe.click();
   await expect(terms.inPicture("single-point-of-failure")).toBeVisible();
 
-  await story.follow("Add a second web server");
+  await story.follow("What is a spare worth?", "1 %");
+  await expect(lab.picture).toContainText("1 − 0.1² = 0.99");
+
+  await story.follow("Give both parts a spare");
   await expect(story.choices).toHaveCount(3);
   await expect(bench).not.toContainText(/99\.98|0\.9998|1 h 45 min|outages/, { useInnerText: true });
   await story.follow("About 2 hours a year");
@@ -429,11 +437,13 @@ test("the link and the report are copied, or shown where the clipboard is unavai
   for (const disableClipboard of [deny, remove]) {
     await page.evaluate(disableClipboard);
     await lab.reopen(PAIR);
+    await share.open("Link");
     await share.copyReportButton.click();
     await expect(share.panel).toContainText("The browser did not allow copying");
     await expect(share.panel).toContainText("Diagram: a 99.9% | b 99.9%");
     await share.copyLinkButton.click();
     await expect(share.panel).toContainText(/http:\/\/\S+\?d=a\+99\.9%25/);
+    await share.close();
   }
 });
 

@@ -152,7 +152,7 @@ const STORIES = {
     await story.follow("What is a spare worth?");
     await expectStep(6, "How often are both down?");
     await story.follow("5 %");
-    await expectStep(6, "unavailabilities multiply");
+    await expectStep(6, "the chances of being down multiply");
 
     await story.follow("Give both parts a spare");
     await expectStep(7, "How long is it down, on average?");

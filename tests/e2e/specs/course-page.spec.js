@@ -26,7 +26,9 @@ test.describe("without motion", () => {
     await expect(whole).toBeInViewport();
     await expect(lab.story.next).toBeHidden();
     await lab.button(/^Share/).click();
-    await lab.button(/^Share/).press("Escape");
+    await page.getByRole("dialog").press("Escape");
+    await expect(lab.button(/^Share/), "Escape closes the dialogue first").toBeFocused();
+    await page.keyboard.press("Escape");
     await expect(lab.button("More", { exact: true })).toBeFocused();
     await expect(lab.story.next).toBeInViewport();
 

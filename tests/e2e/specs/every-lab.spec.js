@@ -205,13 +205,13 @@ async function checkExport(lab) {
   const [stage, ...others] = await Promise.all(sections.map((section) => section.getAttribute("aria-label")));
   const { open, pictures, save } = imageDialog(lab);
   await open();
-  const titles = await pictures.getByRole("option").allTextContents();
+  const titles = await pictures.locator("option").allTextContents();
   expect(titles[0]).toContain(stage);
   expect(titles).toEqual(expect.arrayContaining(others.map((name) => expect.stringContaining(name))));
   // Systems side by side are also offered one by one.
   for (const name of await lab.live.region.locator(".scene h2").allTextContents()) expect(titles.join()).toContain(name);
   for (const [index, title] of titles.entries()) {
-    await pictures.selectOption(String(index));
+    if (index > 0) await pictures.selectOption(String(index));
     const { name, bytes } = await save("SVG");
     const svg = await inspectSvg(page, bytes);
     expect(svg).toMatchObject({ isWellFormed: true, pageAttributes: [] });

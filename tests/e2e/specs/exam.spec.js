@@ -89,10 +89,10 @@ test("an exam can ask for predictions only, and its link says so", async ({ page
   await open(page, LINK);
   await page.locator("summary", { hasText: "For teachers" }).click();
   await page.getByRole("button", { name: "Change this exam" }).click();
-  await page.getByRole("checkbox", { name: "Only predictions" }).check();
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("Only predictions");
   await expect(page.getByText(/^4 of \d+ predictions, in 10 min\.$/)).toBeVisible();
   await expect(page.getByRole("link", { name: /exam\/\?seed=7&n=4&.*kinds=predict$/ })).toBeVisible();
-  await page.getByRole("checkbox", { name: "Only predictions" }).uncheck();
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("All kinds");
   await expect(page.getByText(/^4 of \d+ questions, in 10 min\.$/)).toBeVisible();
 });
 
@@ -228,8 +228,12 @@ test("settings make the link, and the link the settings", async ({ page }) => {
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("many");
   await page.getByRole("textbox", { name: "Seed" }).fill("42");
   await page.getByRole("textbox", { name: "Seed" }).press("Enter");
+  await expect(page).toHaveURL(/seed=42&n=10&minutes=7&topics=.*cap/);
+  await page.getByRole("link", { name: "Choose your topics on the Quiz page" }).click();
   await page.getByRole("checkbox", { name: /^CAP/ }).uncheck();
-  await expect(page).toHaveURL(/seed=42&n=10&minutes=7&topics=(?!.*cap)/);
+  await open(page, "exam/");
+  await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
+  await expect(page).toHaveURL(/n=10.*&topics=(?!.*cap)/);
 });
 
 test("an exam from the Quiz page ends with Hand in, and its mistakes are revised one by one @phone-only", async ({ page }) => {

@@ -30,19 +30,24 @@ async function decodeQrCode(page, svg) {
 test("the image dialog works by keyboard, is accessible and returns the focus", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "quorum");
   const { dialog, pictures } = imageDialog(lab);
-  await lab.share.saveImageButton.press("Enter");
-  await expect(pictures).toBeFocused();
-  await page.keyboard.press("ArrowDown");
+  await lab.tabs.tab("Share").press("Enter");
+  await expect(dialog.getByRole("radio", { name: "Link" })).toBeFocused();
+  for (const output of ["Present", "Embed", "Picture"]) {
+    await page.keyboard.press("ArrowRight");
+    await expect(dialog.getByRole("radio", { name: output })).toBeChecked();
+  }
+  await expect(pictures).toBeVisible();
+  await pictures.press("ArrowDown");
   const title = await pictures.getByRole("option").nth(1).textContent();
-  await expect.poll(() => dialog.getByRole("img").getAttribute("alt")).toContain(`${labField("quorum", "title")}: ${title}`);
+  await expect.poll(() => dialog.getByRole("img").getAttribute("alt")).toContain(title);
   await expect(dialog.getByRole("img")).not.toHaveAttribute("alt", /Arrow keys/);
   expect(await violations(page, { within: "dialog" })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
-  await expect(lab.share.saveImageButton).toBeFocused();
+  await expect(lab.tabs.tab("Share")).toBeFocused();
 });
 
-test("a PNG has twice the resolution, and images are light unless the page's theme is chosen", async ({ page }) => {
+test("a PNG has twice the resolution, and images are on white unless the page's theme is chosen", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   const images = imageDialog(await openLabWithAllTabs(page, "quorum"));
   await images.open();
@@ -51,9 +56,9 @@ test("a PNG has twice the resolution, and images are light unless the page's the
   const large = await rasterise(page, png.bytes, "image/png");
   expect([large.width, large.height]).toEqual([2 * small.width, 2 * small.height]);
   expect(large.colours).toBeGreaterThan(20);
-  expect(svg.bytes.toString()).toContain('fill="rgb(246, 242, 231)"');
-  await images.dialog.getByLabel("as on the page").check();
-  expect((await images.save("SVG")).bytes.toString()).toContain('fill="rgb(31, 28, 25)"');
+  expect(svg.bytes.toString()).toContain('fill="rgb(255, 255, 255)"');
+  await images.dialog.getByLabel("On white").uncheck();
+  await expect.poll(async () => (await images.save("SVG")).bytes.toString()).toContain('fill="rgb(31, 28, 25)"');
   await expect(page.locator("html")).not.toHaveAttribute("data-theme", "light");
 });
 
@@ -63,7 +68,6 @@ test("in a tall embed the dialog opens in view, and the image links to the full 
   const lab = labPage(frame, "quorum");
   await frame.locator("html[data-app=ready]").waitFor({ state: "attached" });
   await lab.button("More", { exact: true }).click();
-  await lab.tabs.open("Share");
   const images = imageDialog(lab);
   await images.open();
   await expect(images.dialog.getByRole("button", { name: "Save as SVG" })).toBeInViewport();
@@ -84,14 +88,14 @@ test("the browser's own print shows no buttons, and a missing export script is r
   await expect(lab.picture).toBeVisible();
   await expect(lab.sliderOf("n")).toBeVisible();
   await expect(lab.verdicts.named("Linearizab")).toBeVisible();
-  for (const button of [lab.playback.play, lab.share.copyLinkButton, lab.share.printButton]) {
+  for (const button of [lab.playback.play, lab.tabs.tab("Share")]) {
     await expect(button).toBeHidden();
   }
 
   await page.emulateMedia({ media: "screen" });
   await page.route("**/picture-*.js", (route) => route.abort());
-  await lab.share.saveImageButton.click();
-  await expect(page.getByText("That did not work:")).toBeVisible();
+  await lab.share.open("Picture");
+  await expect(page.getByText("The picture could not be drawn:")).toBeVisible();
 });
 
 test("the print sheet has the picture, the settings, the results and a QR code of the link", async ({ page }) => {

@@ -109,6 +109,7 @@ test("so do the fields of the block editor, a vote and the other pages", async (
 
   for (const path of ["labs/quorum/?present=3", "service/", "exam/", "embed/"]) {
     await open(page, path);
+    if (path === "embed/") await page.getByText("Options", { exact: true }).click();
     await expect(page.locator(NUMBER_FIELDS).filter({ visible: true }).first(), path).toBeVisible();
     await checkFields(page);
   }

@@ -157,7 +157,7 @@ test.describe("with reduced motion", () => {
 
 test("a custom run with its own question, and live mode, can be presented", async ({ page }) => {
   const lab = await openLab(page, "quorum", "r=1&do=0 write c0 x=1;9 read c1 x");
-  await lab.tabs.open("Share");
+  await lab.share.open("Present");
   await lab.button("Present", { exact: true }).click();
   const question = page.getByRole("textbox", { name: "Your question for the audience" });
   await question.fill("What will Ben get?");
@@ -184,7 +184,7 @@ test("predictions and challenges can be presented, and no answer shows before it
   const lab = await openLab(page, "quorum", "seed=1");
   const { next, pollOptions, correctOption, challengeConditions, watchForAnswer } = presenter(lab);
   await lab.challenges.selectPrediction(0);
-  await lab.tabs.open("Share");
+  await lab.share.open("Present");
   await lab.button("Present", { exact: true }).click();
   await expect(pollOptions).not.toHaveCount(0);
   const wasAnswerShown = await watchForAnswer();
@@ -199,7 +199,7 @@ test("predictions and challenges can be presented, and no answer shows before it
   await expect(next).toHaveText("Next question");
   await page.keyboard.press("Escape");
   await lab.challenges.select("A catalogue");
-  await lab.tabs.open("Share");
+  await lab.share.open("Present");
   await lab.button("Present", { exact: true }).click();
   await expect(challengeConditions.first()).toBeInViewport({ ratio: 1 });
 });

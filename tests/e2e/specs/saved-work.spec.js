@@ -118,7 +118,7 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await openOrigin(page);
   await page.evaluate((work) => Object.assign(localStorage, work) && null, work);
   await open(page, "progress/");
-  await expect(page.getByText(/own decks, programs and latest exam/)).toBeVisible();
+  await expect(page.getByText(/own decks, stories, courses, programs and latest exam/)).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const backup = await (await download).path();

@@ -152,12 +152,13 @@ test.describe("with reduced motion", () => {
 
   test("at most one tab is open, and the picture stays", async ({ page }) => {
     const { tabs, share, cluster } = await openLab(page, "quorum");
-    await expect(tabs.panels).toHaveCount(5);
+    await expect(tabs.panels).toHaveCount(4);
     await expect(tabs.selected).toHaveCount(0);
     await tabs.open("Theory");
     await expect(tabs.panel("Theory")).toBeVisible();
-    await tabs.open("Share");
+    await tabs.open("Settings");
     await expect(tabs.panel("Theory")).toBeHidden();
+    await share.open("Link");
     await expect(share.copyLinkButton).toBeVisible();
     await expect(cluster).toBeVisible();
   });

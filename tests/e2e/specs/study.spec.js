@@ -173,17 +173,18 @@ test("what leads on is in sight after an answer, and covers nothing that has the
 
 test("a revision plan takes new cards from the topics of the exam", async ({ page }) => {
   await page.clock.setFixedTime(NOW);
+  await open(page, "quiz/");
+  await page.getByRole("button", { name: "None" }).click();
+  await page.getByRole("checkbox", { name: "CAP and consistency" }).check();
+  await page.getByRole("checkbox", { name: "Sharding" }).check();
   await open(page, "quiz/?plan=1");
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
   await plan.getByLabel("Date of the exam").fill("2026-12-16");
-  await plan.getByRole("button", { name: "None" }).click();
-  await plan.getByRole("checkbox", { name: "CAP and consistency" }).check();
-  await plan.getByRole("checkbox", { name: "Sharding" }).check();
   await expect(plan.getByRole("status")).toHaveText(/^\d+ cards to learn in 25 days: \d+ new cards a day, or about \d+ minutes/);
   await plan.getByRole("button", { name: "Save the plan" }).click();
   await expect(page.getByText("Your exam is in 25 days.")).toBeVisible();
   await page.getByRole("button", { name: "Change the plan" }).click();
-  await plan.getByRole("checkbox", { name: "Sharding" }).uncheck();
+  await plan.getByLabel("Date of the exam").fill("2026-12-20");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Change the plan" })).toBeFocused();
   await start(page).click();

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import gift from "gift-pegjs";
 import { labField, labPage } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
-import { choosePackage, saveCards } from "../pages/teach.js";
+import { addTopics, choosePackage, saveCards } from "../pages/teach.js";
 import { expect, open, test } from "../support/faultline.js";
 
 const IMPORT = fileURLToPath(new URL("../support/anki_import.py", import.meta.url));
@@ -78,18 +78,17 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
 });
 
 test("a selection is a link, and the sheet has answers only where they are asked for @phone-only", async ({ page }) => {
-  await open(page, "teachers/cards/");
-  const topics = page.getByRole("group", { name: "Topics" });
-  await page.getByRole("button", { name: "None", exact: true }).click();
+  await open(page, "teachers/cards/?topics=");
   await expect(page.getByRole("status").filter({ hasText: "0 cards chosen" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Print" })).toBeDisabled();
-  await topics.getByRole("checkbox", { name: /CAP/ }).check();
+  await addTopics(page, ["CAP and consistency"]);
+  await page.getByRole("button", { name: "Use your course’s cards" }).click();
   await page.getByRole("combobox", { name: "Cards" }).selectOption("With choices");
-  await expect(page.locator(".sheet li li").first()).toBeVisible();
+  await expect(page.locator(".sheet h2")).toHaveText("CAP and consistency");
   await expect(page.locator(".sheet")).not.toContainText("✓");
   await page.getByRole("checkbox", { name: "Print the answers" }).check();
   await expect(page.locator(".sheet")).toContainText("✓");
-  expect(new URL(page.url()).search).toBe("?topics=cap&kinds=choices&answers=yes");
+  expect(new URL(page.url()).search).toBe("?kinds=choices&answers=yes");
   const lastCard = page.locator(".sheet > section > ol > li").last();
   await expect(lastCard).toBeHidden();
   await page.emulateMedia({ media: "print" });
@@ -104,12 +103,12 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
   const picking = page.locator(".picking");
   await picking.getByRole("checkbox").first().check();
   await expect(page.getByRole("status").filter({ hasText: "1 card chosen" })).toBeVisible();
-  await expect(page.locator(".sheet > section:visible > ol > li")).toHaveCount(1);
+  await expect(page.locator(".sheet > section > ol > li")).toHaveCount(1);
   expect(new URL(page.url()).search).toMatch(/^\?topics=&cards=[a-z0-9-]+$/);
   await page.reload();
   await expect(page.getByRole("status").filter({ hasText: "1 card chosen" })).toBeVisible();
   // A card is left out of a whole topic.
-  await page.getByRole("group", { name: "Topics" }).getByRole("checkbox", { name: /CAP/ }).check();
+  await open(page, page.url().replace("topics=", "topics=cap"));
   await page.getByRole("button", { name: "Choose individual cards" }).click();
   await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("CAP and consistency");
   await picking.getByRole("checkbox", { name: /CAP and consistency$/ }).first().uncheck();
@@ -128,8 +127,9 @@ test("a released link to a selection opens the export page, and Back leaves it",
 test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
   expect(await choosePackage(page, "The whole course", "cmi5 (xAPI)")).toBe("faultline-cmi5.zip");
   await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");
-  await expect(page.getByRole("combobox", { name: "Format" })).toHaveValue("scorm12");
+  await expect(page.getByRole("combobox", { name: "Standard" })).toHaveValue("scorm12");
   await expect(page.getByRole("link", { name: "Download the package" })).toHaveAttribute("href", /scorm12-sharding\.zip$/);
+  await open(page, "teachers/");
   for (const id of ["packages", "one-file", "terms"]) await expect(page.locator(`#${id}`)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollHeight / innerHeight)).toBeLessThan(2.5);
 });

@@ -174,8 +174,11 @@ test("homework by link has the teacher's question and a marked starter", async (
   await page.getByText("Set it as homework").click();
   await page.getByLabel("What students read").fill("Why does <b>Cleo</b> see the old value?");
   await page.getByLabel("Students start from the program in the editor").check();
-  await editor.button("Copy the HTML for a course page").click();
-  await expect(page.getByText("Copied.")).toBeVisible();
+  await editor.button("Share the task").click();
+  await page.getByRole("radio", { name: "Embed" }).check();
+  await editor.button("Copy: Element").click();
+  await expect(page.getByText("Copied", { exact: true })).toBeVisible();
+  await page.keyboard.press("Escape");
   const html = await page.evaluate(() => navigator.clipboard.readText());
   expect(html).toContain('<faultline-lab write="back-in-time" say="Why does &lt;b&gt;Cleo&lt;/b&gt; see the old value?"');
   expect(html).toContain('starter_language="js"');

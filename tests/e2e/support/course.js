@@ -37,8 +37,12 @@ export const VERSIONS = {
 
 /** Unpacks a package below the server's root: where it is served, and how to remove it. */
 export function unpack(name) {
+  return unpackFile(join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED, "packages", `${name}.zip`));
+}
+
+/** The same for a package that the browser has made. */
+export function unpackFile(zip) {
   const folder = mkdtempSync(join(FAULTLINE_SERVER_ROOT, "course-"));
-  const zip = join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED, "packages", `${name}.zip`);
   execFileSync("python3", ["-m", "zipfile", "-e", zip, folder]);
   return {
     folder,

@@ -15,16 +15,15 @@ use std::collections::BTreeMap;
 const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.
 const LAB_TARGET: u64 = 290_000;
-/// Other targets, by chunk: lower for the pages that most visitors open first, and higher for the largest lab. A new
+/// Other targets, by chunk: lower for the pages that most visitors open first. A new
 /// lab needs no entry.
-const CHUNK_TARGETS: [(&str, u64); 7] = [
+const CHUNK_TARGETS: [(&str, u64); 6] = [
     ("opening", 220_000),
     ("availability", 225_000),
     ("quorum", 235_000),
     ("progress", 255_000),
     ("cap", 260_000),
     ("studying", 260_000),
-    ("families", 305_000),
 ];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
@@ -35,6 +34,7 @@ const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_00
 const MAX_ROUNDS: usize = 12;
 /// The initial and minimum weight of a chunk that blocks a page's first load.
 const MIN_WEIGHT: u64 = 1_000;
+/// The maximum weight of a chunk at its allowance. At twice the allowance, it is four times that.
 const MAX_WEIGHT: u64 = 40_000;
 /// The weight of a chunk that loads after its page is interactive.
 const NON_BLOCKING_WEIGHT: u64 = 150;
@@ -93,11 +93,10 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 
 /// Returns how many gzipped bytes a chunk may load within its pages' target, or `None` if it blocks no first load.
 fn allowance(name: &str, main_size: u64) -> Option<u64> {
-    let is_non_blocking = table::owner(name).is_some_and(|owner| owner != name);
     let default = if table::is_lab(name) || name == "reading" { LAB_TARGET } else { DEFAULT_TARGET };
     let target = CHUNK_TARGETS.iter().find(|(chunk, _)| *chunk == name).map_or(default, |(_, bytes)| *bytes);
     let content = CONTENT_SIZES.iter().find(|(chunk, _)| *chunk == name).map_or(0, |(_, bytes)| *bytes);
-    (!is_non_blocking).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
+    table::is_blocking(name).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
 }
 
 /// Groups the modules so that chunks exceed their allowances as little as possible, by least squares.
@@ -131,7 +130,9 @@ fn fit_to_allowances<'a>(
             // Each 1% over the allowance adds 14% to the weight, but at least 33% in total, since there are few rounds.
             let min_factor = if permille > 1_000 { 1_333 } else { 600 };
             let factor = (1_000 + 14 * permille).saturating_sub(14_000).clamp(min_factor, 1_800);
-            weights[chunk] = (weights[chunk] * factor / 1_000).clamp(MIN_WEIGHT, MAX_WEIGHT);
+            // Many chunks cannot reach their targets. Those that are furthest from them keep priority.
+            let max_weight = MAX_WEIGHT * permille.clamp(1_000, 2_000).pow(2) / 1_000_000;
+            weights[chunk] = (weights[chunk] * factor / 1_000).clamp(MIN_WEIGHT, max_weight);
         }
         if best.as_ref().is_none_or(|(best_excess, _)| excess < *best_excess) {
             best = Some((excess, candidate));

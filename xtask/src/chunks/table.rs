@@ -13,6 +13,8 @@ macro_rules! chunk_table {
     ) => {
         /// Each row's chunk, and whether it is precached.
         const ROWS: &[(&str, bool)] = &[$((stringify!($page), $page_flag),)* $((stringify!($shared), $shared_flag),)*];
+        /// The rows of lazy views, which no page waits for.
+        const SHARED: &[&str] = &[$(stringify!($shared),)*];
     };
 }
 
@@ -34,6 +36,11 @@ pub fn is_lab(name: &str) -> bool {
 /// Returns the name of a chunk's owner.
 pub fn owner(chunk: &str) -> Option<&'static str> {
     owning_row(chunk).map(|(name, _)| name)
+}
+
+/// Returns whether a chunk is part of some page's first load.
+pub fn is_blocking(chunk: &str) -> bool {
+    owner(chunk).is_none_or(|owner| owner == chunk) && !SHARED.contains(&chunk)
 }
 
 /// Returns whether a chunk is left out of the first visit's precache.
@@ -75,6 +82,7 @@ mod tests {
     fn a_chunk_belongs_to_the_row_or_lab_that_it_is_named_after() {
         let chunks = ["cap", "single_leader_tabs", "studying_player", "real_system"];
         assert_eq!(chunks.map(owner), ["cap", "single_leader", "studying", "real_system"].map(Some));
+        assert_eq!(chunks.map(is_blocking), [true, false, false, false]);
         assert!(check_owners(&chunks).is_ok());
         assert!(check_owners(&["capsule"]).unwrap_err().to_string().contains("unknown chunk `capsule`"));
     }

@@ -1,0 +1,177 @@
+// Your course: chosen once, and handed out as a link, a quiz, an exam and an LMS package.
+import { readFileSync } from "node:fs";
+import { examPage } from "../pages/exam.js";
+import { playQuorumStory } from "../pages/story-editor.js";
+import { addTopics, openHandout } from "../pages/teach.js";
+import { courseOf, openInSystem, unpackFile, VERSIONS, value } from "../support/course.js";
+import { expect, open, STILL, test } from "../support/faultline.js";
+import { expectToFit, violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
+
+const SAMPLE = readFileSync(new URL("../../saved/course-file-1.toml", import.meta.url), "utf8");
+const TITLE = "DS <b>1</b> & </script>";
+const titles = (page) => page.locator(".course-list h3");
+
+/** Opens the sample course: two topics, a story and a deck. */
+async function openSample(page) {
+  await open(page, "teachers/course/");
+  await page.getByLabel("Open a file").setInputFiles({ name: "course.toml", mimeType: "text/plain", buffer: Buffer.from(SAMPLE) });
+  await expect(titles(page)).toHaveCount(4);
+  await page.getByLabel("Name of your course").fill(TITLE);
+}
+
+async function linkOf(page, handout, label) {
+  return (await openHandout(page, handout)).getByRole("textbox", { name: label }).inputValue();
+}
+
+async function asNewStudent(page, link) {
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("about:blank");
+  await open(page, link);
+}
+
+async function download(page, format, score) {
+  const form = await openHandout(page, "LMS package");
+  await form.getByRole("combobox", { name: "Format" }).selectOption(format);
+  await form.getByRole("combobox", { name: "Score" }).selectOption(score);
+  const file = page.waitForEvent("download");
+  await form.getByRole("button", { name: "Download package" }).click();
+  return unpackFile(await (await file).path());
+}
+
+test("a course link sets the student's Course and Quiz until they ask for all topics", async ({ page }) => {
+  await openSample(page);
+  await addTopics(page, ["Sharding", "Consensus", "Messaging"]);
+  await page.getByRole("button", { name: "Move up: Sharding" }).click();
+  const order = await titles(page).allTextContents();
+  expect(order.slice(3, 5)).toEqual(["Sharding", "Tutorial questions"]);
+  expect(await violations(page)).toEqual([]);
+  await asPhone(page, () => expectToFit(page));
+
+  await asNewStudent(page, await linkOf(page, "Course link", "Course link"));
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(TITLE);
+  await expect(titles(page)).toHaveText(order);
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole("link", { name: "Open: Tutorial questions" }).click();
+  await expect(page.getByRole("article")).toContainText("How many replicas make a majority of five?");
+  await page.getByRole("link", { name: "Quiz", exact: true }).click();
+  await expect(page.getByRole("checkbox", { checked: true })).toHaveCount(6);
+  await expect(page.getByRole("checkbox", { name: "Tutorial questions (from the sender)" })).toBeChecked();
+  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByRole("link", { name: "Open: Week 6: quorums" }).click();
+  await playQuorumStory(page);
+
+  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByRole("button", { name: /^See all \d+ topics/ }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Course");
+});
+
+test("a quiz link covers the course so far, and leaves a lecturer's own course alone", async ({ page }) => {
+  await openSample(page);
+  const quiz = await openHandout(page, "Quiz");
+  await quiz.getByRole("combobox", { name: "Up to and including" }).selectOption("reliability");
+  const link = await linkOf(page, "Quiz", "Quiz link");
+  await page.getByRole("button", { name: "Remove: Reliability and availability" }).click();
+  await open(page, link);
+  await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Reliability and availability");
+  await open(page, "teachers/course/");
+  await expect(titles(page)).toHaveCount(3);
+});
+
+test("homework has the own deck and other numbers for each student, and their reports form one table", async ({ page }) => {
+  await openSample(page);
+  const form = await openHandout(page, "Practice exam");
+  await form.getByRole("combobox", { name: "Kind" }).selectOption("Only calculations");
+  const link = await linkOf(page, "Practice exam", "Exam link");
+  const [exam, reports] = [examPage(page), []];
+  for (const name of ["Ana", "Ben"]) {
+    await asNewStudent(page, link);
+    await page.getByRole("button", { name: "Begin" }).click();
+    const first = await exam.prompt.textContent();
+    await page.reload();
+    await expect(exam.prompt, "the numbers stay").toHaveText(first);
+    await exam.handIn();
+    await exam.share();
+    await page.getByLabel("Your name").fill(name);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.getByRole("button", { name: "Copy the report" }).click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(name);
+    reports.push(await page.evaluate(() => navigator.clipboard.readText()));
+  }
+  expect(reports[0]).toContain("How many replicas make a majority of five?");
+  await open(page, "class/");
+  await page.getByLabel("Paste the reports").fill(reports.join("\n\n"));
+  await expect(page.getByRole("table").filter({ hasText: "Ana" }).filter({ hasText: "Ben" }).last()).toBeVisible();
+  await expect(page.getByRole("row", { name: /The numbers differ between students.*0 of 2/ }).first()).toBeVisible();
+});
+
+test("the package plays the own story and deck in an LMS, and scores them", async ({ page }) => {
+  test.slow();
+  await openSample(page);
+  const unpacked = await download(page, "scorm12", "one");
+  const [, item] = /identifier="item-([\w-]+)"/.exec(unpacked.read("imsmanifest.xml"));
+  const { units } = courseOf(unpacked, item);
+  expect(units.map(({ id }) => id)).toEqual(["reliability", "quorums", "story-week6", expect.stringMatching(/^sent-/)]);
+
+  const shell = await openInSystem(page, `${unpacked.url}${item}.html`, { standard: "scorm12" });
+  await expect(shell.getByRole("heading", { level: 1, includeHidden: true })).toHaveText(TITLE);
+  const [frame, nCards] = [shell.frameLocator("main iframe"), units.flatMap(({ cards }) => cards).length];
+  await shell.getByRole("combobox", { name: "Topic" }).selectOption("story-week6");
+  await playQuorumStory(frame);
+  await expect(shell.getByText(`2 of ${nCards} known · 3 of ${nCards} answered`)).toBeAttached();
+  await shell.getByRole("button", { name: "Next", exact: true }).click();
+  await frame.getByRole("textbox").fill("3");
+  await frame.getByRole("textbox").press("Enter");
+  await expect(shell.getByText(`3 of ${nCards} known`)).toBeAttached();
+  expect(Number(await value(page, "scorm12", VERSIONS.scorm12.score))).toBeCloseTo(300 / nCards, 1);
+  unpacked.remove();
+});
+
+test("a package's manifest is well-formed in every standard, and its ids survive reordering", async ({ page }) => {
+  await openSample(page);
+  const idsIn = async (format) => {
+    const unpacked = await download(page, format, "each");
+    const manifest = await page.evaluate((xml) => {
+      const root = new DOMParser().parseFromString(xml, "application/xml");
+      const values = (selector, read) => [...root.querySelectorAll(selector)].map(read);
+      return {
+        title: root.querySelector("title").textContent,
+        ids: values("item, au", (item) => item.getAttribute("identifier") ?? item.id),
+        files: values("file, url", (file) => file.getAttribute("href") ?? file.textContent),
+      };
+    }, unpacked.read(format === "cmi5" ? "cmi5.xml" : "imsmanifest.xml"));
+    expect(manifest.title).toBe(TITLE);
+    for (const file of manifest.files) expect(() => unpacked.read(file), file).not.toThrow();
+    unpacked.remove();
+    return manifest.ids;
+  };
+  expect(await idsIn("cmi5")).toHaveLength(4);
+  const before = await idsIn("scorm2004");
+  await page.getByRole("button", { name: "Move up: Week 6: quorums" }).click();
+  expect(await idsIn("scorm2004")).toEqual([before[0], before[2], before[1], before[3]]);
+});
+
+test("a backup brings the course and its story to an empty browser", async ({ page }) => {
+  await openSample(page);
+  await open(page, "progress/");
+  const file = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Export" }).click();
+  const path = await (await file).path();
+  await asNewStudent(page, page.url());
+  await page.getByLabel("Import").setInputFiles(path);
+  await expect(page.getByText("1 deck, 1 course and 1 story added.")).toBeVisible();
+  await open(page, "teachers/course/");
+  await expect(titles(page)).toHaveText(["Reliability and availability", /quorums$/, "Week 6: quorums", "Tutorial questions"]);
+});
+
+test("a few cards of the course go to Share as an embed", async ({ page }) => {
+  await openSample(page);
+  await (await openHandout(page, "Quiz")).getByRole("button", { name: "Embed a few cards" }).click();
+  const dialog = page.getByRole("dialog");
+  for (const nth of [0, 1]) await dialog.getByRole("checkbox").nth(nth).check();
+  await dialog.getByRole("button", { name: "Continue to Share" }).click();
+  await expect(dialog.getByLabel("Element", { exact: true })).toContainText(/<faultline-lab cards="[\w-]+,[\w-]+"/);
+  await expect(page.frameLocator("dialog iframe").getByRole("article")).toBeVisible();
+});

@@ -1,0 +1,163 @@
+// A lecturer's own story: made in a lab, and played from its link, in an embed, as slides and on paper.
+import { readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+import { LAB_IDS, labPage } from "../pages/lab.js";
+import { makeAvailabilityStory, makeQuorumStory, playQuorumStory, storyEditor } from "../pages/story-editor.js";
+import { open, STILL } from "../support/faultline.js";
+import { expect, frameOf, test } from "../support/host.js";
+import { expectToFit, violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
+
+const packed = (text) => `1.${deflateRawSync(text).toString("base64url")}`;
+const SAMPLE = readFileSync(new URL("../../saved/story-1.toml", import.meta.url), "utf8");
+const stored = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("faultline.own.")));
+
+test("a story with a question, a number and a goal plays from its link and in another site's page", async ({ page, host }) => {
+  test.slow();
+  const editor = await makeQuorumStory(page);
+  expect(await violations(page)).toEqual([]);
+  const link = await editor.link();
+  expect(await violations(page, { within: "dialog" })).toEqual([]);
+  await editor.dialog.getByRole("radio", { name: "Embed" }).check();
+  await expect(page.frameLocator("dialog iframe").getByText("Written by the sender")).toBeVisible();
+  const element = await editor.dialog.getByLabel("Element", { exact: true }).textContent();
+
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("about:blank");
+  await open(page, link);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Week 6: quorums");
+  await playQuorumStory(page);
+  expect(page.url()).toContain(new URL(link).hash);
+  expect(await page.evaluate(() => Object.keys(localStorage)), "it does not count as the lab's story").toEqual([]);
+
+  await page.setViewportSize({ width: 704, height: 800 });
+  await page.goto(await host(element.replace("<faultline-lab ", '<faultline-lab hide="title" ')));
+  await page.evaluate(() => document.addEventListener("goal", ({ detail }) => (window.goal = detail)));
+  const frame = await frameOf(page, "faultline-lab");
+  await playQuorumStory(frame);
+  expect(await page.evaluate(() => window.goal)).toMatchObject({ goal: "reads_survive:2", reached: true, step: 4 });
+  await expect(frame.locator("a[data-whole]")).toHaveAttribute("href", /#story=1\./);
+});
+
+for (const lab of LAB_IDS) {
+  test(`${lab}: the picture becomes a question that plays without a warning`, async ({ page }) => {
+    const [editor, { story, fingerprintWarning, waitUntilLoaded }] = [storyEditor(page), labPage(page, lab)];
+    await editor.start(lab, "Mine");
+    await waitUntilLoaded();
+    await editor.add("Choices", { Question: "Well?", "Choice 1": "Yes", "Choice 2": "No", "After the answer": "So it is." });
+    await editor.form.getByRole("radio", { name: "Choice 1 is correct" }).check();
+    await editor.press("Preview");
+    await story.follow("Yes");
+    await expect(story.caption).toHaveText("So it is.");
+    await waitUntilLoaded();
+    await expect(fingerprintWarning).toBeHidden();
+    await expect(page.getByText("Not everything in this link")).toBeHidden();
+  });
+}
+
+test("a draft survives a reload and a second tab, and an unfinished step stops Share", async ({ page, context }) => {
+  const editor = await makeAvailabilityStory(page);
+  await page.reload();
+  await expect(editor.steps.first()).toContainText("How available is it?");
+  const otherPage = await context.newPage();
+  await open(otherPage, page.url());
+  await storyEditor(otherPage).title.fill("From the other tab");
+  await expect(editor.title).toHaveValue("From the other tab");
+  await otherPage.close();
+
+  await editor.steps.first().click();
+  await editor.field("Correct answer").fill("most of it");
+  await editor.steps.last().click();
+  await editor.press("Share");
+  await expect(editor.form).toContainText("Step 1 is not ready: needs a number.");
+  await editor.press("Undo");
+  await editor.press("Delete this step");
+  await editor.press("Undo");
+  await expect(editor.steps.first()).toContainText("1 · Number");
+  await asPhone(page, () => expectToFit(page));
+});
+
+test("a step whose picture is replaced waits for its author's check", async ({ page }) => {
+  const editor = await makeAvailabilityStory(page);
+  await editor.steps.first().click();
+  await page.getByRole("slider", { name: /every component/ }).press("ArrowRight");
+  await editor.press("Use this picture for step 1 instead");
+  await expect(editor.steps.first()).toContainText("Picture changed");
+  await editor.press("Preview");
+  await editor.press("They still fit");
+  await editor.press("Preview");
+  await expect(page.getByRole("button", { name: "Back to editing" })).toBeVisible();
+});
+
+test("a goal's task follows its limits until it is reworded", async ({ page }) => {
+  const editor = storyEditor(page);
+  await editor.start("availability", "Mine");
+  await editor.add("Goal");
+  const task = editor.field("The task, in your words");
+  await editor.field("Limit").fill("99.5");
+  await expect(task).toHaveValue("At least 99.5 % available.");
+  await task.fill("Do better.");
+  await editor.field("Limit").fill("99.6");
+  await expect(editor.form).toContainText("At least 99.6 % available");
+  await expect(task).toHaveValue("Do better.");
+  await editor.press("Preview");
+  await asPhone(page, () => expect(labPage(page, "availability").story.caption).toBeInViewport({ ratio: 1 }));
+});
+
+test("a sender's text stays text, and opening it stores nothing until a copy is edited", async ({ page }) => {
+  const text = "<img src=x> [here](term:quorum) *so*";
+  await open(page, `labs/cap/#story=${packed(SAMPLE.replace(/title = ".*"/, `title = "${text}"`).replace(/ask = ".*"/, `ask = "${text}"`))}`);
+  await expect(page, "the story names its own lab").toHaveURL(/labs\/quorum\//);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(text);
+  const { story } = labPage(page, "quorum");
+  await story.next.click();
+  await expect(story.caption).toHaveText(/^ ?<img src=x> \[here\]\u2060?\(term:quorum\) \*so\*$/);
+  expect(await stored(page)).toEqual([]);
+  await page.getByRole("button", { name: "Edit a copy" }).click();
+  await expect(storyEditor(page).title).toHaveValue(text);
+  expect(await stored(page)).toHaveLength(1);
+});
+
+test("a link that is cut off, too large or on another site says so", async ({ page }) => {
+  for (const [value, message] of [
+    [packed(SAMPLE).slice(0, -30), "This link is incomplete"],
+    [packed(" ".repeat(1_000_000)), "This link is too large"],
+    ["https://example.org/story.toml", "This story is not on this site"],
+  ]) {
+    await open(page, `labs/quorum/#story=${value}`);
+    await expect(page.getByRole("alert")).toContainText(message);
+  }
+});
+
+test("the worksheet has the questions without their answers, and the slides keep the sender's note", async ({ page }) => {
+  await open(page, `labs/quorum/#story=${packed(SAMPLE)}`);
+  const { share } = labPage(page, "quorum");
+  await share.open("Worksheet");
+  const sheet = page.locator(".worksheet");
+  await expect(share.panel.getByRole("button", { name: "Print", exact: true })).toBeEnabled({ timeout: 30_000 });
+  await expect(sheet.getByRole("img")).toHaveCount(3);
+  await expect(sheet).toContainText("Limits: Reads survive 2 crashes");
+  await expect(sheet).not.toContainText("✓");
+  await share.panel.getByLabel("Show the answers").check();
+  await page.emulateMedia({ media: "print" });
+  await expect(sheet.getByText("✓")).toBeVisible();
+  await expect(page.getByRole("banner")).toBeHidden();
+  await page.emulateMedia({ media: "screen" });
+
+  await share.open("Present");
+  await share.panel.getByRole("button", { name: "Present" }).click();
+  await expect(page.locator("html")).toHaveAttribute("data-presented");
+  await expect(page.getByText("Written by the sender")).toBeInViewport();
+});
+
+test("a picture can be saved without its results, and without the link to them", async ({ page }) => {
+  await open(page, `labs/availability/?d=${encodeURIComponent("a 99% | b 95%")}`);
+  const { share } = labPage(page, "availability");
+  await share.open("Picture");
+  const svg = async () => decodeURIComponent(await share.panel.getByRole("img").getAttribute("src"));
+  await expect.poll(svg).toContain("99.95");
+  await share.panel.getByLabel("Without the results").check();
+  await expect.poll(svg, { timeout: 30_000 }).not.toMatch(/99\.95|0\.9995|labs\/availability/);
+});

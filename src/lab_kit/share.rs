@@ -24,7 +24,7 @@ pub fn share_button(run: &RunHandle) -> Html {
     let for_script = |name: &'static str, text: fn(&RunHandle) -> String| {
         let run = run.clone();
         let onclick = Callback::from(move |_| browser::call_script("faultline-taken", &[("text", &text(&run))]));
-        html! { <button type="button" {name} hidden=true {onclick}></button> }
+        html! { <button type="button" {name} aria-label={name} hidden=true {onclick}></button> }
     };
     let link = |run: &RunHandle| browser::absolute_url(&run.layout.site.href(&Route::lab(run.layout.lab), &query(run)));
     let onclick = {

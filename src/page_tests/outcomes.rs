@@ -113,7 +113,7 @@ fn adding_the_spare_by_hand_solves_the_task() {
     let task = open::<availability::Spec>("step=4");
     let solution: availability::Spec = press(&task, Move::Answer(None)).scene().clone();
     let edited = task.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = solution) });
-    assert!(matches!(edited.mode(), Mode::Story { index: 2, phase: Phase::Answered(Some(1)), .. }));
+    assert!(matches!(edited.mode(), Mode::Story { index: 3, phase: Phase::Answered(Some(1)), .. }));
 }
 
 #[test]

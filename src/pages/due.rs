@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
+use super::deck_topics::use_deck_topics;
 use crate::content::{self, Lab, Topic};
 use crate::platform::course_path::{CORE_LABS, in_course_order};
-use crate::study::decks::{DecksHandle, use_deck_topics};
+use crate::study::decks::DecksHandle;
 use crate::study::progress::activity::{Activity, use_activity};
 use crate::study::progress::{Mastery, Progress, StorageStatus, use_progress};
 use crate::study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};

@@ -9,14 +9,14 @@ use crate::platform::navigation::{Location, use_site};
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::client_only;
+use crate::ui::widgets::use_is_mounted;
 
 lazy_view! { static DIALOG: () = teaching_own::load_embed_dialog(render_dialog); }
 
 #[component]
 pub fn EmbedBuilder() -> Html {
-    let dialog = use_lazy(&DIALOG);
-    html! { <><TeachersPage />{ client_only(|| dialog.render(&())) }</> }
+    let (dialog, is_mounted) = (use_lazy(&DIALOG), use_is_mounted());
+    html! { <><TeachersPage /><>{ for is_mounted.then(|| dialog.render(&())) }</></> }
 }
 
 fn render_dialog((): &()) -> Html {

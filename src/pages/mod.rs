@@ -11,6 +11,7 @@ mod class_results;
 mod continue_bar;
 mod course;
 mod course_progress;
+mod deck_topics;
 mod decks;
 mod door;
 mod due;

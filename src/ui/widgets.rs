@@ -78,6 +78,15 @@ pub fn client_only(view: impl FnOnce() -> Html) -> Html {
     if content::is_prerendering() { placeholder() } else { view() }
 }
 
+/// Returns whether the component has been rendered in a browser, for views that need its clock or storage at once.
+#[hook]
+pub fn use_is_mounted() -> bool {
+    let is_mounted = use_state_eq(|| false);
+    let setter = is_mounted.setter();
+    use_effect_with((), move |()| setter.set(true));
+    *is_mounted
+}
+
 /// Renders a button.
 pub fn button(name: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button key={name} type="button" {onclick}>{ name }</button> }

@@ -28,7 +28,7 @@ fn the_list_of_labs_is_complete() {
         assert!(!lab.teaches.is_empty(), "{id} needs `teaches` in content/labs.toml");
         format!("| `{id}` | {} | {} | {is_live} |", lab.title, lab.teaches)
     });
-    check_table("docs/labs.md", "| Id | Title | What it teaches | Live run |", rows);
+    check_table("docs/labs.md", "| Id | Title | What it teaches | Takes `live=on` |", rows);
 }
 
 /// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.

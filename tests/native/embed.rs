@@ -31,7 +31,7 @@ fn frame_js_and_the_app_use_the_same_embed_options() {
     assert_eq!(string_array(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
     let share = read("src/lab_kit/share.rs");
-    assert!(frame.contains("const ASKED = -1;") && share.contains("const SCRIPT_CLICK: i32 = -1;"));
+    assert!(frame.contains("button(\"report\")") && share.contains("for_script(\"report\""));
 }
 
 #[test]

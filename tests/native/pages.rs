@@ -243,7 +243,8 @@ fn lab_links_parse_without_warnings() {
         let to_labs = links.filter_map(|href| {
             let (path, query) = href.split_once('?')?;
             let id = path.trim_end_matches('/').rsplit_once("labs/")?.1;
-            Some((labs::descriptor(id)?, query))
+            // The app opens the story editor itself.
+            Some((labs::descriptor(id)?, query)).filter(|_| query != "edit=new")
         });
         let warnings = to_labs.flat_map(|(lab, query)| {
             reports::report(lab, query).warnings.into_iter().map(move |warning| (query, warning))

@@ -33,7 +33,7 @@ chunk_table! {
     shared {
         definition: _, precached: true;
         sharing: Chunk::Lab(_), precached: true;
-        own_material: _, precached: false;
+        own_material: Chunk::Lab(_) | Chunk::Studying, precached: false;
         story_editor: Chunk::Lab(_), precached: false;
         presenter: Chunk::Lab(_), precached: true;
         real_system: Chunk::Lab(_), precached: false;

@@ -453,7 +453,7 @@ mod tests {
             embedded(quorum(), "challenge=catalogue&help=solution&n=4"),
             "labs/quorum/?embed=1&challenge=catalogue"
         );
-        assert_eq!(embedded(quorum(), "live=60ms&set=40ms+r%3D2"), "labs/quorum/?embed=1&live=60ms&set=40ms+r%3D2");
+        assert_eq!(embedded(quorum(), "live=60ms&set=40ms+r%3D2"), "labs/quorum/?embed=1&live=60ms&set=40ms+r=2");
         assert_eq!(embedded(Route::ProtocolEditor, "c=raft&say=Go"), "write/?embed=1&say=Go&c=raft&hide=hint,solution");
         let ids = ["quorums", "cap"].map(|topic| content::card_ids(topic)[0]).join(",");
         assert_eq!(embedded(Route::Cards, &format!("cards={ids}")), format!("cards/?embed=1&cards={ids}"));

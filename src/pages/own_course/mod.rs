@@ -29,7 +29,7 @@ use crate::study::own::draft_tab::{Document, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
 use crate::ui::format::pluralise;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
-use crate::ui::widgets::{client_only, dynamic_text, select, tool_button};
+use crate::ui::widgets::{dynamic_text, select, tool_button, use_is_mounted};
 
 lazy_view! { static BUILDER: () = teaching_own::load_course_builder(render_builder); }
 
@@ -43,16 +43,16 @@ pub fn add_story_link(id: &str) -> Html {
 
 #[component]
 pub fn OwnCoursePage() -> Html {
-    let builder = use_lazy_fn(&BUILDER, true);
+    let (site, builder, is_mounted) = (use_site(), use_lazy_fn(&BUILDER, true), use_is_mounted());
     html! {
         <div class="page own-course">
             <header class="page-intro">
                 <div>
-                    <h1 tabindex="-1">{ Route::OwnCourse.title() }</h1>
+                    <h1 tabindex="-1">{ site.location.route.title() }</h1>
                     <p>{ "Choose your topics once. Everything you hand out follows this list." }</p>
                 </div>
             </header>
-            { client_only(|| builder.map_or_else(|loading| loading, |view| view(&()))) }
+            <>{ for is_mounted.then(|| builder.map_or_else(|loading| loading, |view| view(&()))) }</>
         </div>
     }
 }

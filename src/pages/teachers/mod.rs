@@ -18,11 +18,13 @@ use crate::platform::{browser, embed};
 pub fn TeachersPage() -> Html {
     let site = use_site();
     let root = site.href(&Route::Home, "");
+    // The page is also the background of `embed/`.
+    let title = if site.location.route == Route::Teachers { "Teach".to_owned() } else { site.location.route.title() };
     use_effect_with(site.location.query.clone(), move |query| redirect_card_selection(&site, query));
     html! {
         <div class="page teach">
             <header class="page-intro">
-                <h1 tabindex="-1">{ "Teach" }</h1>
+                <h1 tabindex="-1">{ title }</h1>
                 <p>{ "Show it in a lecture, set it as homework, check what stuck. It’s free, and nobody needs an account." }</p>
             </header>
             <LecturePicker />

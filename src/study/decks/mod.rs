@@ -24,7 +24,6 @@ mod inline_markdown;
 mod numeric_card;
 mod reimport;
 mod storage;
-mod studied;
 mod topic;
 
 pub use crate::platform::file_import::{ImportError, Position, TEXT_MAX};
@@ -33,8 +32,7 @@ pub use card_draft::CardDraft;
 pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
 pub use reimport::{n_new, reuse_ids};
-pub use storage::{DecksHandle, unsaved_text, use_decks};
-pub use studied::use_deck_topics;
+pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, topic_to_deck};
 
 use crate::platform::file_import::{ImportBlocked, ImportOptions};

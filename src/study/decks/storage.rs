@@ -121,17 +121,17 @@ pub fn unsaved_text() -> Option<String> {
 }
 
 /// Returns whether there is anything to read, in storage or in this page's memory.
-pub(super) fn may_have_decks() -> bool {
+pub fn may_have_decks() -> bool {
     LAST_STATE.with_borrow(Option::is_some) || DECKS.read_all(&LocalStorage).is_ok_and(|texts| !texts.is_empty())
 }
 
 /// Returns the decks as topics, as they were last read.
-pub(super) fn last_topics() -> Option<Vec<&'static Topic>> {
+pub fn last_topics() -> Option<Vec<&'static Topic>> {
     LAST_STATE.with_borrow(|state| state.as_ref().map(|state| state.topics.clone()))
 }
 
 /// Reads the decks, and returns them as topics.
-pub(super) fn read_topics((): &()) -> Vec<&'static Topic> {
+pub fn read_topics((): &()) -> Vec<&'static Topic> {
     Rc::new(DecksState::last()).reduce(Action::Refresh).topics.clone()
 }
 

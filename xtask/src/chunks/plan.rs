@@ -15,15 +15,18 @@ use std::collections::BTreeMap;
 const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.
 const LAB_TARGET: u64 = 290_000;
-/// Other targets, by chunk: lower for the pages that most visitors open first. A new
-/// lab needs no entry.
-const CHUNK_TARGETS: [(&str, u64); 6] = [
+/// Other targets, by chunk: lower for the pages that most visitors open first, and for the largest labs, to keep
+/// them clear of their ceiling. A new lab needs no entry.
+const CHUNK_TARGETS: [(&str, u64); 9] = [
     ("opening", 220_000),
     ("availability", 225_000),
     ("quorum", 235_000),
     ("progress", 255_000),
     ("cap", 260_000),
     ("studying", 260_000),
+    ("families", 250_000),
+    ("membership", 250_000),
+    ("raft", 265_000),
 ];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;

@@ -3,21 +3,21 @@
 
 use yew::prelude::*;
 
-use super::storage;
 use crate::content::Topic;
+use crate::study::decks::{last_topics, may_have_decks, read_topics};
 use crate::study::progress::storage_events::use_storage_refresh;
 use crate::ui::lazy::lazy_view;
 
-lazy_view! { static READ: () => Vec<&'static Topic> = studying_decks::load_deck_reader(storage::read_topics); }
+lazy_view! { static READ: () => Vec<&'static Topic> = studying_decks::load_deck_reader(read_topics); }
 
 /// Returns the decks as topics, or `None` until they have been read. Follows other tabs.
 #[hook]
 pub fn use_deck_topics() -> Option<Vec<&'static Topic>> {
-    let topics = use_state_eq(storage::last_topics);
+    let topics = use_state_eq(last_topics);
     let setter = topics.setter();
     use_storage_refresh(move || {
         let setter = setter.clone();
-        match storage::may_have_decks() {
+        match may_have_decks() {
             // If the code does not arrive, the built-in topics can still be studied.
             true => READ.when_loaded(move |read| setter.set(Some(read.map(|read| read(&())).unwrap_or_default()))),
             false => setter.set(Some(Vec::new())),

@@ -44,7 +44,7 @@ test("the story names each arrangement, shows its working and hides only the out
   await expect(terms.inPicture("single-point-of-failure")).toBeVisible();
 
   await story.follow("What is a spare worth?", "1 %");
-  await expect(lab.picture).toContainText("1 − 0.1² = 0.99");
+  await expect(calculation).toContainText("1 − 0.1² = 0.99");
 
   await story.follow("Give both parts a spare");
   await expect(story.choices).toHaveCount(3);

@@ -54,13 +54,13 @@ test("a course link sets the student's Course and Quiz until they ask for all to
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(TITLE);
   await expect(titles(page)).toHaveText(order);
   expect(await violations(page)).toEqual([]);
-  await page.getByRole("link", { name: "Open: Tutorial questions" }).click();
+  await page.getByRole("link", { name: /^Open ?: Tutorial questions$/ }).click();
   await expect(page.getByRole("article")).toContainText("How many replicas make a majority of five?");
   await page.getByRole("link", { name: "Quiz", exact: true }).click();
   await expect(page.getByRole("checkbox", { checked: true })).toHaveCount(6);
   await expect(page.getByRole("checkbox", { name: "Tutorial questions (from the sender)" })).toBeChecked();
   await page.getByRole("link", { name: "Course", exact: true }).click();
-  await page.getByRole("link", { name: "Open: Week 6: quorums" }).click();
+  await page.getByRole("link", { name: /^Open ?: Week 6: quorums$/ }).click();
   await playQuorumStory(page);
 
   await page.getByRole("link", { name: "Course", exact: true }).click();

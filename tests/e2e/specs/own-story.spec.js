@@ -96,11 +96,11 @@ test("a goal's task follows its limits until it is reworded", async ({ page }) =
   await editor.start("availability", "Mine");
   await editor.add("Goal");
   const task = editor.field("The task, in your words");
-  await editor.field("Limit").fill("99.5");
-  await expect(task).toHaveValue("At least 99.5 % available.");
+  await editor.field("Limit").fill("2");
+  await expect(task).toHaveValue(/^The system is up with 2 components down/);
   await task.fill("Do better.");
-  await editor.field("Limit").fill("99.6");
-  await expect(editor.form).toContainText("At least 99.6 % available");
+  await editor.field("Limit").fill("1");
+  await expect(editor.form).toContainText("The system is up with 1 component down");
   await expect(task).toHaveValue("Do better.");
   await editor.press("Preview");
   await asPhone(page, () => expect(labPage(page, "availability").story.caption).toBeInViewport({ ratio: 1 }));

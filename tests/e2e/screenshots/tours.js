@@ -84,7 +84,7 @@ async function* challenges(driver) {
  */
 async function* tabs(driver) {
   await driver.open("mode=play");
-  for (const tab of await driver.page.locator(".drawer-names button").all()) {
+  for (const tab of await driver.page.locator(".drawer-names li:not(.take) button").all()) {
     await driver.press(tab);
     yield `Tab: ${await tab.evaluate((button) => button.firstChild?.textContent)}`;
     const details = driver.page.locator(".drawer.open .theory-details > summary");

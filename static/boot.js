@@ -211,6 +211,12 @@ addEventListener("click", async ({ target }) => {
   }
 });
 
+/** What the program could not do, where no part of the page is there to say so. */
+document.addEventListener("faultline-trouble", ({ detail: { text } }) => {
+  boot.textContent = text;
+  boot.hidden = false;
+});
+
 /** The sheets of a workbook, for the program: what reads them is fetched with the first. */
 document.addEventListener("faultline-workbook", ({ detail: { file, resolve, reject } }) => {
   const read = ([script, bytes]) => script.default(new Uint8Array(bytes));

@@ -11,6 +11,10 @@ use super::lock;
 /// A story that a lecturer has made, ready to be played.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OwnStory {
+    /// The id under which the student's progress notes that it is finished.
+    pub id: String,
+    /// Whether the student follows a lecturer's course, to which its end leads back.
+    pub is_in_course: bool,
     pub title: String,
     /// Who says that they wrote it, or empty.
     pub by: String,

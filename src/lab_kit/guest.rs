@@ -38,7 +38,12 @@ pub struct Shared {
     pub report: Rc<dyn Fn() -> String>,
     /// Lists what happens in a live run after a time, as far as it has been simulated.
     pub events: Option<Rc<dyn Fn(Tick) -> LiveEvents>>,
+    /// Returns the highest value of each of a live run's counters if it plays on and nobody touches it.
+    pub unaided_counts: Option<Rc<dyn Fn() -> Counts>>,
 }
+
+/// Counters by their names.
+pub type Counts = Vec<(&'static str, u32)>;
 
 /// A stretch of a live run, in order of time.
 #[derive(Clone, Default)]
@@ -77,7 +82,7 @@ pub struct LiveRequest {
 impl Shared {
     /// Creates the description of a run that is not live.
     pub fn new(permalink: impl Fn() -> String + 'static, report: impl Fn() -> String + 'static) -> Shared {
-        Shared { permalink: Rc::new(permalink), report: Rc::new(report), events: None }
+        Shared { permalink: Rc::new(permalink), report: Rc::new(report), events: None, unaided_counts: None }
     }
 }
 
@@ -90,10 +95,4 @@ impl LiveEvents {
         let actions = self.actions.iter().map(|action| action.at).filter(|at| *at <= before_result);
         actions.chain(last_request.map(|request| request.invoked)).fold(from, Tick::max)
     }
-}
-
-/// Returns a query in which `key` has `value`, or is left out if that is `None`.
-pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
-    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));
-    others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
 }

@@ -225,16 +225,17 @@ fn host_options(guest: Option<Guest>) -> HostOptions {
     }
 }
 
-/// Saves each step of the lab's own story that the student opens, its end, and each challenge that they solve.
+/// Saves each step of the lab's own story that the student opens, the end of any story, and each challenge that they solve.
 #[hook]
 fn use_saved_progress<C: Config>(lab: &'static str, state: &PageState<C>) {
     let place = match state.mode() {
-        _ if state.cause == Cause::Link || state.own_story().is_some() => None,
-        Mode::Story { index, .. } => Some((Kind::Step, (index + 1).to_string())),
+        _ if state.cause == Cause::Link => None,
+        Mode::Story { index, .. } if state.own_story().is_none() => Some((Kind::Step, (index + 1).to_string())),
         Mode::Summary => Some((Kind::Story, String::new())),
         _ => None,
     };
-    use_effect_with(place, move |place| place.iter().for_each(|(kind, item)| activity::record(*kind, lab, item)));
+    let story = state.own_story().map_or(lab, |own| own.id.as_str());
+    use_effect_with(place, move |place| place.iter().for_each(|(kind, item)| activity::record(*kind, story, item)));
     use_effect_with(state.solved.last().copied(), move |solved| {
         solved.iter().for_each(|challenge| activity::record(Kind::of_challenge(challenge), lab, &challenge.id));
     });

@@ -8,8 +8,9 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::guest::{RunHandle, with_value};
+use super::guest::RunHandle;
 use super::setting::FINGERPRINT_KEY;
+use crate::platform::query::with_value;
 use crate::platform::route::Route;
 use crate::platform::share_request::{ShareRequest, SharedRun};
 use crate::platform::{attachment, browser, permalink};

@@ -10,6 +10,8 @@ use super::layout::LabLayout;
 use super::page_state::{Mode, Move, Phase};
 use super::step_text::StepView;
 use crate::content::Exercise;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::ui::icon::{self, icon};
 use crate::ui::next_link::story_links;
 use crate::ui::term::with_terms;
@@ -17,6 +19,7 @@ use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
 pub const LEARNED: &str = "What you learned";
+const THE_END: &str = "That is the end of the story";
 const REPLAY: &str = "Replay";
 const EXPLORE: &str = "Try it yourself";
 const RETURN: &str = "Back to the story";
@@ -28,6 +31,10 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
             (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
         Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
+        _ if layout.own_story.is_some_and(|own| own.is_in_course) => {
+            let back = html! { <Link to={Route::Course} class="button primary">{ "Back to the course" }</Link> };
+            (summary(layout), vec![back, layout.move_button("", EXPLORE, Move::Explore)])
+        }
         _ if layout.own_story.is_some() => {
             (summary(layout), vec![layout.move_button("primary", EXPLORE, Move::Explore)])
         }
@@ -86,8 +93,8 @@ pub fn summary(layout: &LabLayout) -> Html {
     let sentences = layout.exercises.learned.iter();
     html! {
         <div class="learned">
-            <h2>{ LEARNED }</h2>
-            <ol>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
+            <h2>{ dynamic_text(if sentences.len() == 0 { THE_END } else { LEARNED }) }</h2>
+            <ol hidden={sentences.len() == 0}>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
         </div>
     }
 }

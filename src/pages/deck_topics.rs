@@ -4,9 +4,13 @@
 use yew::prelude::*;
 
 use crate::content::Topic;
+use crate::platform::browser;
 use crate::study::decks::{last_topics, may_have_decks, read_topics};
 use crate::study::progress::storage_events::use_storage_refresh;
 use crate::ui::lazy::lazy_view;
+
+const NOT_LOADED: &str =
+    "Your own decks could not be loaded, but they are still saved. Check your connection and reload.";
 
 lazy_view! { static READ: () => Vec<&'static Topic> = studying_decks::load_deck_reader(read_topics); }
 
@@ -18,8 +22,13 @@ pub fn use_deck_topics() -> Option<Vec<&'static Topic>> {
     use_storage_refresh(move || {
         let setter = setter.clone();
         match may_have_decks() {
-            // If the code does not arrive, the built-in topics can still be studied.
-            true => READ.when_loaded(move |read| setter.set(Some(read.map(|read| read(&())).unwrap_or_default()))),
+            true => READ.when_loaded(move |read| {
+                // If the code does not arrive, the built-in topics can still be studied.
+                if read.is_none() {
+                    browser::call_script("faultline-trouble", &[("text", NOT_LOADED)]);
+                }
+                setter.set(Some(read.map(|read| read(&())).unwrap_or_default()));
+            }),
             false => setter.set(Some(Vec::new())),
         }
     });

@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use crate::labs::{self, EmbedOption};
 use crate::platform::file_import::{self, plain_text};
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
@@ -83,4 +84,17 @@ pub fn icon_button(path: &'static str, name: String, on_press: Option<Callback<M
         <button type="button" class="icon-button" title={name.clone()} aria-label={name}
             aria-disabled={on_press.is_none().to_string()} onclick={on_press}>{ icon(path) }</button>
     }
+}
+
+/// Returns the settings that a goal in `scene` can lock, with their labels.
+pub fn lockable(lab: &str, scene: &str) -> Vec<EmbedOption> {
+    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+    // The steps of a live run are the faults that its user causes.
+    let is_live = scene.split('&').any(|pair| pair.starts_with("live="));
+    let named = |&(key, label): &EmbedOption| match key {
+        "do" if is_live => (key, "Crashes and cuts"),
+        "seed" => (key, "Random numbers (seed)"),
+        _ => (key, label),
+    };
+    settings.iter().map(named).collect()
 }

@@ -31,6 +31,12 @@ pub fn is_tracking(key: &str) -> bool {
     TRACKING_PREFIXES.iter().any(|start| key.starts_with(start))
 }
 
+/// Returns a query in which `key` has `value`, or is left out if that is `None`.
+pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
+    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));
+    others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
+}
+
 /// A warning about an invalid query parameter.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QueryWarning {

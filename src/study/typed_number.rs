@@ -36,18 +36,25 @@ pub fn unit(answer: &str) -> &str {
     answer.trim_start_matches(|c: char| !c.is_alphabetic() && c != '%').trim_end()
 }
 
-/// Returns whether `typed` is within `tolerance` of `answer`. The student may leave the unit out.
+/// Returns whether `typed` is within `tolerance` of `answer`. The student may leave the unit out, and may give a
+/// percentage as a fraction or a fraction as a percentage.
 ///
 /// # Errors
 /// Returns a sentence that says what to type, if `typed` is no number or has another unit.
 pub fn is_correct(typed: &str, answer: &str, tolerance: &str) -> Result<bool, String> {
     let ((given, given_unit), (expected, unit)) = (parse(typed)?, parse(answer)?);
+    let tolerance = parse(tolerance).map_or(0.0, |(tolerance, _)| tolerance.abs());
+    let is_near = |given: f64| (given - expected).abs() <= tolerance + expected.abs() * ROUNDING;
+    match (given_unit.as_str(), unit.as_str()) {
+        ("", "%") if given.abs() <= 1.0 && expected.abs() > 1.0 => return Ok(is_near(given * 100.0)),
+        ("%", "") if expected.abs() < 1.0 => return Ok(is_near(given / 100.0)),
+        _ => {}
+    }
     let singular = |unit: &str| unit.to_lowercase().trim_end_matches('s').to_owned();
     if !given_unit.is_empty() && singular(&given_unit) != singular(&unit) {
         return Err(if unit.is_empty() { "Type the number alone.".to_owned() } else { format!("Give it in {unit}.") });
     }
-    let tolerance = parse(tolerance).map_or(0.0, |(tolerance, _)| tolerance.abs());
-    Ok((given - expected).abs() <= tolerance + expected.abs() * ROUNDING)
+    Ok(is_near(given))
 }
 
 #[cfg(test)]
@@ -63,6 +70,14 @@ mod tests {
         assert_eq!(is_correct("1 day", "1 days", ""), Ok(true));
         assert_eq!(is_correct("-3", "3", ""), Ok(false));
         assert_eq!(is_correct("1,000,000", "1000000", ""), Ok(true));
+    }
+
+    #[test]
+    fn a_fraction_and_a_percentage_are_the_same_answer() {
+        assert_eq!(is_correct("0.9899", "98.99 %", ""), Ok(true));
+        assert_eq!(is_correct("98.99 %", "0.9899", ""), Ok(true));
+        assert_eq!(is_correct("0.98", "98.99 %", "0.1"), Ok(false));
+        assert_eq!(is_correct("0.5", "0.5 %", ""), Ok(true));
     }
 
     #[test]

@@ -18,7 +18,7 @@ use crate::platform::browser::{self, IS_BROWSER};
 use crate::platform::embed;
 use crate::study::progress::activity::use_activity;
 use crate::ui::portal::Portal;
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::{placeholder, use_is_mounted};
 
 /// Whether the picture has caught up with the settings. The page provides it as a context.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
@@ -75,9 +75,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let host_goal = use_memo((), |()| embed::goal());
     let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
     // The sidebar's elements exist only after the first render.
-    let is_mounted = use_state_eq(|| false);
-    let setter = is_mounted.setter();
-    use_effect_with((), move |()| setter.set(true));
+    use_is_mounted();
     let place = (layout.mode.exercise().map(|(challenge, _)| challenge.id.clone()), layout.state_id);
     let step_extras = use_step_extras(layout, &judgement, status.is_stale || status.is_estimating);
     let is_asking = layout.is_asking();

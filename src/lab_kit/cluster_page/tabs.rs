@@ -11,7 +11,7 @@ use crate::content::Exercise;
 use crate::lab_kit::challenges::Judge;
 use crate::lab_kit::guest::Shared;
 use crate::lab_kit::history_link;
-use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report};
+use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report, unaided_counts};
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::{LivePart, SimPage};
 use crate::lab_kit::sim::panels::stored_details;
@@ -65,9 +65,12 @@ impl<C: LiveLab> SimPage<C> {
         let reported = page.clone();
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
         let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
+        let ahead = page.clone();
         let mut shared = Shared::new(move || page.permalink_query(), report);
         if let Some(LivePart { config, run, .. }) = self.live.clone() {
             shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
+            shared.unaided_counts =
+                Some(Rc::new(move || ahead.live_config().iter().flat_map(unaided_counts).collect()));
         }
         self.layout.tab_bar(all, shared, judge)
     }

@@ -26,6 +26,7 @@ mod replica_logs;
 mod report;
 mod run_cache;
 mod side_by_side;
+mod unaided;
 
 pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
@@ -36,6 +37,7 @@ pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{use_live_run, user_actions};
 pub use side_by_side::single_value_server;
+pub use unaided::unaided_counts;
 
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};
 pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};

@@ -46,7 +46,10 @@ impl<C: Config> PageState<C> {
         answer: Option<Option<usize>>,
     ) -> Option<Screen<C>> {
         let Some(step) = story.get(index) else {
-            return Some(Screen { scene: scene::parse(&story.last()?.scene.query), mode: Mode::Summary });
+            // A question's own run stops before its answer.
+            let last = story.last()?;
+            let last = last.outcome(None).filter(|_| last.is_question()).map_or(last, |outcome| &outcome.shown);
+            return Some(Screen { scene: scene::parse(&last.scene.query), mode: Mode::Summary });
         };
         let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());
         let mode = Mode::Story { index, step, phase: answer.map_or(Phase::start(step), Phase::Answered) };
@@ -76,6 +79,12 @@ impl<C: Config> PageState<C> {
             // Undo leads back to what the student had made of a step.
             Some(screen) if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) => {
                 self.history.push(screen);
+            }
+            // The student's own solution of the last step stays beside the summary.
+            Some(Screen { mode: Mode::Summary, .. })
+                if self.mode().free_goal().is_some() && self.mode().is_goal_reached() =>
+            {
+                self.enter(Screen { scene: self.scene().clone(), mode: Mode::Summary });
             }
             Some(screen) => self.enter(screen),
             None => {}

@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use super::live_layout::buses;
-use crate::lab_kit::live::{Rect, TimeSeries};
+use crate::lab_kit::live::{ClusterLayout, Rect, TimeSeries};
 use crate::ui::format::pluralise;
+use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
 
@@ -14,7 +15,12 @@ pub struct Votes(pub TimeSeries<Vec<u8>>);
 /// Draws the buses and the votes. A finite scenario has a picture of its own, without either.
 pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html {
     let Some(Votes(votes)) = run.model.panels[0].lab_data.get() else { return Html::default() };
-    let (votes, buses) = (votes.at(at).map_or(&[][..], Vec::as_slice), buses(layout));
+    let votes = votes.at(at).cloned().unwrap_or_default();
+    memo((votes, layout.clone()), |(votes, layout)| buses_and_votes(votes, layout))
+}
+
+fn buses_and_votes(votes: &[u8], layout: &ClusterLayout) -> Html {
+    let buses = buses(layout);
     let is_in_rows = buses.is_some();
     let badge = |(votes, rect): (&u8, &Rect)| {
         let words = pluralise((*votes).into(), "vote");

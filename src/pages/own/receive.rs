@@ -16,6 +16,7 @@ use crate::study::own::course::Course;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
 use crate::study::own::sent_deck;
+use crate::study::progress::activity::use_activity;
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{ProgressHandle, StorageStatus, use_progress};
 use crate::study::scheduler::Day;
@@ -31,6 +32,7 @@ struct Received {
 #[component]
 pub fn Receive() -> Html {
     let (site, progress, decks) = (use_site(), use_progress(), use_decks());
+    let activity = use_activity();
     let attachments = attachments(&site.location.query);
     let texts = use_attachments(attachments.clone());
     let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(|texts| parse(&attachments, &texts))));
@@ -57,7 +59,7 @@ pub fn Receive() -> Html {
     match &*received {
         Some(Err(error)) => failure(&site.location.route, error),
         Some(Ok(Received { course: Some((contents, _)), .. })) if is_course_page => {
-            student_course(&site, &progress, contents)
+            student_course(&site, &progress, &activity, contents)
         }
         _ => waiting(),
     }

@@ -11,10 +11,12 @@ use crate::pages::own_work::{edit_location, save_as_draft};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
-use crate::platform::{attachment, browser};
+use crate::platform::{attachment, browser, embed};
 use crate::study::own::draft_tab::Document;
 use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::study::own::joined::Joined;
 use crate::study::own::story_file::{self, check, compile, finished};
+use crate::study::progress::storage::LocalStorage;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::Definitions;
 
@@ -79,7 +81,8 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
 fn leaked(lab: &Lab, story: &Story, link: &str) -> &'static OwnStory {
     let topic = content::topic_of_lab(lab.id).map_or("", |topic| topic.id);
     let terms: Vec<_> = content::terms().iter().filter(|term| term.topics.iter().any(|id| id == topic)).collect();
-    Box::leak(Box::new(compile(story, link.to_owned(), &terms)))
+    let is_in_course = Joined::load(&LocalStorage).is_some() && !embed::is_embedded();
+    Box::leak(Box::new(OwnStory { is_in_course, ..compile(story, link.to_owned(), &terms) }))
 }
 
 /// Returns the id of the draft in this browser that `story` was made from.

@@ -2,26 +2,41 @@
 
 use yew::prelude::*;
 
+use crate::content;
 use crate::pages::byline::byline;
 use crate::pages::own_course::items::{Contents, Entry};
 use crate::pages::own_course::row::{own_detail, row};
+use crate::pages::progress_marks::done_mark;
 use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
 use crate::platform::{attachment, course_path, query};
+use crate::study::decks;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
 use crate::study::own::pack::pack;
+use crate::study::own::story_file::progress_id;
 use crate::study::progress::ProgressHandle;
+use crate::study::progress::activity::{Activity, Kind};
 use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
 
-pub fn student_course(site: &Site, progress: &ProgressHandle, contents: &Contents) -> Html {
+pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activity, contents: &Contents) -> Html {
     let leave = {
         let progress = progress.clone();
         site.push.reform(move |_: MouseEvent| {
             progress.set_selected_topics(Joined::leave(&LocalStorage));
             Location { route: Route::Course, query: String::new() }
         })
+    };
+    let done: Vec<_> = contents.entries.iter().map(|entry| parts_done(entry, progress, activity)).collect();
+    let next = done.iter().position(|(n_done, n_all)| n_done < n_all);
+    let is_begun = done.iter().any(|(n_done, _)| *n_done > 0);
+    let item = |(index, entry): (usize, &Entry)| {
+        let button = match next == Some(index) {
+            true => ("button primary", if is_begun { "Continue" } else { "Start" }),
+            false => ("button", "Open"),
+        };
+        item(index, entry, done[index], button)
     };
     let n_cards = contents.n_cards();
     let quiz =
@@ -40,7 +55,30 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, contents: &Content
     }
 }
 
-fn item((index, entry): (usize, &Entry)) -> Html {
+/// Returns how many parts of an item the student has been through, and how many it has. Those of a topic are its lesson
+/// and its labs, because the quiz brings its cards back.
+fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (usize, usize) {
+    let parts: Vec<bool> = match entry {
+        Entry::Topic(topic) => {
+            let labs = course_path::labs_of(topic).map(|lab| activity.lab(lab).is_finished);
+            labs.chain([activity.has_read(topic)]).collect()
+        }
+        Entry::Story { story, .. } => vec![activity.contains(Kind::Story, &progress_id(story), "")],
+        Entry::Deck(deck) => {
+            let topic = format!("{}{}", decks::PREFIX, deck.id);
+            let counts = saved.progress.count(content::card_ids(&topic).iter().copied());
+            return (counts.n_answered, counts.n_cards.max(1));
+        }
+    };
+    (parts.iter().filter(|is_done| **is_done).count(), parts.len())
+}
+
+fn item(
+    index: usize,
+    entry: &Entry,
+    (n_done, n_all): (usize, usize),
+    (class, name): (&'static str, &'static str),
+) -> Html {
     let (to, query, detail) = match entry {
         Entry::Topic(topic) => {
             let labs = course_path::labs_of(topic)
@@ -60,7 +98,6 @@ fn item((index, entry): (usize, &Entry)) -> Html {
         }
         Entry::Deck(deck) => (Route::Cards, query::write(&[("deck", deck.id.clone())]), own_detail(entry, "Sender’s")),
     };
-    let (class, name) = if index == 0 { ("button primary", "Start") } else { ("button", "Open") };
     let open = html! { <Link {to} {query} {class}>{ name }<span class="hidden-name">{ format!(": {}", entry.title()) }</span></Link> };
-    html! { <li>{ row(index, entry, detail) }{ open }</li> }
+    html! { <li>{ row(index, entry, detail) }{ done_mark(n_done, n_all) }{ open }</li> }
 }

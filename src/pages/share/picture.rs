@@ -52,7 +52,12 @@ pub fn still_url(site: &Site, route: &Route, query: &str) -> String {
 /// Returns the URL of the shared run as an open question.
 pub fn question_url(site: &Site, ShareRequest { route, run, .. }: &ShareRequest) -> Option<String> {
     let run = run.as_ref().filter(|run| run.no_link.is_none() && has_frames(site))?;
-    Some(still_url(site, route, &format!("{}&mode=play&scene=default&{}=%3F", run.question_query, presenter_link::KEY)))
+    Some(concealed_url(site, route, &run.question_query))
+}
+
+/// Returns the URL of a run without its results.
+pub fn concealed_url(site: &Site, route: &Route, query: &str) -> String {
+    still_url(site, route, &format!("{query}&mode=play&scene=default&{}=%3F", presenter_link::KEY))
 }
 
 /// Draws the pictures of the page at `url`, or of this page.

@@ -7,13 +7,14 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::halves;
-use super::picture::{Drawn, Picture, draw, has_frames, question_url, save, still_url};
+use super::picture::{Drawn, Picture, concealed_url, draw, has_frames, question_url, save, still_url};
 use crate::content::{self, Answer, Exercise, strip_terms};
 use crate::lab_kit::choices::choice_order;
-use crate::labs;
 use crate::pages::byline::byline;
+use crate::pages::own_work::lockable;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
+use crate::platform::query::encode_query;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::widgets::{checkbox, hint, status};
@@ -27,6 +28,9 @@ struct Task {
     answer: String,
     /// The page with its picture.
     url: Option<String>,
+    /// For a goal, the page with its run as an open question. The goal's own page shows that run's results, which may
+    /// answer another task on the sheet.
+    concealed_url: Option<String>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -99,7 +103,7 @@ fn use_drawings(tasks: &Rc<Vec<Task>>) -> Vec<Option<Drawn>> {
         spawn_local(async move {
             let mut all = Vec::new();
             for task in tasks.iter() {
-                all.push(if task.url.is_some() { draw(task.url.clone(), true, false).await.ok() } else { None });
+                all.push(task.draw().await);
                 setter.set(all.clone());
             }
         });
@@ -120,12 +124,15 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
                 choices: Vec::new(),
                 answer: answer.unwrap_or_default(),
                 url: question_url(site, request),
+                concealed_url: None,
             }];
         }
     };
     let task = |(index, step): (usize, &Exercise)| {
         let url = has_frames(site).then(|| still_url(site, route, &format!("step={}&{attachment}", index + 1)));
-        Task::new(lab.id, step, steps.get(index + 1), url)
+        let conceals = url.is_some() && step.is_goal() && steps.iter().any(Exercise::is_question);
+        let concealed_url = conceals.then(|| concealed_url(site, route, &encode_query(&step.scene.query)));
+        Task { concealed_url, ..Task::new(lab.id, step, steps.get(index + 1), url) }
     };
     steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None).map(task).collect()
 }
@@ -142,11 +149,18 @@ impl Task {
         };
         let number =
             if let Answer::Number { answer, .. } = &step.answer { format!("{answer}. ") } else { String::new() };
-        let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+        let settings = lockable(lab, &step.scene.query);
         let locked = settings.iter().filter(|(key, _)| step.locked.iter().any(|it| it == key)).map(|(_, label)| *label);
         let locked = locked.collect::<Vec<_>>().join("; ");
         let note = if locked.is_empty() { locked } else { format!(" Do not change: {locked}.") };
-        Task { text: strip_terms(&step.prompt) + &note, choices, answer: number + &strip_terms(&sentence), url }
+        let (text, answer) = (strip_terms(&step.prompt) + &note, number + &strip_terms(&sentence));
+        Task { text, choices, answer, url, concealed_url: None }
+    }
+
+    async fn draw(&self) -> Option<Drawn> {
+        let drawn = draw(Some(self.url.clone()?), true, false).await.ok()?;
+        let Some(url) = self.concealed_url.clone() else { return Some(drawn) };
+        Some(Drawn { pictures: draw(Some(url), true, false).await.ok()?.pictures, ..drawn })
     }
 
     fn view(&self, drawn: Option<&Drawn>, has_answers: bool) -> Html {
@@ -163,7 +177,7 @@ impl Task {
             <li>
                 <div>
                     <p>{ self.text.clone() }</p>
-                    <div>{ for checks.map(|checks| html! { <p>{ format!("Limits: {checks}") }</p> }) }</div>
+                    <div>{ for checks.map(|checks| html! { <p>{ format!("Goal: {checks}") }</p> }) }</div>
                     <ul>{ for self.choices.iter().map(choice) }</ul>
                     <p class="answer-line" hidden={!self.choices.is_empty() && !has_answers}>
                         { if has_answers { self.answer.clone() } else { String::new() } }

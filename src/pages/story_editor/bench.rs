@@ -11,10 +11,12 @@ use super::capture::{end_of, events_since, is_live, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
 use crate::content::{Answer, Exercise, Scene};
-use crate::lab_kit::guest::{RunHandle, with_value};
+use crate::lab_kit::guest::RunHandle;
 use crate::lab_kit::page_state::{Cause, Move};
+use crate::platform::query::with_value;
 use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
 use crate::ui::portal::Portal;
+use crate::ui::widgets::use_is_mounted;
 use crate::viz::playback::PlaySegment;
 
 /// The number of requests for which a live run plays on after an action: a write, and the read that follows it.
@@ -98,8 +100,7 @@ pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
         move |_| follow_edit(&desk)
     });
     // The hosts exist only after the first render.
-    let is_mounted = use_state_eq(|| false);
-    use_effect_with((), move |()| is_mounted.set(true));
+    use_is_mounted();
     let portal = |content: Html, host: &NodeRef| {
         host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
     };

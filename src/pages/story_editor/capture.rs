@@ -6,11 +6,12 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::content::Scene;
-use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle, with_value};
+use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
 use crate::lab_kit::setting::FINGERPRINT_KEY;
 use crate::labs;
 use crate::platform::browser;
+use crate::platform::query::with_value;
 use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
 use crate::viz::cluster::view_model::OpStatus;
 

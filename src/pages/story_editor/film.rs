@@ -21,7 +21,12 @@ pub struct FilmProps {
 pub fn Film(FilmProps { editor }: &FilmProps) -> Html {
     let (place, view) = (editor.view.place, labs::static_view(editor.story.lab.get_ref()));
     let tile = |key: String, class: &'static str, to: Place, is_current: bool, content: Html| {
-        let onclick = editor.callback(move |editor, _| editor.open(to));
+        let onclick = editor.callback(move |editor, _| {
+            editor.open(to);
+            if matches!(place, Place::New { has_origin: true, .. }) {
+                editor.say("The changed picture was not kept. To keep one, add it as a step.".to_owned());
+            }
+        });
         html! { <li {key} {class}><button type="button" aria-current={is_current.then_some("step")} {onclick}>{ content }</button></li> }
     };
     let step = |(index, step): (usize, &StoryStep)| {

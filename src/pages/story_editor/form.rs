@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::bench::Desk;
 use super::capture::{self, continues, end_of, events_since, is_live, last_request, scene_on_screen, step_run};
-use super::goal_form::{GoalForm, as_task, first_limit};
+use super::goal_form::{GoalForm, first_limit};
 use super::happened::{start_of, stretch};
 use super::question_form;
 use super::state::{Editor, Place};
@@ -82,6 +82,7 @@ fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
     let is_full = steps.len() >= N_STEPS_MAX;
     let text = match run.layout.playhead() {
         _ if is_full => format!("A story has at most {N_STEPS_MAX} steps. Delete one to add another."),
+        _ if has_origin => format!("You have changed the picture of step {index}. It is not part of the story yet."),
         Some(_) if run.shared.events.is_some() => {
             "Make something happen: crash a server, cut a link or change a setting. Then add it as a step.".to_owned()
         }
@@ -92,8 +93,16 @@ fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
         editor.change(|story| copy_into(story, run.layout.exercises));
         editor.open(Place::Step(0));
     });
-    let can_replace =
-        has_origin && steps.get(index.wrapping_sub(1)).is_some_and(|step| kind(step) != StepKind::Scripted);
+    // The step that follows can be made anew from the one before it.
+    let replace_button = |(nth, step): (usize, &StoryStep)| {
+        let is_offered =
+            (has_origin && nth + 1 == index || step.changed && nth == index) && kind(step) != StepKind::Scripted;
+        is_offered.then(|| html! {
+            <button key={nth} type="button" onclick={desk.callback(move |desk, _| report(desk, replace(desk, nth, nth == index)))}>
+                { dynamic_text(format!("Use this picture for step {} instead", nth + 1)) }
+            </button>
+        })
+    };
     let on_add = (!is_full).then(|| desk.callback(move |desk, _| report(desk, add(desk, index))));
     html! {
         <>
@@ -102,9 +111,7 @@ fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
                 <button type="button" class="plain" onclick={on_copy}>{ "Or start from a copy of the built-in story" }</button>
             </p>
             <div class="step-buttons">
-                <button type="button" hidden={!can_replace} onclick={desk.callback(move |desk, _| report(desk, replace(desk, index - 1)))}>
-                    { dynamic_text(format!("Use this picture for step {index} instead")) }
-                </button>
+                <>{ for steps.iter().enumerate().filter_map(replace_button) }</>
                 <button type="button" class="primary" disabled={is_full} onclick={on_add}>{ icon(icon::PLUS) }{ "Add this as a step" }</button>
             </div>
         </>
@@ -124,19 +131,25 @@ fn add(desk: &Desk, index: usize) -> Result<usize, String> {
     let Desk { editor, run, .. } = desk;
     let shown = scene_on_screen(run)?;
     let before = index.checked_sub(1).and_then(|before| editor.story.steps.get(before)).map_or("", scene);
-    let from = match stretch(desk) {
-        Some((from, _)) if is_live(&shown) => from,
-        Some(_) if continues(&shown, before) && end_of(before) < end_of(&shown) => end_of(before),
-        _ => Tick::ZERO,
-    };
+    let from = start_after(desk, &shown, before);
     let events = events_since(run, from);
     let button = capture::proposed_button(run.layout.lab, before, &shown, &events);
     let mut step =
         StoryStep { say: capture::proposed_sentence(last_request(&events, end_of(&shown))), ..StoryStep::default() };
+    editor.note_proposal(step.say.clone());
     set_run(&mut step, &step_run(run, shown, from));
     wait_for_run(&mut step);
     editor.change(|story| rearrange(&mut story.steps, |steps| steps.insert(index.min(steps.len()), (button, step))));
     Ok(index)
+}
+
+/// Returns the time from which the scene `shown` plays, in a step that follows the scene `before`.
+fn start_after(desk: &Desk, shown: &str, before: &str) -> Tick {
+    match stretch(desk) {
+        Some((from, _)) if is_live(shown) => from,
+        Some(_) if continues(shown, before) && end_of(before) < end_of(shown) => end_of(before),
+        _ => Tick::ZERO,
+    }
 }
 
 /// Returns whether a step plays a stretch of its run.
@@ -151,13 +164,21 @@ fn wait_for_run(step: &mut StoryStep) {
     }
 }
 
-/// Gives a step the picture as its run, and returns its index.
-fn replace(Desk { editor, run, .. }: &Desk, index: usize) -> Result<usize, String> {
+/// Gives a step the picture as its run, and returns its index. `follows` says that the picture was made from the step
+/// before it. The next step keeps its run, which may no longer follow, so it needs a check too.
+fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
+    let Desk { editor, run, .. } = desk;
     let (shown, mut step) = (scene_on_screen(run)?, editor.story.steps[index].clone());
-    let from = Some(start_of(&step)).filter(|from| *from <= end_of(&shown)).unwrap_or_default();
+    let from = match index.checked_sub(1).filter(|_| follows) {
+        Some(before) => start_after(desk, &shown, scene(&editor.story.steps[before])),
+        None => Some(start_of(&step)).filter(|from| *from <= end_of(&shown)).unwrap_or_default(),
+    };
     let shown = if kind(&step) == StepKind::Goal { capture::without_fingerprint(&shown) } else { shown };
     set_run(&mut step, &step_run(run, shown, from));
-    editor.change(|story| story.steps[index] = StoryStep { changed: true, ..step });
+    editor.change(|story| {
+        story.steps[index] = step;
+        story.steps[index..].iter_mut().take(2).for_each(|step| step.changed = true);
+    });
     Ok(index)
 }
 
@@ -237,14 +258,24 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
     html! {
         <>
             <p class="step-message" hidden={!step.changed}>
-                { "The picture has changed. Check your text and your answer. " }
-                <button type="button" class="plain" onclick={on_accept}>{ "They still fit" }</button>
+                { dynamic_text(changed_note(index)) }{ " " }
+                <button type="button" class="plain" onclick={on_accept}>{ "It still fits" }</button>
             </p>
             <>{ for kinds }</>
             <><div key={kind.name()}>{ fields }</div></>
             <>{ for button }</>
             <div class="step-buttons"><button type="button" class="primary" onclick={on_finish}>{ "Finish this step" }</button></div>
         </>
+    }
+}
+
+fn changed_note(index: usize) -> String {
+    match index {
+        0 => "The picture has changed. Check your text and your answer.".to_owned(),
+        before => format!(
+            "This picture or that of step {before} has changed. Check your text, and that this step still follows. \
+             To make it anew, select step {before} and act in the picture."
+        ),
     }
 }
 
@@ -260,8 +291,9 @@ fn set_kind(Desk { editor, run, .. }: &Desk, kind: StepKind) {
     let mut step =
         story_step::with_kind(former, kind, &capture::proposal(last), limit.as_ref().map(|(limit, _)| limit));
     // What the run proposed describes it, and is no task.
-    if let Some((_, words)) = limit.filter(|_| step.say == capture::proposed_sentence(last)) {
-        step.say = as_task(&words);
+    let is_proposed = editor.was_proposed(&step.say) || step.say == capture::proposed_sentence(last);
+    if let Some((_, task)) = limit.filter(|_| is_proposed || step.say.is_empty()) {
+        step.say = task;
     }
     // Students change a goal's run, so it has no fingerprint to keep to.
     let shown = if kind == StepKind::Goal { capture::without_fingerprint(shown) } else { shown.to_owned() };

@@ -9,17 +9,21 @@ use super::state::Editor;
 use crate::content::{Answer, Requirement, strip_terms};
 use crate::lab_kit::challenges::{Condition, Judge};
 use crate::lab_kit::guest::RunHandle;
-use crate::labs::{self, EmbedOption};
-use crate::pages::own_work::icon_button;
+use crate::labs::EmbedOption;
+use crate::pages::own_work::{icon_button, lockable};
 use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{Limit, add_limit};
+use crate::study::own::story_step::{Limit, add_limit, scene};
 use crate::study::typed_number;
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{dynamic_text, hint, select};
+use crate::ui::widgets::{dynamic_text, select};
 
-/// Returns the limits that can be judged on this run, in words. They are those of the lab's challenges.
-fn offered(RunHandle { layout, judge, .. }: &RunHandle) -> Vec<(Limit, Condition)> {
+/// The task of a goal with conditions, which students see below it.
+const MEET_CONDITIONS: &str = "Change the system until it meets this goal.";
+
+/// Returns the limits that can be judged on this run, in words. They are those of the lab's challenges. A count is met
+/// if the run reaches it by itself.
+fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<(Limit, Condition)> {
     let mut limits: Vec<(Limit, Condition)> = Vec::new();
     for Requirement { name, value, .. } in layout.exercises.goals().flat_map(|goal| goal.requirements()) {
         // The author types a number, so one example of it is enough.
@@ -28,28 +32,30 @@ fn offered(RunHandle { layout, judge, .. }: &RunHandle) -> Vec<(Limit, Condition
             limits.extend(judge.condition(name, value).map(|it| (Limit::Condition(name.clone(), value.clone()), it)));
         }
     }
-    for goal in layout.exercises.goals().filter(|_| matches!(judge, Judge::Live { .. })) {
+    let Some(unaided) = shared.unaided_counts.as_ref().map(|count| count()) else { return limits };
+    for goal in layout.exercises.goals() {
         if let Answer::Count { of, needed } = goal.answer.clone() {
-            limits.push((Limit::Count(of, needed), Condition { text: strip_terms(&goal.prompt), is_met: false }));
+            let is_met = unaided.iter().any(|(name, n)| *name == of && *n >= needed);
+            limits.push((Limit::Count(of, needed), Condition { text: strip_terms(&goal.prompt), is_met }));
         }
     }
     limits
 }
 
-/// Returns the limit with which a goal starts, and its words: if possible, one that the run does not meet yet.
+/// Returns the limit with which a goal starts, and its task: if possible, one that the run does not meet.
 pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
-    offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met).map(|(limit, it)| (limit, it.text))
+    let (limit, condition) = offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met)?;
+    let task = if matches!(limit, Limit::Count(..)) { condition.text } else { MEET_CONDITIONS.to_owned() };
+    Some((limit, task))
 }
 
 /// Changes a goal's limits. Its task follows them, unless the author has reworded it.
 type ChangeGoal = Rc<dyn Fn(&mut StoryStep, &dyn Fn(&mut StoryStep))>;
 
-fn goal_changer(judge: Judge, offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoal {
+fn goal_changer(offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoal {
     let task = move |step: &StoryStep| {
-        let conditions = step.goal.iter().filter_map(|(name, value)| judge.condition(name, &text_of(value)));
         let count = offered.iter().find(|(limit, _)| Some(limit) == counted(step).as_ref());
-        let texts = conditions.map(|it| it.text).chain(count.map(|(_, it)| it.text.clone()));
-        texts.map(|text| as_task(&text)).collect::<Vec<_>>().join(" ")
+        count.map_or(MEET_CONDITIONS, |(_, it)| &it.text).to_owned()
     };
     Rc::new(move |step, change| {
         let is_proposed = step.say == task(step);
@@ -58,11 +64,6 @@ fn goal_changer(judge: Judge, offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoa
             step.say = task(step);
         }
     })
-}
-
-/// Turns a limit's words into a sentence.
-pub fn as_task(words: &str) -> String {
-    format!("{}.", words.trim_end_matches('.'))
 }
 
 fn counted(step: &StoryStep) -> Option<Limit> {
@@ -101,7 +102,7 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
         };
         goal.iter().map(judge).collect::<Vec<_>>()
     });
-    let change_goal = goal_changer(run.judge.clone(), offered.clone());
+    let change_goal = goal_changer(offered.clone());
     let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
         let text = condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.clone());
         let (removed, change) = (name.clone(), change_goal.clone());
@@ -112,22 +113,24 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
             <li key={name.clone()}>
                 <span>{ dynamic_text(text.clone()) }</span>
                 { for is_number(value).then(|| number_field(editor, &run.judge, change_goal.clone(), name, value)) }
-                { icon_button(icon::CROSS, format!("Remove the limit: {text}"), (judged.len() > 1).then_some(on_remove)) }
+                { icon_button(icon::CROSS, format!("Remove the condition: {text}"), (judged.len() > 1).then_some(on_remove)) }
             </li>
         }
     };
     let counted = counted(step);
-    let count = offered.iter().filter(|(limit, _)| Some(limit) == counted.as_ref()).take(1);
+    let count = offered.iter().find(|(limit, _)| Some(limit) == counted.as_ref());
+    let reaches_itself = count.is_some_and(|(_, it)| it.is_met);
     let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.clone()) }</span></li> });
     let is_free = |(_, (limit, _)): &(usize, &(Limit, Condition))| match limit {
         Limit::Condition(name, value) => !judged.iter().any(|it| it.0 == *name && (is_number(value) || it.1 == *value)),
         Limit::Count(..) => Some(limit) != counted.as_ref(),
     };
-    let option = |(nth, (limit, it)): (usize, &(Limit, Condition))| {
-        let replaces = counted.is_some() || matches!(limit, Limit::Count(..));
-        (nth.to_string(), format!("{}{}", if replaces { "Instead: " } else { "" }, it.text))
+    // A goal has either conditions or one count, so any other choice replaces it.
+    let options = |replaces: bool| {
+        let is_listed = |limit: &Limit| replaces == (counted.is_some() || matches!(limit, Limit::Count(..)));
+        let listed = offered.iter().enumerate().filter(is_free).filter(|(_, (limit, _))| is_listed(limit));
+        listed.map(|(nth, (_, it))| (nth.to_string(), it.text.clone())).collect()
     };
-    let options = offered.iter().enumerate().filter(is_free).map(option).collect();
     let on_add = {
         let (offered, change) = (offered.clone(), change_goal.clone());
         editor.callback(move |editor, nth: String| {
@@ -138,15 +141,23 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     };
     let is_met =
         !judged.is_empty() && judged.iter().all(|(.., condition)| condition.as_ref().is_some_and(|it| it.is_met));
+    let warning = match () {
+        () if is_met => "The picture meets this goal already, so students would have nothing to do.",
+        () if reaches_itself => {
+            "The run reaches this goal by itself, so students would only have to wait. Change the picture, or choose another goal."
+        }
+        () => "",
+    };
     html! {
         <>
-            <div class="step-limits" role="group" aria-label="Limits">
-                <b>{ "Reached when" }</b>
+            <div class="step-limits" role="group" aria-label="Goal">
+                <b>{ "The goal" }</b>
                 <ul>{ for judged.iter().map(condition).chain(count) }</ul>
-                <div>{ for is_met.then(|| hint("The picture meets this goal already, so students would have nothing to do.")) }</div>
-                { menu("Add a limit", options, on_add) }
+                <p class="step-message" role="status" hidden={warning.is_empty()}>{ dynamic_text(warning) }</p>
+                { menu("Add a condition", options(false), on_add.clone()) }
+                { menu("Choose another goal", options(true), on_add) }
             </div>
-            { locks(editor, run.layout.lab, &step.lock) }
+            { locks(editor, &lockable(run.layout.lab, scene(step)), &step.lock) }
         </>
     }
 }
@@ -161,13 +172,11 @@ fn menu(label: &'static str, options: Vec<(String, String)>, on_select: Callback
 
 fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, value: &str) -> Html {
     let (judge, condition, unit) = (judge.clone(), name.to_owned(), typed_number::unit(value).to_owned());
+    let refusal = format!("The lab cannot check that value. Type one such as {value}.");
     let validate: Validator = Rc::new(move |text| {
         let (number, typed_unit) = typed_number::parse(text).map_err(error_sentence)?;
         let value = format!("{number}{}", if unit.is_empty() || typed_unit.is_empty() { &unit } else { &typed_unit });
-        judge
-            .condition(&condition, &value)
-            .map(|_| value)
-            .ok_or_else(|| error_sentence("This limit cannot have that value."))
+        judge.condition(&condition, &value).map(|_| value).ok_or_else(|| error_sentence(refusal.clone()))
     });
     let condition = name.to_owned();
     let on_input = editor.on_step_input(name, move |step, value| {
@@ -177,8 +186,7 @@ fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, 
     html! { <TextField id={format!("limit-{name}")} label="Limit" value={value.to_owned()} {validate} {on_input} is_live=true /> }
 }
 
-fn locks(editor: &Editor, lab: &str, locked: &str) -> Html {
-    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+fn locks(editor: &Editor, settings: &[EmbedOption], locked: &str) -> Html {
     let (fixed, free): (Vec<EmbedOption>, Vec<EmbedOption>) =
         settings.iter().partition(|(key, _)| locked.split(' ').any(|it| it == *key));
     let chip = |&(key, label): &EmbedOption| {
@@ -196,7 +204,7 @@ fn locks(editor: &Editor, lab: &str, locked: &str) -> Html {
     html! {
         <div class="step-limits" role="group" aria-label="Students cannot change">
             <p hidden={fixed.is_empty()}><b>{ "Students cannot change" }</b><>{ for fixed.iter().map(chip) }</></p>
-            { menu("Lock a setting", options, on_lock) }
+            { menu("Keep students from changing", options, on_lock) }
         </div>
     }
 }

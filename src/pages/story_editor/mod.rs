@@ -31,10 +31,11 @@ use super::own_course::add_story_link;
 use super::own_work::{new_id, title_field};
 use super::share::{Output, ShareDialog};
 use crate::content::Lab;
-use crate::lab_kit::guest::{Guest, with_value};
+use crate::lab_kit::guest::Guest;
 use crate::lab_kit::page_state::scene_query;
 use crate::platform::loader::{STORY_EDITOR_STYLES, load_stylesheet};
 use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::query::with_value;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::platform::{attachment, browser};
@@ -83,7 +84,7 @@ fn DraftLoader(props: &EditorProps) -> Html {
         }
     });
     let opened = use_memo((), |()| {
-        let tab = DraftTab::open(&DraftStorage, &props.id, Story::new(lab.id, format!("My story: {}", lab.title)))?;
+        let tab = DraftTab::open(&DraftStorage, &props.id, Story::new(lab.id, "My story".to_owned()))?;
         match tab.value.lab.get_ref() == lab.id {
             true => Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene)))),
             false => Err("This story belongs to another lab. Open it from the page Teach.".to_owned()),

@@ -3,6 +3,7 @@
 use faultline_content::compile_story::story_steps;
 use faultline_content::outcomes::{complete_outcomes, missing_from_outcomes};
 pub use faultline_content::story::{N_STEPS_MAX, Story, StoryStep};
+use faultline_model::prng::Fnv1a;
 use serde::{Deserialize, Serialize};
 
 use super::draft_tab::Document;
@@ -21,7 +22,6 @@ const N_LEARNED_MAX: usize = 3;
 /// Limits on a step's outcomes, and on the ranges such as `n=4..9` that multiply them.
 const N_OUTCOMES_MAX: usize = 64;
 const N_RANGES_MAX: usize = 4;
-const THE_END: &str = "That is the end of the story. Now try it yourself.";
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -88,6 +88,13 @@ pub fn finished(draft: &Story) -> Story {
     story
 }
 
+/// Returns the id of a story in a student's progress. An edited story is another one.
+pub fn progress_id(story: &Story) -> String {
+    let mut hash = Fnv1a::default();
+    hash.bytes(finished(story).to_text().as_bytes());
+    format!("own-{:x}", hash.finalize())
+}
+
 /// Returns the index of a draft's first step that is not ready for students, with what it needs.
 pub fn first_problem(draft: &Story) -> Option<(usize, &'static str)> {
     draft.steps.iter().enumerate().find_map(|(index, step)| Some((index, story_step::problem(step)?)))
@@ -139,11 +146,10 @@ pub fn check(story: &Story) -> Result<(), String> {
 pub fn compile(story: &Story, link: String, terms: &[&Term]) -> OwnStory {
     let mut text = PlainText::new(terms);
     let steps = story_steps(story).into_iter().map(|step| text.exercise(step)).collect();
-    let learned = match story.learned.is_empty() {
-        true => vec![THE_END.to_owned()],
-        false => story.learned.iter().map(|sentence| text.linked(sentence)).collect(),
-    };
+    let learned = story.learned.iter().map(|sentence| text.linked(sentence)).collect();
     OwnStory {
+        id: progress_id(story),
+        is_in_course: false,
         title: name(story).to_owned(),
         by: story.by.trim().to_owned(),
         link,

@@ -160,7 +160,7 @@ pub fn problem(step: &StoryStep) -> Option<&'static str> {
     let choices = || step.outcomes.iter().filter(|outcome| !is_blank(&outcome.choice));
     let is_repeated = |it: &StepOutcome| choices().filter(|other| other.choice.trim() == it.choice.trim()).count() > 1;
     match kind(step) {
-        _ if step.changed => Some("Picture changed"),
+        _ if step.changed => Some("Needs a check"),
         StepKind::Choices | StepKind::Number if is_blank(&step.ask) => Some("Needs a question"),
         StepKind::Choices if choices().count() < 2 => Some("Needs two choices"),
         StepKind::Choices if choices().any(is_repeated) => Some("Needs different choices"),

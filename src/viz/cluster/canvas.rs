@@ -64,7 +64,7 @@ pub struct OverlayContext<'a> {
     pub run: &'a ClusterRun,
     /// Index of the system.
     pub index: usize,
-    pub layout: &'a ClusterLayout,
+    pub layout: &'a Rc<ClusterLayout>,
     pub snapshot: &'a ClusterSnapshot,
     pub staging: &'a Staging,
     pub at: Tick,
@@ -234,10 +234,8 @@ impl Canvas {
         let overlay =
             (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, staging, at });
         // Nothing can be pressed in a prerendered page.
-        let hit_layer =
-            self.input.as_ref().filter(|_| IS_BROWSER).map(|input| {
-                hit_layer(input, layout, hit_targets(layout, &snapshot, is_divided, panel.replay.is_some()))
-            });
+        let input = self.input.as_ref().filter(|_| IS_BROWSER);
+        let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, panel.replay.is_some()));
         let layers = html! {
             <>
                 { memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }
@@ -263,12 +261,21 @@ fn keep_side_bubbles(utterances: &mut [Utterance], layout: &ClusterLayout) {
 }
 
 /// Renders the hit targets over the drawing. They are memoised, so animation does not touch them.
-fn hit_layer(input: &CanvasInput, layout: &Rc<ClusterLayout>, targets: Vec<HitTarget>) -> Html {
-    let on_press = input.on_press.clone();
-    let suggested = targets
-        .iter()
-        .position(|hit| matches!(&hit.press, Press::Act(action) if Some(action) == input.suggested.as_ref()));
-    memo((targets, layout.clone(), suggested), move |(targets, layout, suggested)| {
-        hit_targets::buttons(targets, layout, *suggested, &on_press)
+fn hit_layer(
+    input: &CanvasInput,
+    layout: &Rc<ClusterLayout>,
+    snapshot: &Rc<ClusterSnapshot>,
+    is_divided: bool,
+    is_finite: bool,
+) -> Html {
+    let (on_press, snapshot) = (input.on_press.clone(), snapshot.clone());
+    // Of the snapshot, the targets depend only on its faults.
+    let servers_down = snapshot.servers.iter().map(|server| server.is_down);
+    let faults: Vec<bool> = servers_down.chain(snapshot.is_link_down.iter().copied()).collect();
+    memo((layout.clone(), input.suggested.clone(), faults, is_divided, is_finite), move |(layout, suggested, ..)| {
+        let targets = hit_targets(layout, &snapshot, is_divided, is_finite);
+        let is_suggested =
+            |hit: &HitTarget| matches!(&hit.press, Press::Act(action) if Some(action) == suggested.as_ref());
+        hit_targets::buttons(&targets, layout, targets.iter().position(is_suggested), &on_press)
     })
 }

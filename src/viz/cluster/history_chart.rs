@@ -14,13 +14,13 @@ use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
 use crate::platform::browser;
 use crate::ui::icon;
-use crate::ui::memo::{Deferred, Memo};
+use crate::ui::memo::{Deferred, Memo, memo};
 
 /// Marks and action icons render after the cluster view has been painted.
-const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
+const DEFERRED: Deferred = Deferred::AfterPaint;
 
 /// Dimensions of the history chart, in SVG units.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ChartGeometry {
     width: f64,
     /// The x coordinate at which the plot begins, right of the row labels.
@@ -258,9 +258,15 @@ fn marks(
         Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
     };
     let mark = |(nth, at): (usize, &usize)| {
-        let result = &model.results[*at];
-        let next = visible[nth + 1..].iter().map(|next| &model.results[*next]).find(|next| next.row == result.row);
-        mark(*at, (result, next), now, geometry, is_wide, (active, selected), on_select)
+        let (at, result) = (*at, &model.results[*at]);
+        let next = visible[nth + 1..].iter().copied().find(|next| model.results[*next].row == result.row);
+        let flags = [result.lost_at.is_some_and(|lost_at| lost_at <= now), active == Some(at), selected == Some(at)];
+        let (model, geometry, on_select) = (model.clone(), *geometry, on_select.clone());
+        let view = memo((Rc::as_ptr(&model), next, flags, geometry), move |_| {
+            let results = (&model.results[at], next.map(|next| &model.results[next]));
+            mark(at, results, now, &geometry, is_wide, (active, selected), &on_select)
+        });
+        html! { <key={at}>{ view }</> }
     };
     html! { <g class="marks" {onkeydown}>{ for visible.iter().enumerate().map(mark) }</g> }
 }
@@ -317,7 +323,7 @@ fn mark(
     };
     let tear = format!("M{} 8-4 2 2-1 {}-9", coord(-size / 2.0 - 2.0), coord(size / 2.0 + 2.0));
     html! {
-        <g key={format!("mark-{at}")} class={classes!("mark", kind, (selected == Some(at)).then_some("picked"))} role="button"
+        <g class={classes!("mark", kind, (selected == Some(at)).then_some("picked"))} role="button"
             data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
             aria-label={format!("{}. Replay this moment.", result.caption_at(now))} {onclick}
             transform={format!("translate({} {})", coord(x), coord(y))}>

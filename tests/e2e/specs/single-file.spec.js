@@ -93,7 +93,6 @@ test("a link carries a whole experiment, and the copied one opens in the same fi
   await open(page, `${file}#/labs/availability/?d=a+99%25+%7C+b+99%25`);
   await expect(labPage(page, "availability").controls).toContainText("99.99 %");
   const lab = labPage(page, "availability");
-  await lab.tabs.open("Share");
   const copied = await lab.share.copyLink();
   expect(copied.startsWith(`${file}#/labs/availability/?`)).toBe(true);
   await page.goto("about:blank");

@@ -59,7 +59,10 @@ impl Example {
 
 /// Returns the example that has these quorums.
 pub fn current_example(config: &QuorumConfig) -> Option<&'static Example> {
-    EXAMPLES.iter().find(|example| example.config().quorums() == config.quorums())
+    thread_local! {
+        static CONFIGS: Vec<QuorumConfig> = EXAMPLES.iter().map(Example::config).collect();
+    }
+    CONFIGS.with(|configs| EXAMPLES.get(configs.iter().position(|other| other.quorums() == config.quorums())?))
 }
 
 /// Renders the switch and the examples, unless an embed has locked settings that they would replace.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{LEGIBLE_FONT_SIZE, card, coord, participant_name, text_card, text_card_width, value_class};
 use crate::ui::format::fixed;
+use crate::ui::memo::memo;
 use crate::viz::avatar::{self, face};
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point};
 use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, ValueCard, ValueStyle};
@@ -28,12 +29,14 @@ pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
 
 /// Like [`clients`], for values of any type.
 pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html {
-    let silence = Utterance::default();
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     html! {
         <g>
             { for slots.map(|(client, slot)| {
-                client_avatar(client, slot, layout.size.1, utterances.get(usize::from(client)).unwrap_or(&silence))
+                let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
+                memo((client, slot, layout.size.1, utterance), |(client, slot, max_y, utterance)| {
+                    client_avatar(*client, *slot, *max_y, utterance)
+                })
             }) }
         </g>
     }
@@ -54,7 +57,7 @@ fn client_avatar(client: u8, slot: ClientSlot, max_y: f64, utterance: &Utterance
     let client_class = ["ana", "ben", "cleo"][usize::from(client % 3)];
     let expression_class = ["calm", "good", "empty", "bad"][speech.expression as usize];
     html! {
-        <g key={client}>
+        <g>
             <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2))}>
                 { face(client, expression) }
             </g>

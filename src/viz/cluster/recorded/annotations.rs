@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::{Command, Operation};
+use faultline_model::history::{Command, Operation, Value};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use yew::prelude::*;
@@ -69,10 +69,13 @@ fn key_of(line: &str) -> &str {
 
 /// Returns when the write that produced a line such as `x=1` was invoked.
 fn written_at(recording: &dyn Recording, line: &str, at: Tick) -> Option<Tick> {
-    let operations = recording.operations();
+    let (key, value) = line.split_once('=')?;
+    let (number, operations) = (value.parse().ok(), recording.operations());
     let invoked = &operations[..operations.partition_point(|operation| operation.invoked <= at)];
     let is_match = |operation: &&Operation| match &operation.action {
-        Command::Write(value) => format!("{}={value}", operation.key) == line,
+        _ if operation.key.as_str() != key => false,
+        Command::Write(Value::Number(written)) => Some(*written) == number,
+        Command::Write(written) => written.to_string() == value,
         _ => false,
     };
     invoked.iter().rev().take(WRITES_MAX).find(is_match).map(|operation| operation.invoked)
@@ -87,9 +90,12 @@ pub fn render(layout: &Rc<ClusterLayout>, servers: Vec<ServerText>, state: &Clus
             let (x, y) = bezier_point(layout.links[*index].curve, 0.5);
             html! { <text class="link-note" x={coord(x)} y={coord(y - 18.0)} font-size="13">{ text.clone() }</text> }
         };
+        let server = |(text, rect): (&ServerText, &Rect)| {
+            memo((text.clone(), *rect, layout.clone()), |(text, rect, layout)| server(text, *rect, layout))
+        };
         html! {
             <>
-                <g>{ for servers.iter().zip(&layout.servers).map(|(text, rect)| server(text, *rect, layout)) }</g>
+                <g>{ for servers.iter().zip(&layout.servers).map(server) }</g>
                 <g>{ for markers.iter().map(marker) }</g>
             </>
         }

@@ -8,7 +8,7 @@ use super::RecordedCluster;
 use super::label_symbols::{self, COPY};
 use crate::viz::cluster::draw::{coord, message_glyph, text_card, trail};
 use crate::viz::cluster::hops::to_participant;
-use crate::viz::cluster::layout::{ClusterLayout, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
 use crate::viz::cluster::view_model::MessageGlyph;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::names::Names;
@@ -17,22 +17,49 @@ use crate::viz::playback::trace_index::lost_from;
 
 /// How far along its link a held message waits.
 const HELD_AT: f64 = 0.75;
+/// In a run that has more messages in flight at once, their cards would hide each other and the servers.
+const CROWDED_FROM: usize = 40;
+/// How many messages of such a run keep their cards. The others are dots, unless they are lost or held.
+const N_CARDS_IN_CROWD: usize = 10;
 
 /// Renders the messages that are visible at `at`.
 pub fn render(cluster: &RecordedCluster, layout: &ClusterLayout, state: &ClusterState, at: Tick) -> Html {
-    let visible = (0..cluster.index.n_slots()).filter_map(|slot| cluster.index.message_in_slot(slot, at));
-    html! { <g class="flying">{ for visible.filter_map(|id| message(cluster, layout, state, id, at)) }</g> }
+    let n_slots = cluster.index.n_slots();
+    let (mut cards, mut dots) = (Vec::new(), String::new());
+    for slot in 0..n_slots {
+        let id = cluster.index.message_in_slot(slot, at);
+        let Some(flight) = id.and_then(|id| flight(cluster, layout, state, id, at)) else { continue };
+        // A message keeps its slot, so it never changes from one form to the other on its way.
+        if n_slots > CROWDED_FROM && slot >= N_CARDS_IN_CROWD && !flight.is_lost && !flight.is_held {
+            dots.extend(["M", &coord(flight.position.0), " ", &coord(flight.position.1), "h0"]);
+        } else {
+            cards.push(message(cluster, layout, &flight));
+        }
+    }
+    let crowd = (n_slots > CROWDED_FROM).then(|| html! { <path key="crowd" class="crowd" d={dots} /> });
+    html! { <g class="flying">{ for crowd.into_iter().chain(cards) }</g> }
 }
 
-fn message(
+/// Where a message is.
+struct Flight<'a> {
+    id: MessageId,
+    link: &'a LinkCurve,
+    is_reversed: bool,
+    /// From 0 to 1.
+    progress: f64,
+    position: Point,
+    is_lost: bool,
+    is_held: bool,
+}
+
+fn flight<'a>(
     cluster: &RecordedCluster,
-    layout: &ClusterLayout,
+    layout: &'a ClusterLayout,
     state: &ClusterState,
     id: MessageId,
     at: Tick,
-) -> Option<Html> {
-    let recording = cluster.index.recording();
-    let record = recording.journey(id);
+) -> Option<Flight<'a>> {
+    let record = cluster.index.recording().journey(id);
     let (link, is_reversed) = layout.find_link(to_participant(record.from), to_participant(record.to))?;
     let lost = lost_from(record).filter(|lost| *lost <= at);
     let span = record.due.0.saturating_sub(record.sent.0).max(1) as f64;
@@ -41,7 +68,13 @@ fn message(
         record.was_held && (at >= record.due || state.is_held(record.from, record.to) || state.is_message_held(id));
     let progress = progress.min(if record.was_held { HELD_AT } else { 1.0 });
     let (x, y) = bezier_point(link.curve, if is_reversed { 1.0 - progress } else { progress });
-    let y = y + if lost.is_some() { 14.0 } else { 0.0 };
+    let position = (x, y + if lost.is_some() { 14.0 } else { 0.0 });
+    Some(Flight { id, link, is_reversed, progress, position, is_lost: lost.is_some(), is_held })
+}
+
+fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -> Html {
+    let &Flight { id, link, is_reversed, progress, position: (x, y), is_lost, is_held } = flight;
+    let recording = cluster.index.recording();
     let scale = match layout.servers.len() {
         10.. => 0.7,
         4.. => 0.78,
@@ -52,7 +85,8 @@ fn message(
     let (symbol, is_duplicate) = match Narrated::of(recording) {
         Some(Narrated { trace, .. }) => (trace.symbol(id), trace.is_duplicate(id)),
         None => {
-            let (original, is_for_client) = (label.trim_end_matches(COPY), matches!(record.to, Endpoint::Client(_)));
+            let (original, is_for_client) =
+                (label.trim_end_matches(COPY), matches!(recording.journey(id).to, Endpoint::Client(_)));
             (label_symbols::symbol(original, is_for_client, cluster.styles), label.ends_with(COPY))
         }
     };
@@ -64,18 +98,17 @@ fn message(
         }
         Symbol::Name(name) => text_card((x, y), &name, "value named", (110.0, 21.0 * scale)),
     };
-    let note = match lost {
-        Some(_) => "lost",
-        None if is_held => "held",
-        None if is_duplicate => "duplicate",
-        None => "",
-    };
-    Some(html! {
-        <g key={id.0} class={classes!(lost.map(|_| "lost"))}>
+    let note =
+        [(is_lost, "lost"), (is_held, "held"), (is_duplicate, "duplicate")].into_iter().find(|(holds, _)| *holds);
+    let note = note.map(|(_, note)| {
+        html! { <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size="13">{ note }</text> }
+    });
+    html! {
+        <g key={id.0} class={classes!(is_lost.then_some("lost"))}>
             <title>{ Names::of(recording).replace_ids(&label) }</title>
-            <g>{ for lost.is_none().then(|| trail(link, is_reversed, progress, is_write)) }</g>
+            <g>{ for (!is_lost).then(|| trail(link, is_reversed, progress, is_write)) }</g>
             { drawn }
-            <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size="13">{ note }</text>
+            { for note }
         </g>
-    })
+    }
 }

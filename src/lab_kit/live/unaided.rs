@@ -1,0 +1,41 @@
+//! What a live run does if nobody touches it. A goal that it reaches leaves the student nothing to do.
+
+use faultline_model::tick::Tick;
+
+use super::run_cache::user_actions;
+use super::{GoalContext, LiveLab};
+use crate::lab_kit::guest::Counts;
+use crate::lab_kit::sim::live_params::phases;
+
+/// How far the run is played on: five minutes on screen, for a time scale of 1.
+const HORIZON: Tick = Tick(3_000_000);
+
+/// Returns the highest value that each counter reaches from the end of `config`'s run on.
+pub fn unaided_counts<C: LiveLab>(config: &C) -> Counts {
+    let since = config.scenario().live.until.unwrap_or_default();
+    let until = since + Tick(HORIZON.0 * config.strings().time_scale);
+    let (model, actions) = (C::simulate(&phases(config), until), user_actions(config));
+    // A streak can end again, so the counters are read after each result.
+    let times = || model.results.iter().map(|result| result.returned).filter(|at| *at > since).chain([until]);
+    let highest = |count: fn(&GoalContext) -> u32| {
+        times().map(|now| count(&GoalContext { model: &model, actions: &actions, since, now })).max()
+    };
+    C::COUNTERS.iter().map(|&(name, count)| (name, highest(count).unwrap_or_default())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+    use crate::labs::quorum::Spec as QuorumConfig;
+
+    #[test]
+    fn only_quorums_that_can_miss_each_other_give_stale_reads_unaided() {
+        let n_stale = |query| {
+            let counts = unaided_counts(&scene::parse::<QuorumConfig>(query));
+            counts.into_iter().find(|(name, _)| *name == "stale_reads").expect("the lab counts them").1
+        };
+        assert!(n_stale("n=3&w=2&r=1&do=&live=80ms") > 0);
+        assert_eq!(n_stale("n=3&w=2&r=2&do=&live=80ms"), 0);
+    }
+}

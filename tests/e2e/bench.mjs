@@ -11,8 +11,6 @@
 //                                            until a run is found that violates the guarantee, and frames a second meanwhile
 //   node bench.mjs trials <name> <address>   the same for Raft's thousand runs, once a rule is taken away
 //   node bench.mjs brief <name> <address>    the same for the verdict on a design that meets a brief of the store lab
-//   node bench.mjs play <name> <address>     frames while the quorum lab plays a run: per second, share of late ones in
-//                                            percent, messages in flight
 //   node bench.mjs press <name> <address> <selector>
 //                                            from a press in a lab's picture to the next paint
 //   node bench.mjs live <name> <address>     frames a second while a live run plays
@@ -38,9 +36,8 @@ const PAUSE_MS = 60;
 const SETTLE_MS = 1_000;
 /** How long a reader stays in a lab. */
 const REST_MS = 5_000;
-/** How long frames are counted; and from which interval on a frame came late. */
+/** How long frames are counted. */
 const PLAY_MS = 3_000;
-const LATE_MS = 20;
 /** A slow network: 1.6 Mbit/s, 150 ms. */
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 2e5, uploadThroughput: 2e5 };
 /** What can be moved by arrow keys, in pages of any make. */
@@ -402,21 +399,6 @@ async function brief() {
   await pressAndWait(page.getByRole("button", { name: "Test my design" }), ".design-brief .takeaway");
 }
 
-async function play() {
-  for (const slowdown of SLOWDOWNS) {
-    const { page } = await quorumLab(target);
-    await slow(page, slowdown);
-    await page.click("button.play");
-    const { intervals, flying } = await page.evaluate(frames, PLAY_MS);
-    const late = intervals.filter((interval) => interval > LATE_MS).length;
-    const total = intervals.reduce((sum, interval) => sum + interval, 0);
-    console.log(`${name}-${slowdown}x ${(1000 * intervals.length) / total}`);
-    console.log(`${name}-${slowdown}x-late ${(100 * late) / intervals.length}`);
-    console.log(`${name}-${slowdown}x-flying ${median(flying)}`);
-    await page.close();
-  }
-}
-
 /**
  * Presses the first match of a selector again and again; gives how long each press took until the picture showed it.
  * A press must change the label of the first match.
@@ -562,18 +544,17 @@ async function decks() {
   }
 }
 
-/** In the page: the intervals between frames for so long, and how many messages are drawn in flight. */
+/** In the page: the intervals between frames for so long. */
 function frames(duration) {
   return new Promise((resolve) => {
-    const [intervals, flying] = [[], []];
+    const intervals = [];
     let [first, last] = [];
     const frame = (now) => {
       if (last !== undefined) intervals.push(now - last);
       first ??= now;
       last = now;
-      flying.push(document.querySelectorAll("#picture .flying > g:not(.lost)").length);
       if (now - first < duration) requestAnimationFrame(frame);
-      else resolve({ intervals, flying });
+      else resolve({ intervals });
     };
     requestAnimationFrame(frame);
   });
@@ -665,6 +646,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, brief, play, press, live };
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, brief, press, live };
 await { ...measures, beside: besides, frames: course6, deck: decks }[kind]();
 await browser.close();

@@ -68,10 +68,12 @@ xflags::xflags! {
         }
         /// Run benchmarks (default: all groups)
         cmd bench {
+            /// speed       The speed targets of the core labs
             /// bytes       First-load sizes
             /// start       Time to interactive, navigation latency and embeds
             /// labs        Input latency, frame rates and long-running jobs
             /// problems    Edits of the largest quorum and reliability problems
+            /// store       The store with 18 nodes
             /// model       Simulator throughput
             /// programs    The search for a run that breaks a student's program
             /// search      Counterexample search, compared with stateright
@@ -82,6 +84,8 @@ xflags::xflags! {
             repeated --beside dir: String
             /// Count that page as ready once this element has text, instead of once it has loaded
             repeated --ready selector: String
+            /// In the group `speed`, also measure the site in this directory, such as a copy of an earlier dist/
+            repeated --against dir: String
             /// Compare the linearizability checker with this checkout of Porcupine; needs Go
             repeated --porcupine dir: String
         }
@@ -150,6 +154,7 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
             groups: parse_groups(&flags.group, |name| bench::is_group(name).then(|| name.to_owned()))?,
             compare_with: last(&flags.beside, parse_page_dir)?,
             ready_selector: last(&flags.ready, parse_selector)?,
+            other_build: last(&flags.against, parse_site_dir)?,
             porcupine: last(&flags.porcupine, parse_porcupine_dir)?,
             no_build: flags.no_build > 0,
         }),
@@ -201,6 +206,12 @@ fn parse_page_dir(value: &str) -> Result<PathBuf> {
     ensure!(!value.is_empty(), "`--beside` needs a page's directory, such as `--beside ../other-page`");
     let page = PathBuf::from(value).join("index.html");
     ensure!(page.is_file(), "`{}` not found: `--beside` needs a page's directory", page.display());
+    Ok(value.into())
+}
+
+fn parse_site_dir(value: &str) -> Result<PathBuf> {
+    let is_site = PathBuf::from(value).join("labs/quorum/index.html").is_file();
+    ensure!(is_site, "`--against` needs a built site, such as a copy of dist/");
     Ok(value.into())
 }
 
@@ -309,16 +320,21 @@ mod tests {
         let line = "test quick extended full lint js native smoke docs prometheus e2e compat install browser archive";
         assert!(matches!(parsed(line), Command::Test(options) if options.groups.len() == 14));
 
-        let dir = crate::files::TempDir::new(&[("index.html", ""), ("test_data/jepsen/etcd.log", "")]);
-        let groups = "bytes start labs problems store model programs search";
+        let dir = crate::files::TempDir::new(&[
+            ("index.html", ""),
+            ("labs/quorum/index.html", ""),
+            ("test_data/jepsen/etcd.log", ""),
+        ]);
+        let groups = "speed bytes start labs problems store model programs search";
         let options = bench::Options {
             groups: groups.split(' ').map(String::from).collect(),
             compare_with: Some(dir.0.clone()),
             ready_selector: Some("#a".into()),
+            other_build: Some(dir.0.clone()),
             porcupine: Some(dir.0.clone()),
             no_build: false,
         };
-        let line = format!("bench {groups} --beside {0} --ready #a --porcupine {0}", dir.0.display());
+        let line = format!("bench {groups} --beside {0} --ready #a --against {0} --porcupine {0}", dir.0.display());
         check(&line, Ok(Command::Bench(options)));
         for line in ["test fast", "bench fast", "serve --dev", "setup all", "record -x", "bench --ready"] {
             check(line, Err(""));
@@ -339,6 +355,7 @@ mod tests {
         check("screenshots --light", Err("unexpected flag: `--light`; see `cargo xtask help`"));
         check("bench --fast", Err("unexpected flag: `--fast`; see `cargo xtask help`"));
         check("bench --beside", Err("`--beside ../other-page`"));
+        check("bench --against nowhere", Err("needs a built site"));
         check("bench --porcupine nowhere", Err("needs a checkout"));
         check("bench --beside nowhere", Err("`nowhere/index.html` not found"));
     }

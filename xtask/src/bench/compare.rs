@@ -9,9 +9,12 @@ use super::{Row, in_chromium};
 use anyhow::{Context, Result};
 use std::{collections::BTreeMap, path::Path};
 
-/// The key and label of each throttling condition.
-const CONDITIONS: [(&str, &str); 3] =
-    [("1x", ""), ("4x", ", 4× CPU throttling"), ("4x-slow-network", ", 4× CPU throttling, 1.6 Mbit/s and 150 ms")];
+/// The key and label of each throttling condition, and the target for our share of the PBS demo's time until ready.
+const CONDITIONS: [(&str, &str, f64); 3] = [
+    ("1x", "", 0.7),
+    ("4x", ", 4× CPU throttling", 0.7),
+    ("4x-slow-network", ", 4× CPU throttling, 1.6 Mbit/s and 150 ms", 0.8),
+];
 
 /// Compares the site in `dist` with the page in the directory `other`.
 pub fn rows(dist: &Path, other: &Path, ready_selector: Option<&str>) -> Result<Vec<Row>> {
@@ -26,8 +29,9 @@ pub fn rows(dist: &Path, other: &Path, ready_selector: Option<&str>) -> Result<V
 
 fn to_rows(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let mut rows = Vec::new();
-    for (key, condition) in CONDITIONS {
-        for (metric, label) in [("ready", "time to interactive"), ("step", "first slider, input to paint")] {
+    for (key, condition, target) in CONDITIONS {
+        let ready = format!("time to interactive (target ratio {target})");
+        for (metric, label) in [("ready", ready.as_str()), ("step", "first slider, input to paint")] {
             let time = |variant: &str| times.get(&format!("{variant}-{metric}-{key}")).copied();
             // Not every page has a slider.
             let (Some(value), Some(baseline)) = (time("own"), time("other")) else { continue };

@@ -13,8 +13,6 @@ use std::{collections::BTreeMap, path::PathBuf};
 const THROTTLING: [(&str, &str, f64); 2] = [("1x", "", 16.0), ("4x", ", 4× CPU throttling", 50.0)];
 /// The target frame rate during playback.
 pub(super) const FPS_TARGET: f64 = 60.0;
-/// The number of messages that should be in flight while frames are counted.
-const IN_FLIGHT_TARGET: f64 = 100.0;
 
 /// Long-running jobs: a label, the lab's URL, a regex for the property to search for, and a budget in seconds.
 const LONG_JOBS: [(&str, &str, Option<&str>, f64); 3] = [
@@ -35,19 +33,8 @@ const LIVE_RUNS: [(&str, &str); 2] =
 /// Selects the target that crashes or restarts a simulator lab's first server.
 const FIRST_SERVER: &str = "#picture .hand.box";
 
-/// Presses in the pictures of the core labs: a label, the lab's URL and the selector of what is pressed.
-const PRESSES: [(&str, &str, &str); 2] = [
-    (
-        "CAP lab in live mode: partition and heal the network",
-        "cap/?live=on&side=both",
-        "#picture [aria-label$='the network']",
-    ),
-    (
-        "availability lab: select a block",
-        "availability/?mode=play",
-        "#picture [role=treeitem]:not([aria-selected=true])",
-    ),
-];
+/// Selects a block of the availability lab that is not the selected one.
+const OTHER_BLOCK: &str = "#picture [role=treeitem]:not([aria-selected=true])";
 
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     let pages = crate::files::list(&dist.join("labs"))?;
@@ -68,12 +55,8 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
         rows.extend(latency_rows(&format!("quorum lab in live mode, {label}: press a server"), "press", &times)?);
         rows.extend(live_rows(label, &in_chromium(&["live", "live", &url])?)?);
     }
-    for (label, lab, selector) in PRESSES {
-        let times = in_chromium(&["press", "press", &format!("{site}labs/{lab}"), selector])?;
-        rows.extend(latency_rows(label, "press", &times)?);
-    }
-    let frames = in_chromium(&["play", "play", &format!("{lab}?{}", busy_query())])?;
-    rows.extend(frame_rate_rows(&frames)?);
+    let times = in_chromium(&["press", "press", &format!("{site}labs/availability/?mode=play"), OTHER_BLOCK])?;
+    rows.extend(latency_rows("availability lab: select a block", "press", &times)?);
     for lab in pages.iter().filter_map(|page| page.strip_suffix("/index.html")) {
         let times = in_chromium(&["control", "control", &format!("{site}labs/{lab}/?mode=play")])?;
         // Not every lab has a slider or a drop-down next to its visualisation.
@@ -132,16 +115,6 @@ fn latency_rows(control: &str, name: &str, times: &BTreeMap<String, f64>) -> Res
     Ok(rows)
 }
 
-/// Returns the query string of a busy run: nine replicas, each serving staggered writes and reads for its own client.
-fn busy_query() -> String {
-    let steps = (0..9).map(|client| {
-        let (write, read, neighbour) = (12 * client, 12 * client + 60, (client + 1) % 9);
-        let client_and_replica = format!("c{client}+r{client}");
-        format!("{write}..1400/120+write+{client_and_replica}+k{client};{read}..1400/120+read+{client_and_replica}+k{neighbour}")
-    });
-    format!("n=9&r=1&w=1&lat=20ms..60ms&do={}", steps.collect::<Vec<_>>().join(";"))
-}
-
 fn live_rows(label: &str, measurements: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let row = |(throttling, condition, _): (&str, &str, f64)| {
         let value = measurement(measurements, &format!("live-frames-{throttling}"))?;
@@ -155,28 +128,6 @@ fn live_rows(label: &str, measurements: &BTreeMap<String, f64>) -> Result<Vec<Ro
     THROTTLING.into_iter().map(row).collect()
 }
 
-fn frame_rate_rows(frames: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
-    let mut rows = Vec::new();
-    for (throttling, condition, _) in THROTTLING {
-        let value = measurement(frames, &format!("play-{throttling}"))?;
-        let late = measurement(frames, &format!("play-{throttling}-late"))?;
-        rows.push(Row {
-            label: format!("quorum lab playing, 9 replicas{condition}: frames per second ({late:.0}% took over 20 ms)"),
-            value: format!("{value:.1}"),
-            baseline: format!("budget {FPS_TARGET:.0}"),
-            ratio: value / FPS_TARGET,
-        });
-    }
-    let in_flight = measurement(frames, "play-1x-flying")?;
-    rows.push(Row {
-        label: "quorum lab playing, 9 replicas: messages drawn in flight, median".into(),
-        value: format!("{in_flight:.0}"),
-        baseline: format!("target {IN_FLIGHT_TARGET:.0}"),
-        ratio: in_flight / IN_FLIGHT_TARGET,
-    });
-    Ok(rows)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -184,7 +135,7 @@ mod tests {
 
     #[test]
     fn compares_each_measurement_with_its_budget() {
-        let mut text = String::from("play-1x 60\nplay-1x-late 0\nplay-4x 30\nplay-4x-late 50\nplay-1x-flying 90\n");
+        let mut text = String::new();
         for slider in ["r", "n"] {
             for (throttling, ms) in [("1x", 8), ("4x", 100)] {
                 text += &format!("slide-{slider}-{throttling} {ms}\nslide-{slider}-{throttling}-worst {}\n", 2 * ms);
@@ -196,8 +147,7 @@ mod tests {
         assert_eq!(ratios(slider_rows(3, &measurements).unwrap()), [per_slider, per_slider].concat());
         let live = parse_measurements("live-frames-1x 60\nlive-frames-4x 30\n");
         assert_eq!(ratios(live_rows("nine servers", &live).unwrap()), [1.0, 0.5]);
-        assert_eq!(ratios(frame_rate_rows(&measurements).unwrap()), [1.0, 0.5, 0.9]);
-        let error = frame_rate_rows(&BTreeMap::new()).err().expect("numbers are missing");
-        assert!(error.to_string().contains("missing measurement play-1x"), "{error}");
+        let error = live_rows("nine servers", &BTreeMap::new()).err().expect("numbers are missing");
+        assert!(error.to_string().contains("missing measurement live-frames-1x"), "{error}");
     }
 }

@@ -18,6 +18,7 @@ mod porcupine;
 mod problems;
 mod programs;
 mod search;
+mod speed;
 mod store;
 
 use crate::{build, files, setup, shell, sizes::kilobytes};
@@ -37,18 +38,19 @@ struct Row {
 }
 
 /// A benchmark of the site in the given directory.
-type Benchmark = fn(&Path) -> Result<Vec<Row>>;
+type Benchmark = fn(&Path, &Options) -> Result<Vec<Row>>;
 
 /// The benchmark groups, by their name on the command line.
-const GROUPS: [(&str, Benchmark); 8] = [
-    ("bytes", page_load::size_rows),
-    ("start", startup_rows),
-    ("labs", |dist| labs::rows(dist.to_path_buf())),
-    ("problems", problems::rows),
-    ("store", store::rows),
-    ("model", model_rows),
-    ("programs", programs::rows),
-    ("search", |_| search::rows()),
+const GROUPS: [(&str, Benchmark); 9] = [
+    ("speed", |dist, options| speed::rows(dist, options.other_build.as_deref())),
+    ("bytes", |dist, _| page_load::size_rows(dist)),
+    ("start", |dist, _| startup_rows(dist)),
+    ("labs", |dist, _| labs::rows(dist.to_path_buf())),
+    ("problems", |dist, _| problems::rows(dist)),
+    ("store", |dist, _| store::rows(dist)),
+    ("model", |dist, _| model_rows(dist)),
+    ("programs", |dist, _| programs::rows(dist)),
+    ("search", |_, _| search::rows()),
 ];
 
 /// The options of `cargo xtask bench`.
@@ -60,6 +62,8 @@ pub struct Options {
     pub compare_with: Option<PathBuf>,
     /// A CSS selector: that page is ready once the first match has text.
     pub ready_selector: Option<String>,
+    /// Another build of the site, which the group `speed` measures in turns with this one.
+    pub other_build: Option<PathBuf>,
     /// A checkout of Porcupine to compare the linearizability checker with.
     pub porcupine: Option<PathBuf>,
     /// Whether to measure the existing `dist/`.
@@ -86,7 +90,7 @@ pub fn run(options: &Options) -> Result<()> {
     let dist = build::existing_dist()?;
     for (name, benchmark) in GROUPS.into_iter().filter(|(name, _)| options.includes(name)) {
         println!("\n=== {name} ===");
-        println!("\n{}", markdown_table(&benchmark(&dist)?));
+        println!("\n{}", markdown_table(&benchmark(&dist, options)?));
     }
     if let Some(other) = &options.compare_with {
         println!("\n=== compared with {} ===", other.display());
@@ -184,7 +188,7 @@ mod tests {
             let options = Options { groups, compare_with: compare_with.map(PathBuf::from), ..Options::default() };
             GROUPS.iter().map(|(name, _)| *name).filter(|name| options.includes(name)).collect()
         };
-        assert_eq!(selected(&[], None), ["bytes", "start", "labs", "problems", "store", "model", "programs", "search"]);
+        assert_eq!(selected(&[], None).join(" "), "speed bytes start labs problems store model programs search");
         assert_eq!(selected(&["search", "labs"], Some("other")), ["labs", "search"]);
         assert!(selected(&[], Some("other")).is_empty());
     }

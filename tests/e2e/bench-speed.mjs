@@ -1,0 +1,125 @@
+// Measures the speed targets for `cargo xtask bench speed`: node bench-speed.mjs <site> [<another build's site>]
+//
+// The builds take turns, so that a change in the machine's load affects them alike. Each line is the median of all rounds:
+// `<case>-<build>-<slowdown>x <milliseconds or frames a second>`, and with `-cpu` the main thread's CPU time for one
+// press or frame. Chromium slows a thread by keeping it busy, so the CPU time is reported only at full speed.
+import { setTimeout as sleep } from "node:timers/promises";
+import { chromium } from "@playwright/test";
+
+const ROUNDS = 3;
+const SLOWDOWNS = [1, 4];
+const N_PRESSES = 12;
+/** The pause after a press, as in a slow drag. */
+const PAUSE_MS = 60;
+/** How long a page has to fetch and compute what it does once it is idle. */
+const SETTLE_MS = 3_000;
+const PLAY_MS = 2_000;
+
+/** Nine replicas, each of which serves staggered writes and reads for its own client. */
+const BUSY = Array.from({ length: 9 }, (_, n) => {
+  const [write, read] = [12 * n, 12 * n + 60];
+  return `${write}..1400/120+write+c${n}+r${n}+k${n};${read}..1400/120+read+c${n}+r${n}+k${(n + 1) % 9}`;
+}).join(";");
+const SERVER = "#picture .hand.box";
+
+/** Each case has an address, and either something to press or frames to count. */
+const CASES = {
+  slider: { path: "quorum/?n=3", presses: "#n" },
+  "live-slider": { path: "quorum/?mode=play", presses: "#n" },
+  partition: { path: "cap/?live=on&side=both", presses: "#picture [aria-label$='the network']" },
+  nine: { path: "quorum/?n=9&r=1&w=1&do=&live=160ms" },
+  busy: { path: `quorum/?n=9&r=1&w=1&lat=20ms..60ms&do=${BUSY}`, starts: "button.play" },
+  short: { path: "quorum/?do=&live=600ms", presses: SERVER },
+  long: { path: "quorum/?do=&live=6s", presses: SERVER },
+};
+
+const sites = process.argv.slice(2);
+const args = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update"];
+const browser = await chromium.launch({ executablePath: process.env.FAULTLINE_CHROME, args });
+
+const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
+
+/** In the page: presses a button or moves a slider at the start of a frame, and returns the time until it is painted. */
+async function pressOnce([selector, nth]) {
+  await new Promise(requestAnimationFrame);
+  const [start, control] = [performance.now(), document.querySelector(selector)];
+  const shown = () =>
+    document.querySelector(selector).getAttribute("aria-label") ?? document.querySelector("output[for=n]").textContent;
+  const before = shown();
+  if (control.type === "range") {
+    control.value = [4, 5, 4, 3, 2, 3][nth % 6];
+    control.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  } else {
+    control.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  }
+  for (let frame = 0; frame < 100; frame += 1) {
+    // A message that is posted during a frame arrives once the main thread has finished that frame.
+    const channel = new MessageChannel();
+    channel.port2.postMessage(null);
+    await new Promise((resolve) => {
+      channel.port1.onmessage = resolve;
+    });
+    if (shown() !== before) return performance.now() - start;
+    await new Promise(requestAnimationFrame);
+  }
+  throw new Error(`a press of ${selector} changed nothing`);
+}
+
+/** In the page: counts the frames for so long, and the messages in flight in the last one. */
+async function countFrames(duration) {
+  const start = await new Promise(requestAnimationFrame);
+  let [now, frames] = [start, 0];
+  for (; now - start < duration; frames += 1) now = await new Promise(requestAnimationFrame);
+  const dots = document.querySelector("#picture .crowd")?.getAttribute("d").match(/M/g)?.length ?? 0;
+  const flying = dots + document.querySelectorAll("#picture .flying > g:not(.lost)").length;
+  return { frames, fps: (1_000 * frames) / (now - start), flying };
+}
+
+/** Opens a case, and passes each of its measurements to `note`. */
+async function measure(site, { path, presses, starts }, note) {
+  const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
+  const session = await page.context().newCDPSession(page);
+  await session.send("Performance.enable", { timeDomain: "threadTicks" });
+  const cpuMs = async () => {
+    const { metrics } = await session.send("Performance.getMetrics");
+    return 1_000 * metrics.find(({ name }) => name === "TaskDuration").value;
+  };
+  const withCpu = async (...call) => {
+    const before = await cpuMs();
+    return [await page.evaluate(...call), (await cpuMs()) - before];
+  };
+  await page.goto(`${site}labs/${path}`);
+  await page.locator(".drawers").waitFor();
+  await sleep(SETTLE_MS);
+  if (starts) await page.click(starts);
+  for (const rate of SLOWDOWNS) {
+    await session.send("Emulation.setCPUThrottlingRate", { rate });
+    for (let nth = 0; presses && nth < N_PRESSES; nth += 1) {
+      const [ms, cpu] = await withCpu(pressOnce, [presses, nth]);
+      note(`${rate}x`, ms);
+      if (rate === 1) note("cpu", cpu);
+      await sleep(PAUSE_MS);
+    }
+    if (!presses) {
+      const [{ frames, fps, flying }, cpu] = await withCpu(countFrames, PLAY_MS);
+      note(`${rate}x`, fps);
+      if (rate === 1) note("cpu", cpu / frames);
+      if (rate === 1) note("flying", flying);
+    }
+  }
+  await page.close();
+}
+
+for (const [name, setup] of Object.entries(CASES)) {
+  const found = {};
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const [build, site] of sites.entries()) {
+      await measure(site, setup, (what, value) => {
+        const key = `${name}-${build}-${what}`;
+        found[key] = [...(found[key] ?? []), value];
+      });
+    }
+  }
+  for (const [key, values] of Object.entries(found)) console.log(`${key} ${median(values)}`);
+}
+await browser.close();

@@ -127,6 +127,8 @@ async function drawElsewhere({ url, ...options }) {
   document.body.append(frame);
   try {
     const page = await settled(frame);
+    // The caption and the history would tell the results.
+    for (const part of page.querySelectorAll(".stage :is(.caption, .stage-caption, .strip)")) part.remove();
     return await new Promise((resolve, reject) => {
       const fail = (/** @type {Error} */ { message }) => reject(new Error(message));
       const detail = { request: JSON.stringify(options), resolve, reject: fail };

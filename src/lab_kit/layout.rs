@@ -130,10 +130,11 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
     let is_asking = state.mode().awaits_answer();
-    use_effect_with(*open_tab, move |tab: &Option<Tab>| {
-        if tab.is_some() && !embed::is_embedded() && !is_asking {
-            browser::scroll_to(TABS_ID);
-        }
+    use_effect_with(*open_tab, move |tab: &Option<Tab>| match tab {
+        Some(_) if embed::is_embedded() => {}
+        Some(_) if is_asking => browser::reveal(".drawer.open .withheld"),
+        Some(_) => browser::scroll_to(TABS_ID),
+        None => {}
     });
     LabLayout {
         lab: C::LAB,

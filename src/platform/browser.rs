@@ -236,6 +236,15 @@ pub fn scroll_to(id: &str) {
     }
 }
 
+/// Scrolls down just far enough to show the end of the first matching element.
+pub fn reveal(selector: &str) {
+    let found = document().and_then(|document| document.query_selector(selector).ok()?);
+    let height = window().and_then(|window| window.inner_height().ok()?.as_f64());
+    if let Some(element) = found.filter(|element| Some(element.get_bounding_client_rect().bottom()) > height) {
+        element.scroll_into_view_with_bool(false);
+    }
+}
+
 /// Sets or removes an attribute of the root element, for style sheets and tests.
 pub fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().and_then(|document| document.document_element()) else { return };

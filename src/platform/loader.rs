@@ -180,13 +180,6 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
     Some(settled.into())
 }
 
-/// Fetches the exercises of a lab that the page is about, and re-renders when they arrive.
-#[hook]
-pub fn use_exercises(lab: &'static str) -> LoadState {
-    let is_loaded = content::loaded_exercises(lab).is_some();
-    use_fetch(lab, is_loaded, move || Box::pin(async move { PendingFetch::new(Vec::new(), Some(lab))?.finish().await }))
-}
-
 /// Fetches a text file from this site.
 ///
 /// # Errors

@@ -43,7 +43,7 @@ pub fn unit(answer: &str) -> &str {
 /// Returns a sentence that says what to type, if `typed` is no number or has another unit.
 pub fn is_correct(typed: &str, answer: &str, tolerance: &str) -> Result<bool, String> {
     let ((given, given_unit), (expected, unit)) = (parse(typed)?, parse(answer)?);
-    let tolerance = parse(tolerance).map_or(0.0, |(tolerance, _)| tolerance.abs());
+    let tolerance = parse(tolerance).map_or_else(|_| half_last_decimal(answer), |(tolerance, _)| tolerance.abs());
     let is_near = |given: f64| (given - expected).abs() <= tolerance + expected.abs() * ROUNDING;
     match (given_unit.as_str(), unit.as_str()) {
         ("", "%") if given.abs() <= 1.0 && expected.abs() > 1.0 => return Ok(is_near(given * 100.0)),
@@ -55,6 +55,15 @@ pub fn is_correct(typed: &str, answer: &str, tolerance: &str) -> Result<bool, St
         return Err(if unit.is_empty() { "Type the number alone.".to_owned() } else { format!("Give it in {unit}.") });
     }
     Ok(is_near(given))
+}
+
+/// Returns how far a number may lie from `answer` and still round to it. A whole number is taken to be exact.
+fn half_last_decimal(answer: &str) -> f64 {
+    let answer: String = answer.chars().map(to_ascii).collect();
+    let numeral = answer.trim_matches(|c: char| !c.is_ascii_digit());
+    let n_decimals = numeral.rsplit_once(['.', ',']).map_or(0, |(_, decimals)| decimals.len());
+    let is_whole = parse(&answer).is_ok_and(|(number, _)| number.fract() == 0.0);
+    if is_whole { 0.0 } else { (0..n_decimals).fold(0.5, |half, _| half / 10.0) }
 }
 
 #[cfg(test)]
@@ -78,6 +87,14 @@ mod tests {
         assert_eq!(is_correct("98.99 %", "0.9899", ""), Ok(true));
         assert_eq!(is_correct("0.98", "98.99 %", "0.1"), Ok(false));
         assert_eq!(is_correct("0.5", "0.5 %", ""), Ok(true));
+    }
+
+    #[test]
+    fn without_a_tolerance_a_more_exact_answer_is_correct() {
+        assert_eq!(is_correct("98.9901", "98.99 %", ""), Ok(true));
+        assert_eq!(is_correct("0.989901", "98,99 %", ""), Ok(true));
+        assert_eq!(is_correct("99", "98.99 %", ""), Ok(false));
+        assert_eq!(is_correct("3.2", "3", ""), Ok(false));
     }
 
     #[test]

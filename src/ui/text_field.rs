@@ -3,13 +3,14 @@
 //! Invalid text stays in the field with its error message. A numeric field also says how it read the text, and never
 //! leaves the first digits of a rejected number in effect. `number_field.css` hides the results while it is rejected.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::widgets::{dynamic_text, message};
-use crate::platform::browser::IS_BROWSER;
+use crate::platform::browser::{self, IS_BROWSER};
 use crate::platform::number::{NumberError, Quantity, normalise};
 
 /// Parses the input, returning its canonical form or an error message with the fix.
@@ -99,6 +100,17 @@ struct Draft {
     before: Option<Rc<TextFieldProps>>,
 }
 
+/// Keeps `data-rejected` on the root element for as long as any field rejects its number.
+fn count_rejected(change: i32) {
+    thread_local! {
+        static N_REJECTED: Cell<i32> = const { Cell::new(0) };
+    }
+    if change != 0 {
+        N_REJECTED.set(N_REJECTED.get() + change);
+        browser::set_root_attribute("data-rejected", (N_REJECTED.get() > 0).then_some(""));
+    }
+}
+
 impl Draft {
     /// Adopts a value that was set from outside the field.
     fn sync(&mut self, props: &TextFieldProps) {
@@ -183,6 +195,10 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     let parsed = (props.quantity.is_none() || value != props.value.as_str()).then(|| props.parse(&value));
     let is_invalid = matches!(parsed, Some(Err(_)));
     let is_rejected = is_invalid && props.quantity.is_some();
+    use_effect_with(is_rejected, |&is_rejected| {
+        count_rejected(is_rejected.into());
+        move || count_rejected(-i32::from(is_rejected))
+    });
     let status = match (parsed, props.quantity) {
         (Some(Err(error)), _) => Some(error),
         (Some(Ok(canonical)), Some(quantity)) => reading(&value, &canonical, quantity).map(dynamic_text),

@@ -127,16 +127,21 @@ pub fn select(
         let select: HtmlSelectElement = event.target_unchecked_into();
         on_select.emit(select.value());
     });
+    html! {
+        <label class="field">
+            <span>{ label.into() }</span>
+            <select {onchange}>{ select_options(options, selected) }</select>
+        </label>
+    }
+}
+
+/// Renders the options of a list, each from its value and its text.
+pub fn select_options(options: Vec<(String, String)>, selected: &str) -> Html {
     // Browsers ignore `selected` on an option that the user has chosen before, so an option is replaced when that changes.
     // The others are keyed by index, and stay when only their values change.
     let option = |(at, (value, text)): (usize, (String, String))| {
         let is_selected = value == selected;
         html! { <option key={2 * at + usize::from(is_selected)} {value} selected={is_selected}>{ text }</option> }
     };
-    html! {
-        <label class="field">
-            <span>{ label.into() }</span>
-            <select {onchange}>{ for options.into_iter().enumerate().map(option) }</select>
-        </label>
-    }
+    options.into_iter().enumerate().map(option).collect()
 }

@@ -19,7 +19,6 @@ pub const PLAY: &str = "Play";
 pub const PAUSE: &str = "Pause";
 pub const STEP_ON: &str = "Next event";
 pub const PLAYHEAD: &str = "Playhead";
-pub const SPEED: &str = "Speed";
 
 pub const CLUSTER: &str = "Cluster. Space plays and pauses, the arrow keys go from event to event.";
 pub const DOWN: &str = "down";
@@ -181,11 +180,6 @@ pub fn before_first_event(index: &TraceIndex, now: Tick) -> &'static str {
     }
 }
 
-/// Formats a playback speed: `5 ms per second`.
-pub fn speed(us: u64) -> String {
-    format!("{} ms per second", ms(Tick(us)))
-}
-
 /// Returns the name of a site from its index.
 pub fn site(at: usize) -> String {
     format!("Data centre {}", at + 1)
@@ -210,9 +204,6 @@ pub fn leader(term: u16) -> String {
 
 /// Label of a leader in the cluster view.
 pub const LEADER: &str = "leader";
-
-/// Short form of [`LEADER`], shown next to the name on small cards.
-pub const LEADS: &str = "leads";
 
 /// Describes a replica's slowness and clock skew: `slowed by 30 ms`, `clock 50 ms behind`.
 pub fn fault_labels(state: &ReplicaState) -> Vec<String> {

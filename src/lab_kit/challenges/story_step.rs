@@ -65,9 +65,21 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             html! { <div class="answered"><p class="asked">{ dynamic_text(step.ask.clone()) }</p>{ verdict_line(is_right, text) }</div> }
         }
         (_, Phase::Attempt { is_reached, .. }) if step.is_free_goal() => {
-            html! { <div>{ checks(judgement, is_pending) }{ pips(judgement, is_reached) }</div> }
+            html! { <div>{ checks(judgement, is_pending) }{ pips(judgement, is_reached) }{ for judgement.count.filter(|_| !is_reached).map(|_| how_to_count(layout)) }</div> }
         }
         _ => placeholder(),
+    }
+}
+
+/// Renders how to go about a goal that counts what happens in a live run.
+fn how_to_count(layout: &LabLayout) -> Html {
+    let paused = layout.playhead().filter(|playhead| !playhead.is_playing);
+    let on_run = paused.map(|playhead| Callback::from(move |_: MouseEvent| playhead.toggle()));
+    html! {
+        <p class="hint how-to-count">
+            { "Only what happens from now on counts. You may first restart servers and repair links. " }
+            <button type="button" class="plain" hidden={on_run.is_none()} onclick={on_run}>{ "Let the run go on" }</button>
+        </p>
     }
 }
 

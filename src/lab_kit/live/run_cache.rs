@@ -12,7 +12,7 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::lab::{LiveLab, Simulate};
-use crate::lab_kit::sim::live_params::phases;
+use crate::lab_kit::sim::live_params::{applied_changes, phases};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::instant::RunKind;
@@ -99,7 +99,7 @@ pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
     let scenario = config.scenario();
     let steps =
         scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
-    let changes = scenario.live.changes.iter();
+    let changes = applied_changes(config).into_iter();
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
     let mut actions: Vec<UserAction> = steps.chain(changes).collect();

@@ -31,11 +31,12 @@ mod tests {
 
     #[test]
     fn only_quorums_that_can_miss_each_other_give_stale_reads_unaided() {
-        let n_stale = |query| {
-            let counts = unaided_counts(&scene::parse::<QuorumConfig>(query));
+        let n_stale = |r: u8| {
+            let query = format!("live=80ms&r={r}&lat=6ms..7ms&timeout=24ms&do=1 partition c0 | r2");
+            let counts = unaided_counts(&scene::parse::<QuorumConfig>(&query));
             counts.into_iter().find(|(name, _)| *name == "stale_reads").expect("the lab counts them").1
         };
-        assert!(n_stale("n=3&w=2&r=1&do=&live=80ms") > 0);
-        assert_eq!(n_stale("n=3&w=2&r=2&do=&live=80ms"), 0);
+        assert!(n_stale(1) > 0);
+        assert_eq!(n_stale(2), 0);
     }
 }

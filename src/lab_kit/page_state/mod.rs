@@ -76,8 +76,8 @@ pub struct PageState<C> {
     parked_play: Option<Rc<History<C>>>,
     /// The scene that Play starts in.
     play_start: Rc<C>,
-    /// Index of the step at which the story was left.
-    bookmark: usize,
+    /// Index of the step at which the story was left, and the answer that it showed.
+    bookmark: (usize, Option<Option<usize>>),
     /// The number of steps from the start whose questions are behind the student.
     pub n_passed: usize,
     pub is_presented: bool,
@@ -194,8 +194,8 @@ impl<C: Config> PageState<C> {
             Action::UpdateView(change) => next.update_view(change),
             Action::Open(query) => next.open(&query),
         }
-        if let Mode::Story { index, .. } = *next.mode() {
-            next.bookmark = index;
+        if let Mode::Story { index, phase, .. } = *next.mode() {
+            next.bookmark = (index, if let Phase::Answered(choice) = phase { Some(choice) } else { None });
             next.n_passed = next.n_passed.max(index + usize::from(!next.mode().is_asking()));
         }
         next.enforce_locks(self)

@@ -19,7 +19,7 @@ impl<C: Config> PageState<C> {
             Move::EndPresentation => return self.end_presentation(),
             Move::Show(exercise) => return self.show(exercise),
             Move::OpenStep(index) => self.open_step(index, self.outcome_led_to(index)),
-            Move::ResumeStory => self.open_step(self.bookmark, None),
+            Move::ResumeStory => self.open_step(self.bookmark.0, self.bookmark.1),
             Move::Play => self.play(),
             Move::Explore => self.open_in_play(self.scene().clone(), Cause::Move),
             Move::ListChallenges => {

@@ -101,7 +101,7 @@ impl<C: Config> PageState<C> {
         }
         let bookmark = if let Mode::Story { index, .. } = screen.mode { index } else { 0 };
         PageState {
-            bookmark,
+            bookmark: (bookmark, None),
             n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
             history: History::new(screen),
             parked_play: None,

@@ -132,12 +132,16 @@ pub fn phases<C: SimConfig>(config: &C) -> Vec<(Tick, C)> {
     all
 }
 
-fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) {
+/// Returns the timed changes that take effect.
+pub fn applied_changes<C: SimConfig>(config: &C) -> Vec<&SettingChange> {
+    let mut current = config.clone();
+    config.scenario().live.changes.iter().filter(|change| apply(&mut current, change)).collect()
+}
+
+/// Applies a change, unless the other settings do not allow its value. Returns whether it did.
+fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) -> bool {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == change.key);
-    if let Some(setting) = setting {
-        // A value that the other settings do not allow is ignored.
-        let _ = setting.value.read(config, &change.value);
-    }
+    setting.is_some_and(|setting| setting.value.read(config, &change.value).is_ok())
 }
 
 /// Returns the lab's initial live configuration.

@@ -170,7 +170,12 @@ impl SettingValue<AlarmConfig> for ErrorCurve {
 
 fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
     let segment = |segment: &str| {
-        let (from, share) = segment.trim().trim_end_matches('%').trim_end().rsplit_once(' ')?;
+        let (from, share) = segment
+            .trim()
+            .trim_end_matches('%')
+            .trim_end()
+            .rsplit_once(' ')
+            .or(Some(("0s", text)).filter(|_| text.ends_with('%')))?;
         let from = parse_duration_in(from, Tick::ZERO, LONGEST).ok()?;
         Some(ErrorSegment { from, failing_ppm: millionths(parse_percent(share).ok()?) })
     };

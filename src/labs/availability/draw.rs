@@ -36,12 +36,16 @@ enum ReplicaState {
 /// Returns the id of the instance that a box stands for, if it is an unfolded replica.
 pub fn replica_id(block: &BlockBox, config: &AvailabilityConfig) -> Option<String> {
     let Block::Component(name) = config.diagram.block(&block.path)? else { return None };
-    block.replica_wires.as_ref().map(|_| format!("{name}#{}", block.position))
+    block.replica_wires.as_ref().map(|_| instance_id(name, block.position))
+}
+
+fn instance_id(component: &Name, position: usize) -> String {
+    format!("{component}#{position}")
 }
 
 fn replica_state(block: &BlockBox, config: &AvailabilityConfig) -> Option<ReplicaState> {
     let Block::Component(name) = config.diagram.block(&block.path)? else { return None };
-    let is_down = |position: usize| config.crashed.contains(&format!("{name}#{position}"));
+    let is_down = |position: usize| config.crashed.contains(&instance_id(name, position));
     block.replica_wires.as_ref().map(|_| match config.diagram.standby_units(name) {
         _ if is_down(block.position) => ReplicaState::Down,
         Some(_) if !(1..block.position).all(is_down) => ReplicaState::Spare,

@@ -13,6 +13,7 @@ use super::strings;
 use super::view_model::{BlockBox, Direction, Metrics, ViewModel, unfolded_view_model, view_model};
 use super::working::{Step, dependence, digits, k_of_n, steps};
 use crate::lab_kit::equation::math;
+use crate::lab_kit::session::Session;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -40,6 +41,12 @@ pub struct Scene {
     is_narrow: bool,
     /// Left, top, width and height of the view box.
     view: [i32; 4],
+}
+
+/// Returns whether an open question may be about what the crashes do. In the lab's own story, that is the premise.
+pub fn asks_about_crash(session: &Session<AvailabilityConfig>) -> bool {
+    let is_built_in = session.mode().is_story() && session.state.own_story().is_none();
+    session.mode().is_asking() && !is_built_in && !session.config.crashed.is_empty()
 }
 
 impl Scene {
@@ -110,6 +117,11 @@ impl Scene {
         let leader = leader.map(|block| format!("M{} {}V{}", block.centre().0, block.y + block.height, top + height));
         // A diagram that would be illegible at the page's width scrolls instead.
         let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
+        let is_up = survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0);
+        let is_up = Some(is_up).filter(|_| !asks_about_crash(&context.session));
+        // The wires would show whether a path is left.
+        let wired =
+            AvailabilityConfig { crashed: is_up.map(|_| config.crashed.clone()).unwrap_or_default(), ..config.clone() };
         let drawn_width = (width * 7 / 10).to_string();
         html! {
             <div class="scene">
@@ -117,8 +129,8 @@ impl Scene {
                     <div>
                         <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
                             { path("leader", leader.unwrap_or_default()) }
-                            { wires(&self.vm, config) }
-                            { self.ana(survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0)) }
+                            { wires(&self.vm, &wired) }
+                            { self.ana(is_up) }
                             { block_tree(&self.vm, context) }
                             <g>{ for beside }</g>
                             <g>{ for self.labels(config, system.is_some()) }</g>
@@ -224,10 +236,14 @@ impl Scene {
         html! { <>{ path("brace", format!("M{inset} 3v12H{}v-12", width - inset)) }{ self.label(&SERIES, (width / 2, 15)) }</> }
     }
 
-    /// Renders Ana, whose request enters at the first terminal.
-    fn ana(&self, is_up: bool) -> Html {
+    /// Renders Ana, whose request enters at the first terminal. `is_up` is `None` while a question hides it.
+    fn ana(&self, is_up: Option<bool>) -> Html {
         let (x, y) = self.vm.ends[0];
-        let (expression, words) = if is_up { (Expression::Good, "It works") } else { (Expression::Bad, "It’s down") };
+        let (expression, words) = match is_up {
+            Some(true) => (Expression::Good, "It works"),
+            Some(false) => (Expression::Bad, "It’s down"),
+            None => (Expression::Calm, "?"),
+        };
         let bubble = |at, size, side, font_size| {
             speech_bubble(at, size, side, expression, font_size, [words.into(), AttrValue::default()])
         };
@@ -252,7 +268,7 @@ impl Scene {
                     { text("", name, if self.is_narrow { 14 } else { 18 }, "Ana".to_owned()) }
                     { bubble }
                 </g>
-                { for outage.filter(|_| !is_up).map(|at| self.label(&OUTAGE, at)) }
+                { for outage.filter(|_| is_up == Some(false)).map(|at| self.label(&OUTAGE, at)) }
             </g>
         }
     }

@@ -10,7 +10,7 @@ use super::context::EditorContext;
 use super::crashes::instance_ids;
 use super::diagram::SELECTED_BLOCK;
 use super::run::AvailabilityRun;
-use super::scene::Scene;
+use super::scene::{Scene, asks_about_crash};
 use super::strings;
 use super::year_playback::{PLAYS_YEAR, down_at, downtime_until};
 use super::year_strip::year_strip;
@@ -108,6 +108,7 @@ impl Sheet {
             (Some(reason), ..) => strings::refusal(reason),
             (_, Err(error), ..) => strings::refusal(&error.to_string()),
             (_, _, Some(text), _) => text.clone(),
+            _ if asks_about_crash(&drawn.session) => strings::crashes_so_far(config),
             (.., Some(_)) if mode.is_asking() => strings::YEAR_PAUSED.to_owned(),
             (.., Some(year)) if !is_playing => strings::year_summary(year),
             // The story names the ideas itself, each in its own step.

@@ -485,8 +485,7 @@ pub fn assumption(name: &Name, works: bool) -> String {
 
 /// Says whether Ana's order goes through, in words that name none of the ideas that the story has yet to teach.
 pub fn shop_state(config: &AvailabilityConfig) -> String {
-    let down =
-        join_words(&config.crashed.iter().map(|id| format!("“{}”", instance_label(id))).collect::<Vec<_>>(), "and");
+    let down = crashed_names(config);
     match (config.crashed.len(), survives(&config.diagram, &config.crashed)) {
         (0, _) => "Every part is running, so Ana’s order goes through.".to_owned(),
         (1, true) => format!("{down} is down, but Ana’s order takes another path."),
@@ -494,6 +493,15 @@ pub fn shop_state(config: &AvailabilityConfig) -> String {
         (_, true) => format!("{down} are down, but Ana’s order takes another path."),
         (_, false) => format!("{down} are down, so the shop is down."),
     }
+}
+
+/// Says what has crashed, but not what follows from it.
+pub fn crashes_so_far(config: &AvailabilityConfig) -> String {
+    format!("{} {} crashed.", crashed_names(config), if config.crashed.len() == 1 { "has" } else { "have" })
+}
+
+fn crashed_names(config: &AvailabilityConfig) -> String {
+    join_words(&config.crashed.iter().map(|id| format!("“{}”", instance_label(id))).collect::<Vec<_>>(), "and")
 }
 
 /// Sums up a simulated year.

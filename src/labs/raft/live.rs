@@ -226,7 +226,8 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
 fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> String {
     let (narration, mut text) = (&model.panels[0].narration, "Servers:\n".to_owned());
-    for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)) {
+    for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)).filter(|(_, text)| !text.is_empty())
+    {
         let _ = writeln!(text, "  {}: {}", at.compact(), strip_terms(sentence));
     }
     let Some(history) = ClusterHistory::of(model) else {
@@ -251,6 +252,15 @@ mod tests {
 
     fn config(more: &str) -> RaftConfig {
         RaftConfig::from_query(&format!("{}{more}", RaftConfig::LIVE_QUERY)).0
+    }
+
+    #[test]
+    fn the_sentence_about_a_first_commit_ends_with_the_next_commit() {
+        let until = Tick(3_000_000);
+        let model = RaftConfig::simulate(&phases(&config("100+crash+r0")), until);
+        let narration = &model.panels[0].narration;
+        assert!(narration.times().any(|at| narration.at(at).is_some_and(|text| text.contains("commit index"))));
+        assert_eq!(narration.at(until).map(String::as_str), Some(""));
     }
 
     #[test]

@@ -26,7 +26,7 @@ pub fn name(server: u8) -> &'static str {
 /// Returns a sentence for each step of an election, each new leader's first commit, and each log repair.
 pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
     let mut sentences = TimeSeries::default();
-    let (n, mut new_leader) = (history.n_servers(), None);
+    let (n, mut new_leader, mut is_about_commit) = (history.n_servers(), None, false);
     for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
         let at = event.at;
         let sentence = match event.what {
@@ -47,7 +47,10 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
             },
             _ => None,
         };
-        if let Some(sentence) = sentence {
+        // The next commit makes the sentence about the first one outdated.
+        let is_commit = matches!(event.what, EventKind::Noted { note, .. } if matches!(trace.notes[note as usize], Note::Commits { .. }));
+        if let Some(sentence) = sentence.or_else(|| (is_commit && is_about_commit).then(String::new)) {
+            is_about_commit = is_commit && !sentence.is_empty();
             sentences.push(at, sentence);
         }
     }

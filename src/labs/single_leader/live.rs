@@ -115,7 +115,7 @@ impl LiveLab for LeaderConfig {
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
             acks if acks < self.followers => {
                 format!(
-                    "Semi-synchronous: an acknowledged write is on {} servers, and is lost only if all of them fail.",
+                    "Semi-synchronous: an acknowledged write is on {} servers, and survives if one of them leads next.",
                     acks + 1
                 )
             }

@@ -134,9 +134,15 @@ impl LeaderConfig {
         }
     }
 
-    /// Returns the configuration with another number of followers, capping `acks` at it.
+    /// Returns the configuration with another number of followers, capping `acks` and its timed changes at it.
     pub fn with_followers(&self, followers: u8) -> Self {
-        LeaderConfig { followers, acks: self.acks.min(followers), ..self.clone() }
+        let mut config = LeaderConfig { followers, acks: self.acks.min(followers), ..self.clone() };
+        for change in config.scenario.live.changes.iter_mut().filter(|change| change.key == "acks") {
+            if change.value.parse().is_ok_and(|acks: u8| acks > followers) {
+                change.value = followers.to_string();
+            }
+        }
+        config
     }
 }
 
@@ -331,5 +337,15 @@ mod tests {
     fn reducing_followers_caps_acks() {
         let config = LeaderConfig { followers: 4, acks: 4, ..LeaderConfig::default() }.with_followers(2);
         assert_eq!((config.followers, config.acks), (2, 2));
+    }
+
+    #[test]
+    fn a_live_run_never_claims_to_wait_for_more_followers_than_it_has() {
+        use crate::lab_kit::{live::user_actions, page_state::scene::parse, sim::live_params::config_at};
+        let config = parse::<LeaderConfig>("followers=2&do=&live=150ms&set=100ms acks=2").with_followers(1);
+        assert_eq!((config_at(&config, Tick(150_000)).acks, user_actions(&config).len()), (1, 1));
+        let mut linked = config;
+        linked.scenario.live.changes[0].value = "2".to_owned();
+        assert!(user_actions(&linked).is_empty());
     }
 }

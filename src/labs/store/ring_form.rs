@@ -10,6 +10,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::platform::browser;
 use crate::ui::text_field::error_sentence;
+use crate::ui::widgets::select_options;
 
 pub const TITLE: &str = "Your own ring";
 
@@ -58,14 +59,10 @@ fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<S
     let notes = format!("{id}-fault {id}-hint");
     if key == "n" {
         let onchange = on_text.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
-        // Browsers ignore `selected` on an option that the user has chosen before, so its key changes with it.
-        let option = |n: u8| {
-            let is_selected = n.to_string() == text;
-            html! { <option key={2 * n + u8::from(is_selected)} value={n.to_string()} selected={is_selected}>{ n }</option> }
-        };
+        let options = (1..=REPLICAS_PER_REGION_MAX).map(|n| (n.to_string(), n.to_string())).collect();
         return html! {
             <select {id} aria-invalid={invalid} aria-describedby={notes} data-key={key} {onchange}>
-                { for (1..=REPLICAS_PER_REGION_MAX).map(option) }
+                { select_options(options, text) }
             </select>
         };
     }

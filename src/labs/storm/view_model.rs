@@ -136,7 +136,12 @@ pub fn snapshot(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout:
     let n_fresh = (slot.n_alive.div_ceil(unit) as i32).min(n_drawn);
     let server = server_state(settings, outcome, at);
     let is_before_timeout = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
+    // Under a light load, a second may pass without a request.
+    let mut earlier = outcome.slots.iter().take((at.0 / SLOT.0) as usize + 1).rev();
+    let latest = earlier.find(|slot| slot.n_sent + slot.n_answered + slot.n_cut_off > 0);
+    let is_served = slot.n_waiting == 0 && latest.is_some_and(|slot| slot.n_answered > 0);
     let (mood, speech) = match () {
+        () if sent == 0 && refused == 0 && is_served => (Expression::Good, ["Answered", ""]),
         () if sent == 0 && refused == 0 => (Expression::Calm, ["Waiting …", ""]),
         () if answered * 2 > sum(|slot| slot.n_asked) => (Expression::Good, ["Answered", ""]),
         () if refused * 2 > sent => (Expression::Bad, ["Rejected", "at once"]),
@@ -214,9 +219,17 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let n_slots = outcome.slots.len();
     // Average each point over at least two seconds to smooth the lines.
     let half = (n_slots / n_points as usize / 2).max(SLOTS_IN_SECOND);
-    let mean = |nth: i32, count: fn(&Slot) -> u32| {
+    let around = |nth: i32| {
         let middle = nth as usize * n_slots / n_points as usize;
-        let slots = &outcome.slots[middle.saturating_sub(half)..(middle + half).min(n_slots)];
+        &outcome.slots[middle.saturating_sub(half)..(middle + half).min(n_slots)]
+    };
+    // Goodput is also below the mean demand while few requests arrive. The newest ones may still be answered.
+    let is_short = |nth: i32| {
+        let n_asked: u32 = around(nth).iter().rev().skip(1).map(|slot| slot.n_asked).sum();
+        n_asked > around(nth).iter().map(|slot| slot.n_answered).sum()
+    };
+    let mean = |nth: i32, count: fn(&Slot) -> u32| {
+        let slots = around(nth);
         slots.iter().map(count).sum::<u32>() * SLOTS_IN_SECOND as u32 / slots.len().max(1) as u32
     };
     let points = |count: fn(&Slot) -> u32| (0..=n_points).map(|nth| mean(nth, count)).collect::<Vec<u32>>();
@@ -230,7 +243,8 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
         points.collect::<Vec<_>>().join(" ")
     };
     let demand_y = y(settings.asked_per_s);
-    let missing = answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > demand_y + 6);
+    let missing =
+        answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > demand_y + 6 && is_short(*nth));
     let missing = missing.map(|(value, nth)| format!("M{} {demand_y}V{}", left + nth * STEP, y(*value)));
     let end_x = left + n_points * STEP;
     let has_storm = y(peak) < demand_y - 14;
@@ -368,6 +382,19 @@ mod tests {
         let short = at(&Settings { queue_max: Some(100), ..Settings::DEFAULT }, AFTER);
         assert_eq!((short.server, short.mood, short.speech[0]), (ServerState::Healthy, Expression::Good, "Answered"));
         assert!(short.cards.len() <= 1);
+    }
+
+    #[test]
+    fn a_second_without_requests_is_not_drawn_as_a_failure() {
+        let light = Settings { asked_per_s: 1, ..Settings::DEFAULT };
+        let outcome = run::outcome(&light);
+        let (missing, chart) = (curves(&light, &outcome, &WIDE).missing, WIDE.chart);
+        let x = |seconds: u64| x_of(Tick(seconds * 1_000_000), light.end, [chart[0], chart[1]]);
+        let hatched = missing.split('M').filter_map(|line| line.split(' ').next()?.parse::<i32>().ok());
+        assert_eq!(hatched.filter(|at| !(x(17)..x(35)).contains(at)).count(), 0, "{missing}");
+        for seconds in 45..=60 {
+            assert_ne!(snapshot(&light, &outcome, Tick(seconds * 1_000_000), &WIDE).mood, Expression::Calm);
+        }
     }
 
     #[test]

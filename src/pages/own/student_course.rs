@@ -30,10 +30,9 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
     };
     let done: Vec<_> = contents.entries.iter().map(|entry| parts_done(entry, progress, activity)).collect();
     let next = done.iter().position(|(n_done, n_all)| n_done < n_all);
-    let is_begun = done.iter().any(|(n_done, _)| *n_done > 0);
     let item = |(index, entry): (usize, &Entry)| {
         let button = match next == Some(index) {
-            true => ("button primary", if is_begun { "Continue" } else { "Start" }),
+            true => ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" }),
             false => ("button", "Open"),
         };
         item(index, entry, done[index], button)

@@ -48,6 +48,8 @@ pub fn QuizPage() -> Html {
         n => format!("New cards, problems and exams use the {n} topics ticked here."),
     };
     let detail = |topic| cards_link(&handle.progress, topic);
+    let mut ticked = scope.clone();
+    ticked.active.clone_from(&selected);
     let to_picker = Callback::from(|_: MouseEvent| {
         browser::scroll_to("topics");
         browser::focus(".topic-picker input");
@@ -65,7 +67,7 @@ pub fn QuizPage() -> Html {
                 { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &detail, on_change }.view() }
             </section>
             <div class="quiz-more">
-                <RevisionPlan scope={scope.clone()} {now} />
+                <RevisionPlan scope={ticked} {now} />
                 <Link to={Route::Progress}>{ "Calendar, forecast and settings" }</Link>
                 <Link to={Route::Cards}>{ "All cards" }</Link>
                 <Link to={Route::Deck}>{ "Your own decks" }</Link>

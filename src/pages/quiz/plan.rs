@@ -89,7 +89,9 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
                     <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
                 </label>
                 <p role="status">{ dynamic_text(workload) }</p>
-                { hint(format!("The plan covers the {} ticked on this page.", pluralise(selected.len(), "topic"))) }
+                <div hidden={selected.is_empty()}>
+                    { hint(format!("The plan covers the {} ticked on this page.", pluralise(selected.len(), "topic"))) }
+                </div>
             </form>
             <form method="dialog" class="actions">
                 <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>

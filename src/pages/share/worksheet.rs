@@ -10,6 +10,7 @@ use super::halves;
 use super::picture::{Drawn, Picture, concealed_url, draw, has_frames, question_url, save, still_url};
 use crate::content::{self, Answer, Exercise, strip_terms};
 use crate::lab_kit::choices::choice_order;
+use crate::lab_kit::setting::FINGERPRINT_KEY;
 use crate::pages::byline::byline;
 use crate::pages::own_work::lockable;
 use crate::platform::browser;
@@ -74,6 +75,7 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     let form = html! {
         <>
             <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
+            { hint("A later picture continues the run, so check that it does not show an earlier answer.") }
             { checkbox("answers", "Show the answers".to_owned(), *has_answers, move |is_on| on_answers.set(is_on)) }
             <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
             <button type="button" disabled={!has_pictures} onclick={on_save}>{ "Save the pictures" }</button>
@@ -130,11 +132,27 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
     };
     let task = |(index, step): (usize, &Exercise)| {
         let url = has_frames(site).then(|| still_url(site, route, &format!("step={}&{attachment}", index + 1)));
-        let conceals = url.is_some() && step.is_goal() && steps.iter().any(Exercise::is_question);
-        let concealed_url = conceals.then(|| concealed_url(site, route, &encode_query(&step.scene.query)));
+        let concealed_url = url.as_ref().and_then(|_| {
+            let scene = concealed_scene(steps, step)?;
+            Some(concealed_url(site, route, &encode_query(scene)))
+        });
         Task { concealed_url, ..Task::new(lab.id, step, steps.get(index + 1), url) }
     };
     steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None).map(task).collect()
+}
+
+/// Returns the run to draw for a goal in a story with questions. If the goal starts where the answer to one of them
+/// ends, that is the question's run.
+fn concealed_scene<'a>(steps: &'a [Exercise], goal: &'a Exercise) -> Option<&'a str> {
+    let run = |step: &Exercise| {
+        let mut pairs: Vec<&str> = step.scene.query.split('&').collect();
+        pairs.retain(|pair| !matches!(pair.split('=').next(), Some("at" | FINGERPRINT_KEY)));
+        pairs.sort_unstable();
+        pairs.join("&")
+    };
+    let questions = || steps.iter().filter(|step| step.is_question());
+    let answered = questions().find(|step| step.outcome(None).is_some_and(|answer| run(&answer.shown) == run(goal)));
+    (goal.is_goal() && questions().next().is_some()).then(|| answered.unwrap_or(goal).scene.query.as_str())
 }
 
 impl Task {

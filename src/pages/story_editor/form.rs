@@ -174,6 +174,13 @@ fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
         None => Some(start_of(&step)).filter(|from| *from <= end_of(&shown)).unwrap_or_default(),
     };
     let shown = if kind(&step) == StepKind::Goal { capture::without_fingerprint(&shown) } else { shown };
+    let proposed = capture::proposed_sentence(last_request(&events_since(run, from), end_of(&shown)));
+    for sentence in [&mut step.say, &mut step.then, &mut step.common.then] {
+        if !sentence.is_empty() && editor.was_proposed(sentence) {
+            sentence.clone_from(&proposed);
+        }
+    }
+    editor.note_proposal(proposed);
     set_run(&mut step, &step_run(run, shown, from));
     editor.change(|story| {
         story.steps[index] = step;
@@ -250,7 +257,7 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
     let on_accept = editor.callback(|editor, _| editor.change_step(|step| step.changed = false));
     let on_finish = editor.callback(move |editor, _| {
         match editor.step().and_then(|(_, step)| story_step::problem(step)) {
-            Some(problem) => editor.say(format!("This step is not ready: {}.", problem.to_lowercase())),
+            Some(problem) => editor.say(format!("This step {}.", problem.to_lowercase())),
             None => editor.open_new_step(),
         }
         focus_first_field();
@@ -271,7 +278,7 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
 
 fn changed_note(index: usize) -> String {
     match index {
-        0 => "The picture has changed. Check your text and your answer.".to_owned(),
+        0 => "The picture has changed. Check what you wrote.".to_owned(),
         before => format!(
             "This picture or that of step {before} has changed. Check your text, and that this step still follows. \
              To make it anew, select step {before} and act in the picture."

@@ -16,7 +16,7 @@ use crate::study::own::story_step::{Limit, add_limit, scene};
 use crate::study::typed_number;
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{dynamic_text, select};
+use crate::ui::widgets::{dynamic_text, hint, select};
 
 /// The task of a goal with conditions, which students see below it.
 const MEET_CONDITIONS: &str = "Change the system until it meets this goal.";
@@ -154,6 +154,7 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
                 <b>{ "The goal" }</b>
                 <ul>{ for judged.iter().map(condition).chain(count) }</ul>
                 <p class="step-message" role="status" hidden={warning.is_empty()}>{ dynamic_text(warning) }</p>
+                <div hidden={counted.is_none() || reaches_itself}>{ hint("Only what students do after this picture counts. Try the goal with Preview.") }</div>
                 { menu("Add a condition", options(false), on_add.clone()) }
                 { menu("Choose another goal", options(true), on_add) }
             </div>

@@ -9,6 +9,7 @@ use super::state::Place;
 use crate::lab_kit::guest::{LiveAction, LiveRequest};
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{kind, scene};
+use crate::ui::format::pluralise;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, radio_group};
 
@@ -77,7 +78,7 @@ fn events(desk: &Desk, from: Tick, until: Tick) -> Html {
     let note = match n_unlisted {
         0 if chips.is_empty() => "nothing has happened yet".to_owned(),
         0 => String::new(),
-        n => format!("{n} earlier results, then"),
+        n => format!("{}, then", pluralise(n, "earlier result")),
     };
     let next = coming.iter().find(|request| request.invoked >= until);
     let name = match next.and_then(|request| Some((request.client.as_ref()?, request.is_read))) {

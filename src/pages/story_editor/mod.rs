@@ -164,7 +164,7 @@ fn ready(editor: &Editor) -> Option<Story> {
     match (first_problem(&editor.story), check(&story)) {
         (Some((index, problem)), _) => {
             editor.open(Place::Step(index));
-            editor.say(format!("Step {} is not ready: {}.", index + 1, problem.to_lowercase()));
+            editor.say(format!("Step {} {}.", index + 1, problem.to_lowercase()));
         }
         _ if story.steps.is_empty() => editor.say("Add a step first.".to_owned()),
         (None, Err(error)) => editor.say(error),

@@ -1,4 +1,4 @@
-//! Playback controls of replay mode: play and pause, step buttons, a scrubber, the speed and the event caption.
+//! Playback controls of replay mode: play and pause, step buttons, a scrubber and the event caption.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,10 +8,9 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::Playhead;
 use super::trace_index::TraceIndex;
-use super::{Playhead, speeds};
 use crate::platform::browser::IS_BROWSER;
-use crate::ui::widgets::select;
 use crate::viz::captions::event_caption;
 use crate::viz::strings;
 
@@ -141,21 +140,6 @@ fn marks(index: &TraceIndex, end: Tick) -> Html {
             <path class="fault-mark" d={faults} />
         </svg>
     }
-}
-
-/// Renders the speed selector.
-pub fn speed_select(playhead: &Playhead) -> Html {
-    let options = speeds(playhead.end).into_iter();
-    let options: Vec<_> = options.map(|speed| (speed.to_string(), strings::speed(speed))).collect();
-    let on_select = {
-        let playhead = playhead.clone();
-        Callback::from(move |speed: String| {
-            if let Ok(speed) = speed.parse() {
-                playhead.set_speed(speed);
-            }
-        })
-    };
-    html! { <div class="speed">{ select(strings::SPEED, options, &playhead.speed.to_string(), on_select) }</div> }
 }
 
 /// Renders the caption of the latest event. Screen readers announce it only while paused.

@@ -25,7 +25,6 @@ use yew::prelude::*;
 pub use self::animated::animated;
 pub use self::clock::PlaySegment;
 use self::clock::PlaybackClock;
-pub use self::speed::speeds;
 use self::timeline::Clip;
 pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;

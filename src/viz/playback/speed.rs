@@ -1,16 +1,9 @@
-//! Playback speeds: a run's default speed and the selectable ones.
+//! A run's default playback speed, in simulated microseconds per second.
 
 use faultline_model::tick::Tick;
 
 /// Target duration of a run at its default speed, in seconds.
 const SECONDS: u64 = 8;
-
-/// Returns the selectable speeds in simulated microseconds per second: 1, 2 and 5 times the powers of ten around the
-/// default.
-pub fn speeds(end: Tick) -> Vec<u64> {
-    let default = default_speed(end);
-    round_speeds().filter(|speed| *speed * 10 >= default && *speed <= default * 5).collect()
-}
 
 /// Returns the speed at which a run lasts about [`SECONDS`].
 pub fn default_speed(end: Tick) -> u64 {
@@ -26,7 +19,6 @@ fn round_speeds() -> impl Iterator<Item = u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::test_trace::ms;
 
     #[test]
     fn a_run_lasts_about_eight_seconds_at_its_default_speed() {
@@ -34,12 +26,6 @@ mod tests {
             let speed = default_speed(Tick(end_us));
             let seconds = end_us as f64 / speed as f64;
             assert!(speed == 10 || (3.1..=8.0).contains(&seconds), "{end_us} µs last {seconds} s");
-            assert!(speeds(Tick(end_us)).contains(&speed));
         }
-    }
-
-    #[test]
-    fn selectable_speeds_are_round_and_few() {
-        assert_eq!(speeds(ms(80)), [1_000, 2_000, 5_000, 10_000, 20_000, 50_000]);
     }
 }

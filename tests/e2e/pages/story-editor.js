@@ -61,7 +61,7 @@ export async function makeQuorumStory(page, title = "Week 6: quorums") {
   await editor.finish();
 
   await editor.add("Goal", { "The task, in your words": "Let reads survive two crashes." });
-  await editor.form.getByRole("combobox", { name: "Lock a setting" }).selectOption("w");
+  await editor.form.getByRole("combobox", { name: "Keep students from changing" }).selectOption("w");
   await editor.finish();
   return editor;
 }

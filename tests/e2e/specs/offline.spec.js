@@ -46,6 +46,8 @@ async function visitTwice(page, address) {
   await visit(page, address);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   await visit(page, address);
+  // Leaving now could keep a thumbnail without its style sheet, which the next visit would ask the closed host for.
+  await expect(page.locator(".thumbnail:empty:not([hidden])")).toHaveCount(0, { timeout: 30_000 });
 }
 
 /**

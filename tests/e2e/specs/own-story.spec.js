@@ -71,7 +71,7 @@ test("a draft survives a reload and a second tab, and an unfinished step stops S
   await editor.field("Correct answer").fill("most of it");
   await editor.steps.last().click();
   await editor.press("Share");
-  await expect(editor.form).toContainText("Step 1 is not ready: needs a number.");
+  await expect(editor.form).toContainText("Step 1 needs a number.");
   await editor.press("Undo");
   await editor.press("Delete this step");
   await editor.press("Undo");
@@ -79,31 +79,81 @@ test("a draft survives a reload and a second tab, and an unfinished step stops S
   await asPhone(page, () => expectToFit(page));
 });
 
-test("a step whose picture is replaced waits for its author's check", async ({ page }) => {
+test("a step whose picture is replaced waits for its author's check, and so does the next one", async ({ page }) => {
   const editor = await makeAvailabilityStory(page);
+  const slider = page.getByRole("slider", { name: /every component/ });
+  await editor.add("Sentence");
   await editor.steps.first().click();
-  await page.getByRole("slider", { name: /every component/ }).press("ArrowRight");
+  await slider.press("ArrowRight");
   await editor.press("Use this picture for step 1 instead");
-  await expect(editor.steps.first()).toContainText("Picture changed");
+  await expect(editor.steps.first()).toContainText("Needs a check");
+  await expect(editor.steps.nth(1)).toContainText("Needs a check");
   await editor.press("Preview");
-  await editor.press("They still fit");
+  await editor.press("It still fits");
+
+  await slider.press("ArrowRight");
+  await editor.press("Use this picture for step 2 instead");
+  await editor.press("Preview");
+  await expect(editor.form).toContainText("Step 2 needs a check");
+  await editor.press("It still fits");
   await editor.press("Preview");
   await expect(page.getByRole("button", { name: "Back to editing" })).toBeVisible();
 });
 
-test("a goal's task follows its limits until it is reworded", async ({ page }) => {
+test("a goal's task takes the place of a proposed sentence, and stays once it is reworded", async ({ page }) => {
   const editor = storyEditor(page);
   await editor.start("availability", "Mine");
-  await editor.add("Goal");
+  await editor.add("Number");
+  await editor.form.getByRole("radio", { name: "Goal" }).check();
   const task = editor.field("The task, in your words");
-  await editor.field("Limit").fill("2");
-  await expect(task).toHaveValue(/^The system is up with 2 components down/);
+  await expect(task).toHaveValue("Change the system until it meets this goal.");
   await task.fill("Do better.");
-  await editor.field("Limit").fill("1");
-  await expect(editor.form).toContainText("The system is up with 1 component down");
+  await editor.field("Limit").fill("2");
+  await expect(editor.form).toContainText("The system is up with 2 components down");
   await expect(task).toHaveValue("Do better.");
   await editor.press("Preview");
   await asPhone(page, () => expect(labPage(page, "availability").story.caption).toBeInViewport({ ratio: 1 }));
+});
+
+test("a goal that the run reaches by itself is not proposed, and its author is warned", async ({ page }) => {
+  const editor = storyEditor(page);
+  await editor.start("quorum", "Mine");
+  await expect(editor.happened).toContainText("Ben got 1");
+  await labPage(page, "quorum").press("Cut the link between Ana and C");
+  await expect(editor.happened).toContainText("write of 2");
+  await editor.add("Goal");
+  await expect(editor.form).not.toContainText("students would");
+  await editor.form.getByRole("combobox", { name: "Choose another goal" }).selectOption("Make Ben read an old value.");
+  await expect(editor.field("The task, in your words")).toHaveValue("Make Ben read an old value.");
+  await expect(editor.form).toContainText("The run reaches this goal by itself");
+});
+
+test("on a phone, a question's choices are on screen below the sender's note", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, `labs/quorum/?step=2#story=${packed(SAMPLE)}`);
+  await expect(page.locator(".story .moves > button").last()).toBeInViewport({ ratio: 1 });
+});
+
+test("a goal's picture on a worksheet does not answer a question", async ({ page }) => {
+  const editor = await makeAvailabilityStory(page);
+  await editor.add("Goal");
+  await editor.press("Share");
+  await editor.dialog.getByRole("radio", { name: "Worksheet" }).check();
+  const pictures = page.locator(".worksheet").getByRole("img");
+  await expect(pictures).toHaveCount(2, { timeout: 30_000 });
+  const drawing = decodeURIComponent(await pictures.last().getAttribute("src"));
+  expect(drawing).toContain("web server");
+  expect(drawing).not.toMatch(/0\.9801|98\.01/);
+});
+
+test("a question about a crash does not show whether Ana is served", async ({ page }) => {
+  const editor = storyEditor(page);
+  await open(page, "labs/availability/?edit=new&d=web+99%25+%3E+db+99%25&down=web");
+  const { stage } = labPage(page, "availability");
+  await expect(stage).toContainText("It’s down");
+  await editor.add("Number");
+  await expect(stage).toContainText("“web” has crashed.");
+  await expect(stage).not.toContainText(/It’s down|sees an outage/);
 });
 
 test("a sender's text stays text, and opening it stores nothing until a copy is edited", async ({ page }) => {
@@ -138,7 +188,7 @@ test("the worksheet has the questions without their answers, and the slides keep
   const sheet = page.locator(".worksheet");
   await expect(share.panel.getByRole("button", { name: "Print", exact: true })).toBeEnabled({ timeout: 30_000 });
   await expect(sheet.getByRole("img")).toHaveCount(3);
-  await expect(sheet).toContainText("Limits: Reads survive 2 crashes");
+  await expect(sheet).toContainText("Goal: Reads survive 2 crashes");
   await expect(sheet).not.toContainText("✓");
   await share.panel.getByLabel("Show the answers").check();
   await page.emulateMedia({ media: "print" });

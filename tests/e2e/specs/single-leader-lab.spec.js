@@ -81,3 +81,12 @@ test("on a small screen the picture comes first", async ({ page }) => {
     expect(y + Math.min(height, 320)).toBeLessThan(PHONE.height);
   });
 });
+
+test("a read of another key is not labelled as a lost write", async ({ page }) => {
+  const steps = "0 write c0 a=1;30 write c0 d=4;33 crash r0;300 read c1 a";
+  const lab = await openLabWithAllTabs(page, "single_leader", `lat=2ms&do=${steps}`);
+  await lab.playback.playhead.press("End");
+  await expect(lab.cluster).toContainText(/Got\s*a=1/);
+  await expect(lab.cluster).toContainText(/Lost\s*d=4/);
+  await expect(lab.cluster.getByText("lost write")).toHaveCount(1);
+});

@@ -265,3 +265,12 @@ test("the progress page shows what was done, what is to come and how much is kno
   await page.getByText("Show as a table").first().click();
   await expect(page.getByRole("row", { name: /^16 Nov/ }).getByRole("cell").nth(5)).toHaveText("1");
 });
+
+test("a revision plan needs a ticked topic", async ({ page }) => {
+  await open(page, "quiz/");
+  await page.getByRole("button", { name: "None", exact: true }).click();
+  await page.getByRole("button", { name: "Plan my revision" }).click();
+  const plan = page.getByRole("dialog", { name: "Plan my revision" });
+  await expect(plan.getByRole("status")).toHaveText("Tick at least one topic.");
+  await expect(plan.getByRole("button", { name: "Save the plan" })).toBeDisabled();
+});

@@ -235,7 +235,7 @@ impl Round {
 
     /// Returns the servers that replied, in order of their names.
     fn servers(&self) -> Vec<u8> {
-        members(self.replies.iter().fold(0, |set, reply| set | 1 << reply.server)).collect()
+        members(repliers(&self.replies)).collect()
     }
 
     /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.

@@ -38,7 +38,9 @@ pub fn utterance(
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
         (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
-        _ if lost.is_some() => (Expression::Failed, Some(&labels::LOST_WRITE)),
+        _ if lost.is_some_and(|line| line.split('=').next() == Some(operation.key.as_str())) => {
+            (Expression::Failed, Some(&labels::LOST_WRITE))
+        }
         _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
         (outcome, _) if outcome.is_answer() => (Expression::Good, None),
         _ => (Expression::Failed, None),

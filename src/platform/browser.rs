@@ -343,6 +343,12 @@ pub fn is_panel_visible(selector: &str) -> bool {
     area.bottom() > 0.0 && height.is_none_or(|height| area.top() < height)
 }
 
+/// Returns whether the first matching element exists and has zero width.
+pub fn is_hidden(selector: &str) -> bool {
+    let found = document().and_then(|document| document.query_selector(selector).ok()?);
+    found.is_some_and(|found| found.get_bounding_client_rect().width() == 0.0)
+}
+
 /// Sends a request to one of the page's JavaScript files, as a custom event on the document.
 pub fn call_script(name: &str, detail: &[(&str, &str)]) {
     dispatch(name, detail.iter().map(|(key, value)| (*key, JsValue::from_str(value))));

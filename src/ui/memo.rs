@@ -14,8 +14,8 @@ use crate::platform::browser;
 
 /// Delay before a deferred view renders, in milliseconds: one frame.
 const DEFER_MS: u32 = 20;
-/// Delay for a hidden view, in milliseconds. Longer than the interval between drag or playback updates.
-const HIDDEN_MS: u32 = 220;
+/// Additional delay for a hidden view, in milliseconds. Longer than the interval between drag or playback updates.
+const HIDDEN_MS: u32 = 200;
 
 #[derive(Properties)]
 pub struct MemoProps {
@@ -27,28 +27,20 @@ pub struct MemoProps {
     pub deferred: Option<Deferred>,
 }
 
-/// When a deferred view renders.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Deferred {
-    /// Once the rest of the page has been painted.
-    AfterPaint,
-    /// At the next pause, because nobody can see it.
-    Hidden,
-    /// After the paint, if the panel around this CSS selector is on screen. For playback, which changes it again soon.
-    WhileVisible(&'static str),
-}
-
-impl Deferred {
-    /// Returns the timing for a view that follows the playhead.
-    pub fn following(selector: &'static str, is_playing: bool) -> Deferred {
-        if is_playing { Deferred::WhileVisible(selector) } else { Deferred::AfterPaint }
-    }
+/// Options for a deferred view.
+#[derive(Clone, Copy)]
+pub struct Deferred {
+    /// CSS selector of the view or one of its ancestors.
+    pub selector: &'static str,
+    /// Whether playback is running. The view then changes again soon, so it may stay outdated while off screen.
+    pub is_playing: bool,
 }
 
 /// Ignores `view`, which is a new closure on every render.
 impl PartialEq for MemoProps {
     fn eq(&self, other: &Self) -> bool {
-        self.memo_key.is_some() && (&self.memo_key, self.deferred) == (&other.memo_key, other.deferred)
+        let is_playing = |props: &MemoProps| props.deferred.is_some_and(|deferred| deferred.is_playing);
+        self.memo_key.is_some() && (&self.memo_key, is_playing(self)) == (&other.memo_key, is_playing(other))
     }
 }
 
@@ -59,7 +51,8 @@ pub struct Memo {
 }
 
 impl Component for Memo {
-    type Message = ();
+    /// Whether the additional delay for a hidden view has elapsed.
+    type Message = bool;
     type Properties = MemoProps;
 
     fn create(_: &Context<Memo>) -> Memo {
@@ -69,15 +62,19 @@ impl Component for Memo {
     fn changed(&mut self, context: &Context<Memo>, _: &MemoProps) -> bool {
         let link = context.link().clone();
         let deferred = context.props().deferred;
-        let delay_ms = if deferred == Some(Deferred::Hidden) { HIDDEN_MS } else { DEFER_MS };
-        self.timer = deferred.map(|_| Timeout::new(delay_ms, move || link.send_message(())));
+        self.timer = deferred.map(|_| Timeout::new(DEFER_MS, move || link.send_message(false)));
         deferred.is_none()
     }
 
     /// Called when a deferral timer fires.
-    fn update(&mut self, context: &Context<Memo>, (): ()) -> bool {
-        let Some(Deferred::WhileVisible(selector)) = context.props().deferred else { return true };
-        browser::is_panel_visible(selector)
+    fn update(&mut self, context: &Context<Memo>, has_waited: bool) -> bool {
+        let Some(Deferred { selector, is_playing }) = context.props().deferred else { return true };
+        if !has_waited && browser::is_hidden(selector) {
+            let link = context.link().clone();
+            self.timer = Some(Timeout::new(HIDDEN_MS, move || link.send_message(true)));
+            return false;
+        }
+        !is_playing || browser::is_panel_visible(selector)
     }
 
     fn view(&self, context: &Context<Memo>) -> Html {

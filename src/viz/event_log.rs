@@ -47,7 +47,7 @@ pub fn event_log(id: &'static str, system: &str, index: &Rc<TraceIndex>, playhea
         playhead.after_paint(move || scroll_to_current(&region, lines.current, is_playing));
     }
     let memo_key = format!("{} {first} {n_past} {last}", index.id());
-    let deferred = Deferred::following(LOG_SELECTOR, playhead.is_playing);
+    let deferred = Deferred { selector: LOG_SELECTOR, is_playing: playhead.is_playing };
     let view = {
         let (index, playhead) = (index.clone(), playhead.clone());
         Callback::from(move |()| view(lines, &index, &playhead))

@@ -121,6 +121,9 @@ pub struct StoryStep {
     /// In a draft, whether the run has been replaced since the author last checked the text.
     #[serde(default, skip_serializing_if = "is_default")]
     pub changed: bool,
+    /// In a draft, the sentence that the run proposed, to tell it from one of the author's.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub proposed: String,
 }
 
 /// The way in which a story step asks.

@@ -187,9 +187,9 @@ impl Task {
         };
         let checks = drawn.map(|drawn| drawn.checks.join("; ")).filter(|checks| !checks.is_empty());
         let figure = drawn.and_then(|drawn| {
-            let Picture { shows, src, .. } = drawn.pictures.first()?;
+            let Picture { title, shows, src, .. } = drawn.pictures.first()?;
             let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
-            Some(html! { <figure><img src={src.clone()} alt={shows.clone()} /><figcaption>{ settings.join(" · ") }</figcaption></figure> })
+            Some(html! { <figure><img src={src.clone()} alt={format!("{title}. {shows}")} /><figcaption>{ settings.join(" · ") }</figcaption></figure> })
         });
         html! {
             <li>

@@ -135,7 +135,11 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
     let number = request.value.filter(|_| request.is_read && request.status != OpStatus::Failed);
     let (question, choices, correct): (_, &[&str], _) = match request.is_read {
         true => (
-            format!("What does {client} get?"),
+            // Where one reply decides, chance would otherwise decide the answer.
+            match request.explanation.split_once(" replied first") {
+                Some((server, _)) => format!("{server} replies first. What does {client} get?"),
+                None => format!("What does {client} get?"),
+            },
             &["The latest value", "An old value", "No value"],
             match request.status {
                 OpStatus::Ok => 0,

@@ -15,7 +15,9 @@ use crate::pages::own_work::icon_button;
 use crate::platform::browser;
 use crate::study::own::story_copy::copy_into;
 use crate::study::own::story_file::{N_STEPS_MAX, StoryStep};
-use crate::study::own::story_step::{self, BUTTON_MAX, StepKind, TEXT_MAX, kind, rearrange, scene, set_run};
+use crate::study::own::story_step::{
+    self, BUTTON_MAX, StepKind, TEXT_MAX, kind, rearrange, scene, set_run, starts_new_run,
+};
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, hint, placeholder, radio_group};
 
@@ -136,7 +138,7 @@ fn add(desk: &Desk, index: usize) -> Result<usize, String> {
     let button = capture::proposed_button(run.layout.lab, before, &shown, &events);
     let mut step =
         StoryStep { say: capture::proposed_sentence(last_request(&events, end_of(&shown))), ..StoryStep::default() };
-    editor.note_proposal(step.say.clone());
+    step.proposed = step.say.clone();
     set_run(&mut step, &step_run(run, shown, from));
     wait_for_run(&mut step);
     editor.change(|story| rearrange(&mut story.steps, |steps| steps.insert(index.min(steps.len()), (button, step))));
@@ -176,11 +178,11 @@ fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
     let shown = if kind(&step) == StepKind::Goal { capture::without_fingerprint(&shown) } else { shown };
     let proposed = capture::proposed_sentence(last_request(&events_since(run, from), end_of(&shown)));
     for sentence in [&mut step.say, &mut step.then, &mut step.common.then] {
-        if !sentence.is_empty() && editor.was_proposed(sentence) {
+        if !sentence.is_empty() && *sentence == step.proposed {
             sentence.clone_from(&proposed);
         }
     }
-    editor.note_proposal(proposed);
+    step.proposed = proposed;
     set_run(&mut step, &step_run(run, shown, from));
     editor.change(|story| {
         story.steps[index] = step;
@@ -265,7 +267,7 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
     html! {
         <>
             <p class="step-message" hidden={!step.changed}>
-                { dynamic_text(changed_note(index)) }{ " " }
+                { dynamic_text(changed_note(&editor.story.steps, index)) }{ " " }
                 <button type="button" class="plain" onclick={on_accept}>{ "It still fits" }</button>
             </p>
             <>{ for kinds }</>
@@ -276,13 +278,14 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
     }
 }
 
-fn changed_note(index: usize) -> String {
-    match index {
-        0 => "The picture has changed. Check what you wrote.".to_owned(),
-        before => format!(
-            "This picture or that of step {before} has changed. Check your text, and that this step still follows. \
-             To make it anew, select step {before} and act in the picture."
+fn changed_note(steps: &[StoryStep], index: usize) -> String {
+    match index.checked_sub(1).map(|before| &steps[before]) {
+        Some(before) if starts_new_run(before, &steps[index]) => format!(
+            "This step no longer goes on from step {index}, so students will read that a new run starts. To go on \
+             instead, select step {index}, act in the picture and use that for this step."
         ),
+        Some(_) => "This picture, or the one before it, has changed. Check what you wrote.".to_owned(),
+        None => "The picture has changed. Check what you wrote.".to_owned(),
     }
 }
 
@@ -298,8 +301,7 @@ fn set_kind(Desk { editor, run, .. }: &Desk, kind: StepKind) {
     let mut step =
         story_step::with_kind(former, kind, &capture::proposal(last), limit.as_ref().map(|(limit, _)| limit));
     // What the run proposed describes it, and is no task.
-    let is_proposed = editor.was_proposed(&step.say) || step.say == capture::proposed_sentence(last);
-    if let Some((_, task)) = limit.filter(|_| is_proposed || step.say.is_empty()) {
+    if let Some((_, task)) = limit.filter(|_| step.say == step.proposed || step.say.is_empty()) {
         step.say = task;
     }
     // Students change a goal's run, so it has no fingerprint to keep to.

@@ -71,7 +71,7 @@ fn number_fields(editor: &Editor, step: &StoryStep, NumberAnswer { answer, toler
         editor.on_step_input("tolerance", |step, text| step.number.get_or_insert_default().tolerance = text);
     html! {
         <div class="step-number">
-            { text_line("Correct answer", "such as 99.5 %", answer, CHOICE_MAX, on_answer) }
+            { text_line("Correct answer", "with its unit, if any", answer, CHOICE_MAX, on_answer) }
             { text_line("Tolerance (±)", "none", tolerance, CHOICE_MAX, on_tolerance) }
             <div>{ for number_problem(step).filter(|_| !answer.is_empty()).map(error_message) }</div>
         </div>

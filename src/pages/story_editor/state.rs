@@ -29,8 +29,6 @@ pub enum Place {
 pub struct EditorState {
     tab: DraftTab<Story>,
     view: View,
-    /// The sentences that the runs have proposed, to tell them from the author's own.
-    proposals: Vec<String>,
 }
 
 /// The part of the state that is not saved.
@@ -49,7 +47,7 @@ impl EditorState {
     pub fn new(tab: DraftTab<Story>, has_scene: bool) -> EditorState {
         let place = Place::New { index: tab.value.steps.len(), has_origin: false };
         let view = View { place, is_before_answer: true, n_cues: u32::from(!has_scene), message: String::new() };
-        EditorState { tab, view, proposals: Vec::new() }
+        EditorState { tab, view }
     }
 
     /// Returns to a place that exists, after the steps have changed underneath.
@@ -85,7 +83,7 @@ impl PartialEq for Editor {
 
 impl Editor {
     pub fn new(state: Rc<RefCell<EditorState>>, redraw: UseForceUpdateHandle) -> Editor {
-        let EditorState { tab, view, .. } = &*state.borrow();
+        let EditorState { tab, view } = &*state.borrow();
         let (id, story, can_undo) = (tab.id.clone(), Rc::new(tab.value.clone()), tab.can_undo());
         Editor { id, story, view: view.clone(), status: tab.status, can_undo, state: state.clone(), redraw }
     }
@@ -154,14 +152,6 @@ impl Editor {
             view.n_cues += u32::from(view.is_before_answer != is_before);
             view.is_before_answer = is_before;
         });
-    }
-
-    pub fn note_proposal(&self, sentence: String) {
-        self.state.borrow_mut().proposals.push(sentence);
-    }
-
-    pub fn was_proposed(&self, sentence: &str) -> bool {
-        self.state.borrow().proposals.iter().any(|proposal| proposal == sentence)
     }
 
     pub fn say(&self, message: String) {

@@ -18,6 +18,7 @@ use crate::platform::query::{QUERY_MAX, truncate};
 pub const TITLE_MAX: usize = 60;
 /// The longest text that a file may have, in characters. The editor allows less, so that a step fits a phone.
 const TEXT_MAX: usize = 500;
+const NEW_RUN: &str = "A new run starts here.";
 const N_LEARNED_MAX: usize = 3;
 /// Limits on a step's outcomes, and on the ranges such as `n=4..9` that multiply them.
 const N_OUTCOMES_MAX: usize = 64;
@@ -78,6 +79,7 @@ pub fn finished(draft: &Story) -> Story {
     story.learned.retain(|sentence| !sentence.trim().is_empty());
     let (n_steps, last_button) = (story.steps.len(), if story.learned.is_empty() { "Finish" } else { "Sum it up" });
     for (nth, step) in (1..).zip(&mut story.steps) {
+        step.proposed.clear();
         if story_step::kind(step) == StepKind::Choices {
             step.outcomes.retain(|outcome| !outcome.choice.trim().is_empty());
         }
@@ -145,7 +147,13 @@ pub fn check(story: &Story) -> Result<(), String> {
 /// Compiles a checked story. `link` is its attachment's value, and `terms` are linked where it first names them.
 pub fn compile(story: &Story, link: String, terms: &[&Term]) -> OwnStory {
     let mut text = PlainText::new(terms);
-    let steps = story_steps(story).into_iter().map(|step| text.exercise(step)).collect();
+    let mut told = story.clone();
+    for (pair, step) in story.steps.windows(2).zip(told.steps.iter_mut().skip(1)) {
+        if story_step::starts_new_run(&pair[0], &pair[1]) {
+            step.say = format!("{NEW_RUN} {}", step.say).trim_end().to_owned();
+        }
+    }
+    let steps = story_steps(&told).into_iter().map(|step| text.exercise(step)).collect();
     let learned = story.learned.iter().map(|sentence| text.linked(sentence)).collect();
     OwnStory {
         id: progress_id(story),

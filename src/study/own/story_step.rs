@@ -107,7 +107,8 @@ pub fn sentence(step: &StoryStep) -> &str {
 pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit: Option<&Limit>) -> StoryStep {
     let sentence = format!("{} {}", sentence(former), former.then).trim().to_owned();
     let view = former.common.view.clone().unwrap_or_else(|| former.view.clone());
-    let mut step = StoryStep { next: former.next.clone(), view, ..StoryStep::default() };
+    let mut step =
+        StoryStep { next: former.next.clone(), proposed: former.proposed.clone(), view, ..StoryStep::default() };
     if !kind.is_question() {
         limit.filter(|_| kind == StepKind::Goal).into_iter().for_each(|limit| add_limit(&mut step, limit));
         return StoryStep { say: sentence, ..step };
@@ -152,6 +153,20 @@ pub fn set_run(step: &mut StoryStep, run: &StepRun) {
     } else {
         step.scenario = Some(run.scene.clone());
     }
+}
+
+/// Returns whether a step's live run is not the one that the step `before` it has shown: it lacks one of that run's
+/// actions, or plays an earlier stretch.
+pub fn starts_new_run(before: &StoryStep, step: &StoryStep) -> bool {
+    let actions = |step| {
+        let pairs = scene(step).split('&').filter_map(|pair| pair.split_once('='));
+        let lists = pairs.filter(|(key, _)| matches!(*key, "do" | "set")).flat_map(|(_, list)| list.split(';'));
+        lists.filter(|action| !action.is_empty()).collect::<Vec<_>>()
+    };
+    let is_live =
+        |step| kind(step) != StepKind::Scripted && scene(step).split('&').any(|pair| pair.starts_with("live="));
+    let goes_on = before.from_ms <= step.from_ms && actions(before).iter().all(|action| actions(step).contains(action));
+    is_live(before) && is_live(step) && !goes_on
 }
 
 /// Returns what a step needs before students may see it.
@@ -220,6 +235,16 @@ mod tests {
             assert_eq!(step.scenario.as_deref() == Some("live=5ms"), next.is_question());
             assert_eq!(problem(&step), None);
         }
+    }
+
+    #[test]
+    fn a_step_that_lacks_an_earlier_action_starts_a_new_run() {
+        let step = |from_ms, scene: &str| StoryStep { from_ms, scenario: Some(scene.to_owned()), ..said("…", "") };
+        let crash = step(80, "live=160ms&do=80 crash r0");
+        assert!(!starts_new_run(&step(0, "live=80ms&do="), &crash));
+        assert!(starts_new_run(&step(0, "live=160ms&do=80 partition c1 | r1"), &crash));
+        assert!(starts_new_run(&crash, &step(0, "live=160ms&do=80 crash r0")));
+        assert!(!starts_new_run(&step(0, "do=5 crash r1"), &step(0, "do=")));
     }
 
     #[test]

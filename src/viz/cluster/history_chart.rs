@@ -17,7 +17,7 @@ use crate::ui::icon;
 use crate::ui::memo::{Deferred, Memo, memo};
 
 /// Marks and action icons render after the cluster view has been painted.
-const DEFERRED: Deferred = Deferred::AfterPaint;
+const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
 
 /// Dimensions of the history chart, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -57,7 +57,7 @@ pub fn space_time(
         })
     };
     let now = playhead_overlay(&layout, playhead);
-    let deferred = Deferred::following(".space-time-box", playhead.is_playing);
+    let deferred = Deferred { selector: ".space-time-box", is_playing: playhead.is_playing };
     let view = {
         let index = index.clone();
         Callback::from(move |()| render(&index, styles, &layout))

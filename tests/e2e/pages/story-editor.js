@@ -51,7 +51,8 @@ export async function makeQuorumStory(page, title = "Week 6: quorums") {
   await lab.press("Crash B");
   await expect(editor.happened).toContainText("Ben got 2");
   await editor.add("Choices", { "After the answer": "Two replicas are enough." });
-  await expect(editor.field("Question")).toHaveValue("What does Ben get?");
+  await expect(editor.field("Question")).toHaveValue(/^[AC] replies first\. What does Ben get\?$/);
+  await editor.field("Question").fill("What does Ben get?");
   await editor.finish();
 
   await lab.sliderOf("r").press("ArrowRight");

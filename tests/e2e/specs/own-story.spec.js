@@ -30,7 +30,8 @@ test("a story with a question, a number and a goal plays from its link and in an
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Week 6: quorums");
   await playQuorumStory(page);
   expect(page.url()).toContain(new URL(link).hash);
-  expect(await page.evaluate(() => Object.keys(localStorage)), "it does not count as the lab's story").toEqual([]);
+  const stored = await page.evaluate(() => Object.values(localStorage).join(""));
+  expect(stored.trim(), "it does not count as the lab's story").toMatch(/^story,own-[0-9a-f]+,,\d+$/);
 
   await page.setViewportSize({ width: 704, height: 800 });
   await page.goto(await host(element.replace("<faultline-lab ", '<faultline-lab hide="title" ')));
@@ -83,9 +84,12 @@ test("a step whose picture is replaced waits for its author's check, and so does
   const editor = await makeAvailabilityStory(page);
   const slider = page.getByRole("slider", { name: /every component/ });
   await editor.add("Sentence");
+  await page.reload();
   await editor.steps.first().click();
+  await expect(editor.field("After the answer")).toHaveValue(/98\.01/);
   await slider.press("ArrowRight");
   await editor.press("Use this picture for step 1 instead");
+  await expect(editor.field("After the answer")).toHaveValue(/^The system is up (?!98\.01)/);
   await expect(editor.steps.first()).toContainText("Needs a check");
   await expect(editor.steps.nth(1)).toContainText("Needs a check");
   await editor.press("Preview");
@@ -109,7 +113,7 @@ test("a goal's task takes the place of a proposed sentence, and stays once it is
   await expect(task).toHaveValue("Change the system until it meets this goal.");
   await task.fill("Do better.");
   await editor.field("Limit").fill("2");
-  await expect(editor.form).toContainText("The system is up with 2 components down");
+  await expect(editor.form).toContainText("You have crashed 2 components, and the system is still up");
   await expect(task).toHaveValue("Do better.");
   await editor.press("Preview");
   await asPhone(page, () => expect(labPage(page, "availability").story.caption).toBeInViewport({ ratio: 1 }));

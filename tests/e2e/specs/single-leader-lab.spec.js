@@ -83,7 +83,7 @@ test("on a small screen the picture comes first", async ({ page }) => {
 });
 
 test("a read of another key is not labelled as a lost write", async ({ page }) => {
-  const steps = "0 write c0 a=1;30 write c0 d=4;33 crash r0;300 read c1 a";
+  const steps = "0 write c0 a=1;29 partition r0 | r1 r2;30 write c0 d=4;40 crash r0;300 read c1 a";
   const lab = await openLabWithAllTabs(page, "single_leader", `lat=2ms&do=${steps}`);
   await lab.playback.playhead.press("End");
   await expect(lab.cluster).toContainText(/Got\s*a=1/);

@@ -17,7 +17,7 @@ const DEFAULT_TARGET: u64 = 310_000;
 const LAB_TARGET: u64 = 290_000;
 /// Other targets, by chunk: lower for the pages that most visitors open first, and for the largest labs, to keep
 /// them clear of their ceiling. A new lab needs no entry.
-const CHUNK_TARGETS: [(&str, u64); 9] = [
+const CHUNK_TARGETS: [(&str, u64); 10] = [
     ("opening", 220_000),
     ("availability", 225_000),
     ("quorum", 235_000),
@@ -27,6 +27,7 @@ const CHUNK_TARGETS: [(&str, u64); 9] = [
     ("families", 250_000),
     ("membership", 250_000),
     ("raft", 265_000),
+    ("store", 265_000),
 ];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
@@ -35,6 +36,8 @@ const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_00
 
 /// The maximum number of rounds of weight adjustment.
 const MAX_ROUNDS: usize = 12;
+/// The precision with which rounds are compared by their largest lab, in gzipped bytes.
+const SAME_SIZE: u64 = 2_000;
 /// The initial and minimum weight of a chunk that blocks a page's first load.
 const MIN_WEIGHT: u64 = 1_000;
 /// The maximum weight of a chunk at its allowance. At twice the allowance, it is four times that.
@@ -75,7 +78,8 @@ pub fn plan(
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
     };
     let precached = (0..names.len()).filter(|bit| !table::is_deferred(names[*bit])).collect();
-    let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
+    let labs: Vec<usize> = (0..names.len()).filter(|bit| table::is_lab(names[*bit])).collect();
+    let groups = fit_to_allowances(&modules, &allowances, &precached, &labs, compressed_size);
     Ok((names, groups))
 }
 
@@ -106,17 +110,21 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
 ///
 /// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Modules that a
 /// `precached` chunk needs are never merged with the others, which keeps deferred code out of the precache.
+///
+/// The rounds differ by several kilobytes for one lab, and the largest of the `labs` are close to their ceiling. So the
+/// round that is kept is the best one of those in which the largest lab is smallest.
 fn fit_to_allowances<'a>(
     modules: &[Module<'a>],
     allowances: &[Option<u64>],
     precached: &ChunkSet,
+    labs: &[usize],
     compressed_size: impl Fn(&ModuleGroup) -> u64,
 ) -> Vec<ModuleGroup<'a>> {
     let (eager, deferred): (Vec<_>, Vec<_>) =
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| MIN_WEIGHT)).collect();
-    let mut best: Option<(u64, Vec<ModuleGroup>)> = None;
+    let mut best: Option<([u64; 2], Vec<ModuleGroup>)> = None;
     for _ in 0..MAX_ROUNDS {
         let table = Weights::new(&weights, CACHE_WEIGHT);
         let candidate = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
@@ -137,8 +145,10 @@ fn fit_to_allowances<'a>(
             let max_weight = MAX_WEIGHT * permille.clamp(1_000, 2_000).pow(2) / 1_000_000;
             weights[chunk] = (weights[chunk] * factor / 1_000).clamp(MIN_WEIGHT, max_weight);
         }
-        if best.as_ref().is_none_or(|(best_excess, _)| excess < *best_excess) {
-            best = Some((excess, candidate));
+        let largest_lab = labs.iter().map(|lab| bytes_loaded_by(*lab)).max().unwrap_or_default();
+        let score = [largest_lab / SAME_SIZE, excess];
+        if best.as_ref().is_none_or(|(best_score, _)| score < *best_score) {
+            best = Some((score, candidate));
         }
         if excess == 0 {
             break;
@@ -170,7 +180,7 @@ mod tests {
             [("a", 0b001, 400_000), ("b", 0b010, 50_000), ("c", 0b011, 1_000), ("d", 0b111, 2_500), ("e", 0b100, 900)]
                 .map(|(name, bits, bytes)| Module { name, chunks: set(bits), bytes });
         let allowances = [Some(403_500), Some(500_000), Some(500_000)];
-        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), |group| group.bytes);
+        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), &[], |group| group.bytes);
         let loaded: u64 = merged.iter().filter(|group| group.chunks.contains(0)).map(|group| group.bytes).sum();
         assert_eq!(loaded, 403_500, "{merged:?}");
         assert!(merged.len() < modules.len(), "chunks with bytes to spare save requests: {merged:?}");

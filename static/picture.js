@@ -8,7 +8,7 @@ import { settings } from "./print.js";
 import { element, made, pageHeading, source, taken } from "./sheet.js";
 
 /** @typedef {{ title: string, shows: string, src: string, name: string }} Picture */
-/** @typedef {{ action: "draw", url?: string | null, isWhite: boolean, hasCaption: boolean }} DrawRequest */
+/** @typedef {{ action: "draw", url?: string | null, isWhite: boolean, hasCaption: boolean, isSilent?: boolean }} DrawRequest */
 /** @typedef {{ action: "svg" | "png" | "copy", picture: Picture }} SaveRequest */
 
 /** The pixels of a PNG file for each pixel of the page, so that it is sharp on a slide. */
@@ -122,13 +122,14 @@ async function settled(frame) {
  * @param {DrawRequest} request
  * @returns {Promise<string>}
  */
-async function drawElsewhere({ url, ...options }) {
+async function drawElsewhere({ url, isSilent, ...options }) {
   const frame = element("iframe", { ...FRAME, src: url, class: "hidden-frame", inert: "", "aria-hidden": "true" });
   document.body.append(frame);
   try {
     const page = await settled(frame);
     // The caption and the history would tell the results.
-    for (const part of page.querySelectorAll(".stage :is(.caption, .stage-caption, .strip)")) part.remove();
+    const telling = `.caption, .stage-caption, .strip${isSilent ? ", .bubble, .term-label" : ""}`;
+    for (const part of page.querySelectorAll(`.stage :is(${telling})`)) part.remove();
     return await new Promise((resolve, reject) => {
       const fail = (/** @type {Error} */ { message }) => reject(new Error(message));
       const detail = { request: JSON.stringify(options), resolve, reject: fail };

@@ -77,7 +77,7 @@ fn how_to_count(layout: &LabLayout) -> Html {
     let on_run = paused.map(|playhead| Callback::from(move |_: MouseEvent| playhead.toggle()));
     html! {
         <p class="hint how-to-count">
-            { "Only what happens from now on counts. You may first restart servers and repair links. " }
+            { "Only what happens from now on counts. You may restart a server that is down. " }
             <button type="button" class="plain" hidden={on_run.is_none()} onclick={on_run}>{ "Let the run go on" }</button>
         </p>
     }

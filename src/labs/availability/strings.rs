@@ -858,7 +858,7 @@ pub fn goal_needs(stems: &[&str]) -> String {
 
 /// Describes the `crashes_survived_min` condition.
 pub fn goal_crashes(min: usize) -> String {
-    format!("You have crashed {}, and the system is still up", pluralise(min, "component"))
+    format!("Crash {}, and keep the system up", pluralise(min, "component"))
 }
 
 /// Describes the `components_max` condition, with the current count.

@@ -65,7 +65,15 @@ pub fn concealed_url(site: &Site, route: &Route, query: &str) -> String {
 /// # Errors
 /// Returns a clause to end an error message with.
 pub async fn draw(url: Option<String>, is_white: bool, has_caption: bool) -> Result<Drawn, String> {
-    let request = json!({ "action": "draw", "url": url, "isWhite": is_white, "hasCaption": has_caption });
+    ask_to_draw(&json!({ "action": "draw", "url": url, "isWhite": is_white, "hasCaption": has_caption })).await
+}
+
+/// Like [`draw`], on white and without anything that the clients say.
+pub async fn draw_silent(url: &str) -> Result<Drawn, String> {
+    ask_to_draw(&json!({ "action": "draw", "url": url, "isWhite": true, "hasCaption": false, "isSilent": true })).await
+}
+
+async fn ask_to_draw(request: &Value) -> Result<Drawn, String> {
     serde_json::from_str(&browser::ask_script(SCRIPT, &request.to_string()).await?).map_err(|error| error.to_string())
 }
 

@@ -7,7 +7,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::halves;
-use super::picture::{Drawn, Picture, concealed_url, draw, has_frames, question_url, save, still_url};
+use super::picture::{Drawn, Picture, concealed_url, draw, draw_silent, has_frames, question_url, save, still_url};
 use crate::content::{self, Answer, Exercise, strip_terms};
 use crate::lab_kit::choices::choice_order;
 use crate::lab_kit::setting::FINGERPRINT_KEY;
@@ -177,8 +177,8 @@ impl Task {
 
     async fn draw(&self) -> Option<Drawn> {
         let drawn = draw(Some(self.url.clone()?), true, false).await.ok()?;
-        let Some(url) = self.concealed_url.clone() else { return Some(drawn) };
-        Some(Drawn { pictures: draw(Some(url), true, false).await.ok()?.pictures, ..drawn })
+        let Some(url) = &self.concealed_url else { return Some(drawn) };
+        Some(Drawn { pictures: draw_silent(url).await.ok()?.pictures, ..drawn })
     }
 
     fn view(&self, drawn: Option<&Drawn>, has_answers: bool) -> Html {

@@ -117,8 +117,12 @@ pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
     let text = match last {
         Some(LiveRequest { caption, explanation, .. }) if explanation.starts_with(caption) => explanation.clone(),
         Some(LiveRequest { caption, explanation, .. }) => format!("{caption}. {explanation}"),
-        // Leave out the caption's advice on how to operate the picture.
-        None => caption().unwrap_or_default().split_inclusive(". ").filter(|it| !it.starts_with("Press ")).collect(),
+        // Leave out the caption's advice on how to operate the picture, and what it says about the author's selection.
+        None => {
+            let is_kept =
+                |it: &&str| !["Press ", "This component ", "These blocks "].iter().any(|start| it.starts_with(start));
+            caption().unwrap_or_default().split_inclusive(". ").filter(is_kept).collect()
+        }
     };
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     while text.chars().count() > TEXT_MAX {

@@ -4,6 +4,7 @@
 //! scenario stops before the outcome, and `common` has the rest of the run and the sentence about it.
 
 use faultline_content::story::{AnswerKind, Count, NumberAnswer, StepOutcome};
+use faultline_model::tick::parse_duration;
 
 use super::story_file::StoryStep;
 use crate::study::typed_number;
@@ -156,7 +157,7 @@ pub fn set_run(step: &mut StoryStep, run: &StepRun) {
 }
 
 /// Returns whether a step's live run is not the one that the step `before` it has shown: it lacks one of that run's
-/// actions, or plays an earlier stretch.
+/// actions, or starts before it has ended.
 pub fn starts_new_run(before: &StoryStep, step: &StoryStep) -> bool {
     let actions = |step| {
         let pairs = scene(step).split('&').filter_map(|pair| pair.split_once('='));
@@ -165,7 +166,10 @@ pub fn starts_new_run(before: &StoryStep, step: &StoryStep) -> bool {
     };
     let is_live =
         |step| kind(step) != StepKind::Scripted && scene(step).split('&').any(|pair| pair.starts_with("live="));
-    let goes_on = before.from_ms <= step.from_ms && actions(before).iter().all(|action| actions(step).contains(action));
+    let end = scene(before).split('&').find_map(|pair| parse_duration(pair.strip_prefix("live=")?).ok());
+    // A step's start is rounded down to a millisecond.
+    let is_later = end.unwrap_or_default().0 / 1_000 <= step.from_ms.into();
+    let goes_on = is_later && actions(before).iter().all(|action| actions(step).contains(action));
     is_live(before) && is_live(step) && !goes_on
 }
 
@@ -243,6 +247,7 @@ mod tests {
         let crash = step(80, "live=160ms&do=80 crash r0");
         assert!(!starts_new_run(&step(0, "live=80ms&do="), &crash));
         assert!(starts_new_run(&step(0, "live=160ms&do=80 partition c1 | r1"), &crash));
+        assert!(starts_new_run(&step(0, "live=120ms&do="), &crash));
         assert!(starts_new_run(&crash, &step(0, "live=160ms&do=80 crash r0")));
         assert!(!starts_new_run(&step(0, "do=5 crash r1"), &step(0, "do=")));
     }

@@ -236,6 +236,9 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
             <>
                 if layout.servers[usize::from(index)].is_flat() {
                     <rect x={coord(x - 14.0)} y={coord(y - 14.0)} width="28" height="24" rx="4" />
+                } else if layout.servers[usize::from(index)].size.0 < 80.0 {
+                    // The middle of a small box must still crash or restart it.
+                    <rect x={coord(x - 8.0)} y={coord(y - 16.0)} width="26" height="24" rx="4" />
                 } else {
                     <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
                 }

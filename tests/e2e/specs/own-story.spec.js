@@ -113,7 +113,7 @@ test("a goal's task takes the place of a proposed sentence, and stays once it is
   await expect(task).toHaveValue("Change the system until it meets this goal.");
   await task.fill("Do better.");
   await editor.field("Limit").fill("2");
-  await expect(editor.form).toContainText("You have crashed 2 components, and the system is still up");
+  await expect(editor.form).toContainText("Crash 2 components, and keep the system up");
   await expect(task).toHaveValue("Do better.");
   await editor.press("Preview");
   await asPhone(page, () => expect(labPage(page, "availability").story.caption).toBeInViewport({ ratio: 1 }));
@@ -147,7 +147,7 @@ test("a goal's picture on a worksheet does not answer a question", async ({ page
   await expect(pictures).toHaveCount(2, { timeout: 30_000 });
   const drawing = decodeURIComponent(await pictures.last().getAttribute("src"));
   expect(drawing).toContain("web server");
-  expect(drawing).not.toMatch(/0\.9801|98\.01/);
+  expect(drawing).not.toMatch(/0\.9801|98\.01|It works/);
 });
 
 test("a question about a crash does not show whether Ana is served", async ({ page }) => {

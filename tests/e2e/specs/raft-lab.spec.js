@@ -70,3 +70,10 @@ test("the fault menu starts an election and drops a message in flight", async ({
   await menu.getByRole("button", { name: "Drop", exact: true }).click();
   await lab.expectParameter("do", expect.stringMatching(/^0 write c0 r0 x=1;6 drop m\d+$/));
 });
+
+test("on a phone, the middle of a server crashes it", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openLab(page, "raft", "mode=play");
+  await page.getByRole("button", { name: "Crash A", exact: true }).click({ timeout: 5_000 });
+  await expect(page.getByRole("button", { name: "Restart A", exact: true })).toBeVisible();
+});

@@ -18,8 +18,6 @@ use super::settings::{N_MAX, QuorumConfig};
 const DRAWS_PER_SLICE: u32 = 200_000;
 /// Delay before evaluating, in milliseconds: one frame, so that the browser can paint the slider's change.
 const PAINT_MS: u32 = 20;
-/// The same while the metrics are hidden: longer than the interval between the steps of a drag.
-const PAUSE_MS: u32 = 200;
 
 /// The state of the sampling.
 pub struct Sampled {
@@ -53,9 +51,10 @@ pub fn use_samples(config: &QuorumConfig, is_visible: bool) -> Sampled {
     let done = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
     {
         let (config, done) = (config.clone(), done.setter());
-        use_effect_with((key, is_visible), move |_| {
+        use_effect_with(key, move |key| {
+            let key = *key;
             let evaluate = move || done.set((Some(key), run::sampled_if_complete(&config).map(Rc::new)));
-            let timer = Timeout::new(if is_visible { PAINT_MS } else { PAUSE_MS }, evaluate);
+            let timer = Timeout::new(PAINT_MS, evaluate);
             move || drop(timer)
         });
     }

@@ -12,7 +12,6 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
-use crate::ui::memo::memo;
 use crate::ui::widgets::{button, dynamic_text, panel, placeholder};
 
 lazy_view! { static PLAYER: &'static str = real_system::real_system(player::render); }
@@ -35,15 +34,10 @@ fn LazyPlayer(LazyPlayerProps { lab }: &LazyPlayerProps) -> Html {
 
 /// Names the recording whose steps the picture simulates, if there is one.
 pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
-    if page.live.is_some() || page.layout.is_asking() {
-        return None;
-    }
-    Some(memo(page.config().without_playhead(), |config| {
-        let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB);
-        let exhibit = exhibits.find(|it| scene::is_same(config, &scene::parse(&it.scenario.full_query())));
-        let text = exhibit.map(|it| format!("This run simulates the steps of the recording “{}”.", it.title));
-        text.into_iter().map(|text| html! { <p class="real-offer">{ dynamic_text(text) }</p> }).collect()
-    }))
+    let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB && page.live.is_none());
+    let exhibit = exhibits.find(|it| scene::is_same(page.config(), &scene::parse(&it.scenario.full_query())))?;
+    let text = format!("This run simulates the steps of the recording “{}”.", exhibit.title);
+    (!page.layout.is_asking()).then(|| html! { <p class="real-offer">{ dynamic_text(text) }</p> })
 }
 
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.

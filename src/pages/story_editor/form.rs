@@ -95,7 +95,7 @@ fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
         editor.change(|story| copy_into(story, run.layout.exercises));
         editor.open(Place::Step(0));
     });
-    // The step that follows can be made anew from the one before it.
+    // The picture can also replace the next step, if that needs a check.
     let replace_button = |(nth, step): (usize, &StoryStep)| {
         let is_offered =
             (has_origin && nth + 1 == index || step.changed && nth == index) && kind(step) != StepKind::Scripted;

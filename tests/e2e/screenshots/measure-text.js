@@ -6,6 +6,8 @@
  * @typedef {object} TextRun
  * @property {string} text
  * @property {Box[]} lines The visible part of each line's glyphs, in viewport coordinates.
+ * @property {boolean} floats Whether it is on something opaque that passes over other text: a panel that stays in view
+ *   while the page scrolls, a message in flight, or the labels of a chart that scrolls.
  * @property {number} clippedPx How far the text extends beyond an edge past which the user cannot scroll.
  */
 
@@ -35,6 +37,19 @@ export function measureText(selector) {
   /** @param {Element} element */
   function isForScreenReaders(element) {
     return getComputedStyle(element).clipPath === "inset(50%)";
+  }
+
+  /**
+   * `checkVisibility` overlooks a hidden group within an SVG.
+   * @param {Element} element
+   */
+  function isHidden(element) {
+    return getComputedStyle(element).display === "none";
+  }
+
+  /** @param {Element} element */
+  function floats(element) {
+    return getComputedStyle(element).position === "sticky" || element.matches(".flying, .paper > .label");
   }
 
   /** @param {Element} element */
@@ -111,11 +126,11 @@ export function measureText(selector) {
     if (!text || node.parentElement?.matches("details:not([open])")) continue;
     const boxes = boxesAround(node.parentElement);
     if (!boxes[0].checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
-    if (boxes.some((box) => isForScreenReaders(box) || isRotated(box))) continue;
+    if (boxes.some((box) => isHidden(box) || isForScreenReaders(box) || isRotated(box))) continue;
     const glyphs = glyphBoxes(node, boxes[0]);
     const clippedPx = trim(glyphs, boxes);
     const lines = glyphs.filter(({ left, top, right, bottom }) => right - left > 1 && bottom - top > 1);
-    if (lines.length > 0) runs.push({ text, lines, clippedPx });
+    if (lines.length > 0) runs.push({ text, lines, floats: boxes.some(floats), clippedPx });
   }
   return runs;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// Finds text that overlaps other text, is clipped or is too small.
+// Finds text that overlaps other text, is covered for a while, is clipped or is too small.
 import { smallLetters } from "../support/look.js";
 import { measureText } from "./measure-text.js";
 
@@ -7,7 +7,7 @@ import { measureText } from "./measure-text.js";
 /** @import { Box, TextRun } from "./measure-text.js" */
 /**
  * @typedef {object} Problem
- * @property {"overlap" | "clipped" | "small"} kind
+ * @property {"overlap" | "covered" | "clipped" | "small"} kind
  * @property {string} text The text concerned. With `kind`, it identifies the problem across shots.
  * @property {Box} [box] The area to outline in the shot.
  */
@@ -41,7 +41,8 @@ function* overlaps(runs) {
         const crossed = other.lines.find((otherLine) => intersects(line, otherLine));
         // The same text in the same place is an outline or a highlight.
         if (!crossed || (one.text === other.text && coincides(line, crossed))) continue;
-        yield { kind: "overlap", text: `${quote(one.text)} and ${quote(other.text)}`, box: union([line, crossed]) };
+        const text = `${quote(one.text)} and ${quote(other.text)}`;
+        yield one.floats || other.floats ? { kind: "covered", text } : { kind: "overlap", text, box: union([line, crossed]) };
       }
     }
   }

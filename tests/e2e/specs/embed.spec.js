@@ -475,8 +475,7 @@ test("the element and its frame accept only well-formed messages from each other
 
   await test.step("a frame hears its host alone, and of that only messages of a known shape", async () => {
     const w = sliderOf(lab, "w");
-    const before = (await told("change", "a")).length;
-    await page.evaluate((markup) => {
+    await page.evaluate(() => {
       const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
       const set = { faultline: 1, type: "set" };
       const cyclic = { ...set };
@@ -493,19 +492,21 @@ test("the element and its frame accept only well-formed messages from each other
       const stranger = document.getElementById("stranger").contentWindow;
       stranger.frame = frame;
       stranger.eval?.("frame.postMessage({ faultline: 1, type: 'set', query: 'w=3' }, '*')");
-      // The host's own, with markup for settings.
-      frame.postMessage({ ...set, query: `n=3&r=2&w=${encodeURIComponent(markup)}` }, "*");
-    }, MARKUP);
-    await expect(lab.locator("main").getByText("Not everything in this link could be used")).toBeVisible();
-    await expect(w).toHaveValue("2");
-    await expectUntouched(page, lab);
-    expect((await told("change", "a")).slice(before)).toEqual([]);
-    await page.evaluate(() => {
-      const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
+      // The frame answers this one, so by then it has seen the others.
       frame.postMessage({ faultline: 2, type: "set", query: "w=3" }, "*");
     });
     expect((await heard(told, "error", "a")).message).toContain("version 1");
     await expect(w).toHaveValue("2");
+
+    // The host's own, with markup for settings. It opens another run, which the host hears of after a debounce.
+    await page.evaluate((markup) => {
+      const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
+      frame.postMessage({ faultline: 1, type: "set", query: `n=3&r=2&w=${encodeURIComponent(markup)}` }, "*");
+    }, MARKUP);
+    await expect(lab.locator("main").getByText("Not everything in this link could be used")).toBeVisible();
+    await expect(w).toHaveValue("2");
+    await expectUntouched(page, lab);
+    expect((await told("change", "a")).filter(({ query }) => new URLSearchParams(query).has("w"))).toEqual([]);
   });
 });
 

@@ -198,6 +198,8 @@ test("a frame tells its host that a challenge is solved, and hides what it is as
     document.querySelector("iframe").src = address;
   }, `${baseURL}write/?embed=1&c=tell-the-others&hide=solution&p=${legacySolution}`);
   const frame = page.frameLocator("iframe");
+  // The app has to start in the frame first, which can take longer than an assertion waits.
+  await frame.locator("html[data-app=ready]").waitFor();
   await expect(protocolEditor(frame).program).toBeVisible();
   await expect(frame.getByText("Show a solution")).toBeHidden();
   await expect(frame.getByRole("navigation", { name: "Challenges" })).toHaveCount(0);

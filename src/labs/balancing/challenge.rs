@@ -19,11 +19,30 @@ pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &Balanc
     let (label, is_met) = match name {
         "busy_min" => (strings::goal_busy(number), config.paced(config.rule).busy_permille() >= u64::from(number) * 10),
         "news_min" => (strings::goal_staleness(time), config.staleness >= time),
-        "mean_max" => (strings::goal_mean(time, result), result.is_stable() && result.mean.value <= time.0 as f64),
-        "failed_max" => {
-            (strings::goal_failed(number, result), result.first_server_share() * 100.0 <= f64::from(number))
-        }
+        "mean_max" => (
+            strings::goal_mean(time, result),
+            result.is_stable() && result.has_successes() && result.mean.value <= time.0 as f64,
+        ),
+        "failed_max" => (strings::goal_failed(number, result), result.failed_share() * 100.0 <= f64::from(number)),
         _ => return None,
     };
     Some(Condition { text: label, is_met })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn only_errors_count_as_failures_and_they_are_not_fast() {
+        let are_met = |query: &str| {
+            let config: BalancingConfig = scene::parse(&format!("{query}&news=500ms&requests=10000"));
+            let run = BalancingRun::compute(&config);
+            [("mean_max", "450"), ("failed_max", "0")]
+                .map(|(name, value)| condition(name, value, &config, &run).map(|it| it.is_met))
+        };
+        assert_eq!(are_met("rule=quickest&trouble=fails"), [Some(false); 2]);
+        assert_eq!(are_met("rule=two")[1], Some(true));
+    }
 }

@@ -130,6 +130,11 @@ impl PolicyResult {
         f64::from(self.outcome.served[0]) / f64::from(all.max(1))
     }
 
+    /// Returns the share of all requests that fail.
+    pub fn failed_share(&self) -> f64 {
+        if self.setup.is_failing { self.first_server_share() } else { 0.0 }
+    }
+
     /// Returns the closed-form mean response time in microseconds, if there is one. The formula for two choices is
     /// exact only in the limit of many servers.
     pub fn closed_form_mean(&self) -> Option<f64> {

@@ -65,11 +65,13 @@ pub fn fault(fault: ServerFault) -> &'static str {
 }
 
 /// Returns the two lines of Ana's speech bubble.
-pub fn ana(result: &PolicyResult) -> (String, &'static str) {
+pub fn ana(result: &PolicyResult) -> (String, String) {
+    let mean = format::response_time(result.mean.value);
     match result.is_stable() {
-        true if result.has_successes() => (format::response_time(result.mean.value), RESPONSE_TIME),
-        true => ("Errors".to_owned(), "every time"),
-        false => ("Too long".to_owned(), "and growing"),
+        false => ("Too long".to_owned(), "and growing".to_owned()),
+        true if !result.has_successes() => ("Errors".to_owned(), "every time".to_owned()),
+        true if result.setup.is_failing => (mean, format!("but {} fail", format::percent(result.failed_share(), 0))),
+        true => (mean, RESPONSE_TIME.to_owned()),
     }
 }
 
@@ -277,8 +279,7 @@ pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
 }
 
 pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
-    format!(
-        "At most {limit} % of the requests fail (now {} %)",
-        percent_number_against(result.first_server_share(), limit.into(), 1)
-    )
+    let goal =
+        if limit == 0 { "No request fails".to_owned() } else { format!("At most {limit} % of the requests fail") };
+    format!("{goal} (now {} %)", percent_number_against(result.failed_share(), limit.into(), 1))
 }

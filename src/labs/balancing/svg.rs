@@ -196,7 +196,7 @@ fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
     let is_good =
         result.is_stable() && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64 && !result.setup.is_failing;
     let (expression, (first, second)) = match is_good {
-        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), RESPONSE_TIME)),
+        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), RESPONSE_TIME.to_owned())),
         true => (Expression::Good, strings::ana(result)),
         false => (Expression::Bad, strings::ana(result)),
     };

@@ -94,7 +94,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
             let pair = format!("Draws servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
                 true => format!("{pair}: a tie, so it takes {server}."),
-                false => format!("{pair}, and takes {server}, which shows fewer requests."),
+                false => format!("{pair}, and takes the emptier: {server}."),
             }
         }
         (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),
@@ -120,7 +120,7 @@ fn remark(decision: &Decision, decided: &[Decision], are_all_shown: bool) -> Str
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("Its data is {age} old, and it has since sent {n_sent} to server {}.", decision.queue + 1),
+        true => format!("Data {age} old: {n_sent} more sent to server {}.", decision.queue + 1),
         false => format!("Its data is {age} old."),
     }
 }
@@ -156,10 +156,10 @@ mod tests {
         expect![[r#"
             Draws server 10 at random. It does not look at the queues.
             It is the turn of server 6. It does not look at the queues.
-            Draws servers 2 and 4, and takes 4, which shows fewer requests. Its load data is up to date.
-            Draws servers 2 and 4, and takes 4, which shows fewer requests. Its load data is up to date.
-            Compares all: none shows fewer than server 4. Its data is 709 ms old, and it has since sent 88 to server 4.
-            Draws servers 2 and 4, and takes 2, which shows fewer requests. Its data is 709 ms old, and it has since sent 15 to server 2."#]]
+            Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
+            Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
+            Compares all: none shows fewer than server 4. Data 709 ms old: 88 more sent to server 4.
+            Draws servers 2 and 4, and takes the emptier: 2. Data 709 ms old: 15 more sent to server 2."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

@@ -161,7 +161,7 @@ pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
 
 /// Returns the class of a corner, and the two lines beside it.
 fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static str, [String; 2]) {
-    let Verdict { network, early_client, .. } = verdict;
+    let Verdict { network, early_client, unserved_client, .. } = verdict;
     let owned = |lines: [&str; 2]| lines.map(str::to_owned);
     let (client, reply) = match corner {
         Corner::Untested => {
@@ -177,7 +177,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
             };
             let is_new = network == Network::Connected && !verdict.has_changed;
             let untested = || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", change] });
-            return ("open", early_client.map_or_else(untested, awaited));
+            return ("open", early_client.or(unserved_client).map_or_else(untested, awaited));
         }
         Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
         Corner::Kept => return ("kept", owned(kept)),
@@ -216,12 +216,16 @@ mod tests {
         let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(200_000)));
         let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
         let run = ClusterRun { model, actions, stale_from: NEVER, kind };
-        let text = |us| {
-            let verdict =
-                Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[0], 3).expect("it has responses");
+        let text_of = |system: usize, us| {
+            let verdict = Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[system], 3)
+                .expect("it has responses");
             corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
         };
-        assert_eq!([0, 161_300].map(text), ["not tested yet ", "not tested since the last change"]);
+        assert_eq!([0, 161_300].map(|us| text_of(0, us)), ["not tested yet ", "not tested since the last change"]);
+        let mut of_ap: Vec<String> = (73..160).map(|ms| text_of(1, ms * 1_000)).collect();
+        of_ap.dedup();
+        assert!(of_ap.iter().any(|text| text.starts_with("waiting for")), "{of_ap:?}");
+        assert!(!of_ap[1..].iter().any(|text| text.starts_with("not tested")), "{of_ap:?}");
         let was_lost =
             |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
         assert_eq!(

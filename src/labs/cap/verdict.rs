@@ -107,6 +107,8 @@ pub struct Verdict {
     pub availability: Corner,
     /// A client whose latest answer does not count, because its request began before the last fault or repair.
     pub early_client: Option<u8>,
+    /// A client that has had no answer since the last fault or repair, although the other has.
+    pub unserved_client: Option<u8>,
     /// Whether a fault or a repair has set earlier results aside.
     pub has_changed: bool,
     /// Whether consistency, and whether availability, was lost at any time so far.
@@ -139,7 +141,9 @@ impl Verdict {
         let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
-        let is_served = answered().count() > 0 && homes.all(|(client, _)| answered().any(|it| it.client == client));
+        let unserved = homes.find(|(client, _)| answered().all(|it| it.client != *client)).map(|(client, _)| client);
+        let has_answered = answered().count() > 0;
+        let is_served = has_answered && unserved.is_none();
         // In a finite run, earlier successes say nothing about a request that meets a fault and is still waiting.
         let last = judged.first().map_or(Tick::ZERO, |it| it.returned);
         let is_open =
@@ -179,6 +183,7 @@ impl Verdict {
             has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
             is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
             early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
+            unserved_client: unserved.filter(|_| has_answered),
             network: match is_healed {
                 true => Network::Healed,
                 false => network(actions, at, n_servers),

@@ -98,7 +98,9 @@ fn policies_tab(config: &CommitConfig) -> Html {
     let columns: Vec<&str> = std::iter::once("Crash point").chain(names).collect();
     let outcomes = |crash| variants.iter().map(|variant| strings::outcome(&variant.execute(crash))).collect();
     let rows = CRASH_POINTS.iter().map(|(_, crash)| row(strings::crash_point(*crash), outcomes(*crash))).collect();
-    panel("rules", strings::RULES, vec![hint(strings::RULES_HINT), table(strings::RULES, &head(&columns), rows)])
+    let vote = if config.plan.has_refusal { "no" } else { "yes" };
+    let text = format!("{} Bank B votes {vote}, as in your run.", strings::RULES_HINT);
+    panel("rules", strings::RULES, vec![hint(text), table(strings::RULES, &head(&columns), rows)])
 }
 
 /// Renders the events of the run in the picture.

@@ -6,6 +6,7 @@ use faultline_model::kubernetes::{
 };
 use faultline_model::placement::ring::node_label;
 
+use super::run::fails_empty_node;
 use super::settings::seconds;
 use super::view_model::Activity;
 use crate::lab_kit::service_inputs::from_ms;
@@ -137,6 +138,18 @@ pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
     }
 }
 
+/// Like [`activity_labels`], for an activity that outlasts the run, so that its duration is not known.
+pub fn unfinished_labels(activity: Activity, n_nodes: u8) -> Option<[String; 3]> {
+    let labels = match activity {
+        Activity::Detecting => ["has not detected it yet", "not yet", ""],
+        Activity::Tolerating if n_nodes == 1 => ["evicts nothing while every node is down", "evicts nothing", ""],
+        Activity::Tolerating => ["has not evicted the pods yet", "still waits", ""],
+        Activity::BackingOff => ["backs off before a restart", "waits", ""],
+        Activity::Creating { .. } | Activity::Restarting | Activity::WaitingForReady => return None,
+    };
+    Some(labels.map(str::to_owned))
+}
+
 /// Describes a snapshot for screen readers.
 pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
     let count = |phase: PodPhase| snapshot.pods.iter().filter(|pod| pod.stage == phase).count();
@@ -182,6 +195,7 @@ fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static st
     let is_healed = outcome.errors_end_after_s().is_some() && outcome.converged_after_s().is_some();
     match settings.trouble {
         _ if !is_healed => "nobody",
+        Incident::Silent if fails_empty_node(settings, outcome) => "nobody had to: no pod was lost",
         Incident::Silent => "the Deployment, which made new pods",
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
         Incident::Load => "the autoscaler",
@@ -244,6 +258,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     let left = n - rollout_limits(settings, n)[1];
     let is_update = settings.trouble == Incident::Update && settings.has_readiness;
     let (answered, restored) = match settings.trouble {
+        _ if fails_empty_node(settings, outcome) => Default::default(),
         Incident::Silent if settings.target_percent.is_none() && settings.n_nodes > 1 => {
             (range(recovery_s(settings)), range(replaced_s(settings)))
         }
@@ -257,8 +272,8 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
     let all = [
         ("Equivalent full downtime", seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1), String::new()),
-        ("Failures stop, counted from the incident", after(outcome.errors_end_after_s()), answered),
-        ("Desired number of pods restored", after(outcome.converged_after_s()), restored),
+        ("Every request succeeds (from the incident on)", after(outcome.errors_end_after_s()), answered),
+        ("The desired number of pods is running", after(outcome.converged_after_s()), restored),
         ("Recovered by", recovered_by(settings, outcome).to_owned(), String::new()),
         (
             "Fewest working pods",

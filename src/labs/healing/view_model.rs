@@ -148,7 +148,8 @@ fn bars(
             *n = events.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
         }
         let width = (x(to) - x(from) - 2).max(2);
-        let labels = strings::activity_labels(activity, (to - from) as u32);
+        let unfinished = strings::unfinished_labels(activity, settings.n_nodes).filter(|_| to == outcome.moments.len());
+        let labels = unfinished.unwrap_or_else(|| strings::activity_labels(activity, (to - from) as u32));
         let label = labels.into_iter().find(|label| label.chars().count() as i32 * char_width + 6 <= width);
         Some((activity, x(from) + 1, width, label.unwrap_or_default()))
     };
@@ -182,6 +183,21 @@ mod tests {
         let busy = Settings { busy_permille: 800, ..SILENT };
         let notes = curves(&busy, &run(&busy), &WIDE).notes;
         assert_eq!(notes.iter().map(|(note, _)| note.as_str()).collect::<Vec<_>>(), ["1 in 3 fails", "1 in 6 fails"]);
+    }
+
+    #[test]
+    fn a_wait_that_outlasts_the_run_has_no_duration() {
+        let last = |settings| bar_labels(&settings, &WIDE).pop().unwrap_or_default();
+        assert_eq!(last(Settings { n_nodes: 1, ..SILENT }), "evicts nothing while every node is down");
+        assert_eq!(last(Settings { end_s: 240, ..SILENT }), "has not evicted the pods yet");
+    }
+
+    #[test]
+    fn the_failure_of_an_empty_node_needs_no_recovery() {
+        let settings = Settings { n_nodes: 10, ..SILENT };
+        let rows = strings::results(&settings, &run(&settings));
+        assert!(rows.iter().all(|[.., formula]| formula.is_empty()), "{rows:?}");
+        assert!(rows.iter().any(|[_, result, _]| result == "nobody had to: no pod was lost"), "{rows:?}");
     }
 
     #[test]

@@ -64,11 +64,13 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         html! { <tr><th scope="row">{ name }</th>{ for (1..=N_STOPS).map(cell) }</tr> }
     };
     let rate = |n| match false_positives_per_hour(config, n) {
+        _ if loss >= 1.0 => "–".to_owned(),
         rate if rate >= 0.95 || rate == 0.0 => format_thousands(rate.round() as u64),
         rate if rate >= 0.05 => fixed(rate, 1),
         _ => "< 0.1".to_owned(),
     };
     let reason = match n_losses {
+        _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
         0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
         1 => "of gaps exceed the timeout. It takes just one loss.".to_owned(),
         n => format!("of gaps exceed the timeout. It takes {n} losses in a row."),

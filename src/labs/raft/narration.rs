@@ -184,7 +184,16 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
     let (leader, index, n) = (name(entry.leader), entry.index, history.n_servers());
     let later = &history.commits[history.commits.partition_point(|commit| commit.at < entry.at)..];
     let mut in_time = later.iter().take_while(|commit| commit.at <= returned);
+    let is_down = |at: Tick| history.state(entry.leader, at).is_some_and(|state| state.status == Status::Down);
+    let has_crashed = || {
+        history.servers[usize::from(entry.leader)].times().filter(|at| (entry.at..=returned).contains(at)).any(is_down)
+    };
     match (result.status, in_time.find(|commit| commit.leader == entry.leader && commit.index >= index)) {
+        (OpStatus::Failed, None) if has_crashed() => {
+            format!(
+                "{request} timed out: {leader} appended it as entry {index}, but crashed before it could commit it."
+            )
+        }
         (OpStatus::Failed, None) => {
             format!(
                 "{request} timed out: {leader} appended it as entry {index}, but could not commit it without a [majority](term:majority)."
@@ -215,6 +224,17 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::page_state::scene;
+    use crate::labs::raft::settings::RaftConfig;
+
+    #[test]
+    fn a_timeout_after_the_leader_has_crashed_is_not_blamed_on_the_majority() {
+        let query = "live=300ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=167.2 crash r0";
+        let config: RaftConfig = scene::parse(query);
+        let report = live_report(&config).expect("the run is live");
+        assert!(report.contains("but crashed before it could commit it") && !report.contains("without a"), "{report}");
+    }
 
     #[test]
     fn every_label_is_in_the_glossary() {

@@ -57,7 +57,7 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
         section(Tab::Theory, "Automation", |props| {
             client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
         }),
-        section(Tab::Settings, "Keys · Data · Weights", |props| {
+        section(Tab::Settings, "Keys and servers", |props| {
             client_only(|| panel("more", strings::MORE, vec![more(&props.session)]))
         }),
         section(Tab::Settings, OWN_RING, |_| own_ring()),
@@ -83,7 +83,7 @@ pub fn render_tabs(props: &RebalancingTabProps) -> Html {
 /// Renders the way to the store lab, which takes a ring with given positions.
 fn own_ring() -> Html {
     const EXAMPLE: &str = "ring=-8..23&tokens=5/8,11/15,-2/12,-5/20&keys=-1&join=eu:9/-4&at=0s";
-    let text = "This lab draws its tokens at random. For an exercise with given positions, a replication factor and a \
+    let text = "You cannot set every position in this lab. For an exercise with given positions, a replication factor and a \
                 joining node, use “Your own ring” under Settings in the store lab.";
     let link = html! { <Link class="button" to={Route::lab("store")} query={encode_query(EXAMPLE)}>{ "Open a textbook ring" }</Link> };
     panel("textbook-ring", OWN_RING, vec![paragraph(text), html! { <p class="actions">{ link }</p> }])

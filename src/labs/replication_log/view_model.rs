@@ -149,8 +149,8 @@ fn verdict(run: &Replication) -> [String; 2] {
     let outcome = &run.outcome;
     let on_c = match &outcome.followers[..] {
         _ if outcome.is_unreadable => return ["B cannot read the log".to_owned(), String::new()],
-        [b, c] if b == c => "and C matches B",
-        [_, c] if *c == outcome.leader => "but C matches A",
+        [b, c] if b == c => "Follower C matches B",
+        [_, c] if *c == outcome.leader => "Follower C matches A",
         [_, _] => "C differs from A and B",
         _ => "",
     };

@@ -183,9 +183,9 @@ pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
     match losing {
         Some((replica, at)) => {
             format!(
-                "{goal} (now one is lost if {} crashes at {})",
+                "{goal} (now one is lost if {} crashes just after {})",
                 display_name(Endpoint::Replica(replica)),
-                strings::duration(at)
+                strings::duration(at - Tick(1))
             )
         }
         None => goal.to_owned(),

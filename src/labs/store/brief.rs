@@ -130,9 +130,11 @@ fn explain(
         Requirement::ReadsWithin(_) => "Too slow.".to_owned(),
         Requirement::Survives(_, limit) if drill.faults != Default::default() => {
             let verdict = match witness.filter(|it| cluster.serves(*it, drill.selected_key().position, &drill.faults)) {
-                Some(client) if cluster.latency(client) > limit => " Too slow, even without a fault.",
-                Some(_) => " Too slow.",
-                None => "",
+                Some(client) if cluster.latency(client) > limit => {
+                    format!(" Over {limit}, as it is without any fault.")
+                }
+                Some(_) => format!(" Over the limit of {limit}."),
+                None => String::new(),
             };
             format!("Drill: {}.{verdict}", words::faults(&drill.faults, &drill.topology))
         }

@@ -3,7 +3,9 @@
 //! It uses no figure that fluctuates from second to second, because screen readers announce every change.
 
 use faultline_model::maths::storm::load_in_storm;
-use faultline_model::retry_storm::{EventKind, Incident, QueueDiscipline, Recovery, ServiceOutcome, Settings};
+use faultline_model::retry_storm::{
+    EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, ServiceOutcome, Settings,
+};
 use faultline_model::tick::Tick;
 
 use super::strings;
@@ -16,12 +18,21 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
     let [load, capacity] = [settings.asked_per_s, settings.capacity_per_s].map(|rate| format_thousands(rate.into()));
     let has_recovered = matches!(outcome.recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     match server_state(settings, outcome, at) {
+        _ if at >= settings.end && settings.trouble_at >= settings.end => {
+            "The run ends before the incident starts. Under Settings, start it earlier or lengthen the run.".to_owned()
+        }
+        ServerState::Impaired(Incident::Stopped) if at < settings.trouble_at + settings.timeout => {
+            "The server has just stopped. New requests wait in its queue.".to_owned()
+        }
         ServerState::Impaired(incident) => during(settings, incident),
         ServerState::Wasting => wasting(settings, outcome),
         ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
             format!(
                 "The load of {load} requests a second exceeds the capacity of {capacity}, so some must wait or fail."
             )
+        }
+        ServerState::Healthy if sheds_when_healthy(settings, outcome) => {
+            "The queue is so short that it rejects requests even while the server is healthy.".to_owned()
         }
         ServerState::Healthy if at <= settings.trouble_at => {
             format!("The load of {load} requests a second fits the capacity of {capacity}, so the queue stays short.")
@@ -68,8 +79,10 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
         ),
         false => "Goodput returns only when this backlog has drained.".to_owned(),
     };
+    let only_delays = is_stuck && sends_retries(settings) && settings.pause != RetryBackoff::None;
+    let backoff = if only_delays { " Back-off only delays the retries." } else { "" };
     format!(
-        "Requests wait longer than the {} [timeout](term:time-out), so replies come too late. {outlook}",
+        "Requests wait longer than the {} [timeout](term:time-out), so replies come too late. {outlook}{backoff}",
         short_seconds(settings.timeout)
     )
 }
@@ -89,6 +102,13 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
         () if matches!(settings.trouble, Incident::Down | Incident::Shard) => "failed requests left no backlog",
         () => "it had enough spare capacity to drain the backlog",
     }
+}
+
+/// Returns whether more than a tenth of the requests before the incident were rejected.
+fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
+    let before = outcome.slots.iter().take((settings.trouble_at.0 / SLOT.0) as usize);
+    let (n_refused, n_sent) = before.fold((0, 0), |(refused, sent), it| (refused + it.n_refused, sent + it.n_sent));
+    n_refused > n_sent / 10
 }
 
 fn sends_retries(settings: &Settings) -> bool {
@@ -111,6 +131,10 @@ mod tests {
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&order=newest", "newest requests first"),
+            ("run=60s&from=60s", "ends before the incident starts"),
+            ("run=60s&at=20.2s", "has just stopped"),
+            ("run=60s&queue=1", "even while the server is healthy"),
+            ("run=60s&pause=jitter", "Back-off only delays"),
             ("load=140&run=240s", "spare capacity"),
         ] {
             let config = StormConfig::from_query(query).0;

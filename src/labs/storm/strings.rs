@@ -338,6 +338,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 /// Formats the closed-form recovery time.
 pub fn closed_form(settings: &Settings) -> String {
     match storm::closed_form(settings) {
+        _ if settings.trouble_at >= settings.end => "the run has no incident".to_owned(),
         None => NO_FORMULA.to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
         Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),

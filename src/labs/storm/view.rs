@@ -19,7 +19,7 @@ use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<StormConfig> =
-    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["load", "pause", "budget", "queue"] };
+    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["queue", "pause", "budget", "load"] };
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,

@@ -16,7 +16,7 @@ impl NarratedMessage for Message {
             },
             Message::Appended { .. } | Message::Pong { .. } | Message::Position { .. } => ACK,
             Message::Ping { .. } => named("Ping"),
-            Message::Canvass { .. } => named("Canvass"),
+            Message::Canvass { .. } => named("Your log?"),
             Message::Promote { .. } => named("Promote"),
             Message::NewLeader { is_new: true, .. } => named("NewLeader"),
             Message::NewLeader { is_new: false, .. } => named("StillLeader"),

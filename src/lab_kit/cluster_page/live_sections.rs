@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::lab_kit::live::{Guarantee, LiveStrings};
 use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
 use crate::ui::term::with_terms;
+use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{dynamic_text, hint, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::draw::coord;
@@ -27,7 +28,7 @@ pub struct LiveRunView<'a> {
     /// The layout of each system, which says who takes part.
     pub layouts: Vec<ClusterLayout>,
     pub at: Tick,
-    pub is_narrow: bool,
+    pub viewport: Viewport,
     pub strings: &'static LiveStrings,
     /// Each system's name with its row of results, if several are side by side.
     pub rows_of_systems: &'static [(&'static str, u8)],
@@ -46,8 +47,16 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         (0..).zip(&layout.clients).filter(|(_, slot)| slot.is_some()).map(|(nth, _)| Participant::Client(nth));
     let servers = (0..layout.servers.len() as u8).map(Participant::Server);
     let lanes: Vec<Participant> = clients.next().into_iter().chain(servers).chain(clients).collect();
-    let (width, height) = (if view.is_narrow { 340.0 } else { 1_180.0 }, LANE * lanes.len() as f64 + 30.0);
-    let window = Tick(WINDOW.0 * view.strings.time_scale / if view.is_narrow { 2 } else { 1 });
+    let Viewport { is_narrow, is_medium } = view.viewport;
+    let width = if is_narrow {
+        340.0
+    } else if is_medium {
+        620.0
+    } else {
+        1_180.0
+    };
+    let height = LANE * lanes.len() as f64 + 30.0;
+    let window = Tick(WINDOW.0 * view.strings.time_scale / if is_narrow || is_medium { 2 } else { 1 });
     let from = Tick(view.at.0.saturating_sub(window.0));
     let x = |at: Tick| LEFT + (at.0 - from.0) as f64 / window.0 as f64 * (width - LEFT - 8.0);
     let y = |participant: Participant| Some(LANE * (lanes.iter().position(|lane| *lane == participant)? as f64 + 0.7));
@@ -83,7 +92,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         let y = y(Participant::Client(client))? + if client == 0 { -7.0 } else { 17.0 };
         let class = classes!((!is_result).then_some("soft"), (speech.expression == Expression::Bad).then_some("wrong"));
         // A phone has room only for the results.
-        (is_result || !view.is_narrow).then(
+        (is_result || !is_narrow).then(
             || html! { <text {class} x={coord(x(at).min(width - 34.0))} y={coord(y)} font-size="14">{ text }</text> },
         )
     };

@@ -20,6 +20,7 @@ use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
 use crate::lab_kit::tabs::{RenderedSection, Section, Tab, TabSet, dynamic_section, goal_section};
+use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
@@ -34,7 +35,7 @@ use crate::viz::strings::summary_at;
 const STEPS_KEY: &str = "do";
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
-/// The width of a space-time diagram: alone, beside another one or in the medium layout, and on a narrow page.
+/// The width of a space-time diagram: alone, as one of two or in the medium layout, and as one of three or on a phone.
 const DIAGRAM_WIDTHS: [i32; 3] = [1_180, 560, 340];
 
 impl<C: LiveLab> SimPage<C> {
@@ -114,14 +115,14 @@ impl<C: LiveLab> SimPage<C> {
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
     fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
         let Some(live) = self.live.as_ref().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
-        let (run, at, is_narrow) = (&live.run, self.playhead.at, self.layout.viewport.is_narrow);
+        let (run, at) = (&live.run, self.playhead.at);
         let layouts =
             (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, false)).collect();
         view(&live_sections::LiveRunView {
             run,
             layouts,
             at,
-            is_narrow,
+            viewport: self.layout.viewport,
             strings: self.config().strings(),
             rows_of_systems: self.config().rows_of_systems(),
             describe_change: C::describe_change,
@@ -176,11 +177,15 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the space-time diagrams.
     fn space_time_panel(&self) -> Html {
-        let width = DIAGRAM_WIDTHS[if self.layout.viewport.is_narrow {
+        let Viewport { is_narrow, is_medium } = self.layout.viewport;
+        let n_columns = if is_narrow {
+            3
+        } else if is_medium {
             2
         } else {
-            usize::from(self.systems.len() > 1 || self.layout.viewport.is_medium)
-        }];
+            self.systems.len().clamp(1, 3)
+        };
+        let width = DIAGRAM_WIDTHS[n_columns - 1];
         let diagram = |system: &System, _: &'static str| {
             space_time(&system.index, system.styles, &self.playhead, &self.controls(system), width)
         };

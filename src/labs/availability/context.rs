@@ -18,6 +18,7 @@ pub struct EditorContext {
     pub session: Session<AvailabilityConfig>,
     pub selection: Option<BlockPath>,
     pub is_narrow: bool,
+    pub is_medium: bool,
     /// Whether the fields behind the toolbar's "…" are open.
     pub shows_fields: UseStateHandle<bool>,
     pub on_select: Callback<Option<BlockPath>>,

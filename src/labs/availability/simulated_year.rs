@@ -18,14 +18,18 @@ const ROW: i32 = 18;
 const BAR_MIN: f64 = 1.5;
 
 /// Returns the width of the timeline. It matches the page's width, so that text is not scaled.
-fn year_width(is_narrow: bool) -> f64 {
-    if is_narrow { 250.0 } else { 1_100.0 }
+fn year_width(context: &EditorContext) -> f64 {
+    match (context.is_narrow, context.is_medium) {
+        (true, _) => 240.0,
+        (_, true) => 510.0,
+        _ => 1_100.0,
+    }
 }
 
 /// Renders the first simulated year, and the statistics of all years next to the closed form.
 pub fn simulated_year(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let result = match run.simulated() {
-        Ok(simulation) => simulated(run, simulation, year_width(context.is_narrow)),
+        Ok(simulation) => simulated(run, simulation, year_width(context)),
         Err(error) => error_message(error.to_string()),
     };
     panel("year", strings::YEAR, vec![result, hint(strings::YEAR_HINT)])

@@ -100,6 +100,7 @@ pub fn AvailabilityLab() -> Html {
         // Undo or navigation can remove the selected block.
         selection: (*selection).clone().filter(|path| config.diagram.block(path).is_some()),
         is_narrow: layout.viewport.is_narrow,
+        is_medium: layout.viewport.is_medium,
         shows_fields,
         on_select,
         on_edit,

@@ -302,7 +302,11 @@ impl Snapshot<'_> {
         let permille = |field: u32| (u64::from(field) * 1_000 / u64::from(asked.max(1))) as u32;
         let is_late = now > END_S * 6 / 10;
         let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
-        let name = |field: u32, caption: &'static str| label(class, [x, self.y(permille(field)) + 18], caption);
+        let name = |field: u32, caption: &'static str| {
+            let y = self.y(permille(field));
+            // Below its line, unless the time axis is there.
+            label(class, [x, if y + 18 < self.y(0) { y + 18 } else { y - 7 }], caption)
+        };
         // The two lines overlap when nearly all answers are cache hits.
         let is_distinct = permille(in_time - hits) > 100;
         html! {

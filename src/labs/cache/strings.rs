@@ -64,6 +64,19 @@ pub fn view(view: View) -> &'static str {
     }
 }
 
+/// Returns what Play says in the views to which the story's prompt does not apply.
+pub fn play_prompt(view: View) -> Option<&'static str> {
+    match view {
+        View::ColdStart => None,
+        View::Policies => Some(
+            "Change the cache size and the requests, and see which [eviction](term:eviction) policy gets the most hits.",
+        ),
+        View::Steps => Some(
+            "Type your own requests: they fill the top row. Below each is the cache after it. A bold box has just been loaded, and a filled one is a hit.",
+        ),
+    }
+}
+
 /// Describes an eviction policy by what it evicts.
 pub fn policy(policy: EvictionPolicy) -> &'static str {
     match policy {

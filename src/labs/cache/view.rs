@@ -71,6 +71,7 @@ pub fn CacheLab() -> Html {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],
         playhead: Some(playhead.clone()),
+        play_prompt: strings::play_prompt(config.view),
         ..PageSlots::default()
     };
     let Some(finished) = output else {

@@ -19,6 +19,9 @@ use crate::ui::memo::{Deferred, Memo, memo};
 /// Marks and action icons render after the cluster view has been painted.
 const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
 
+/// How far after its time a mark may start, so that it clears the one before, in SVG units.
+const SHIFT_MAX: f64 = 50.0;
+
 /// Dimensions of the history chart, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ChartGeometry {
@@ -257,33 +260,34 @@ fn marks(
         let (model, on_select) = (model.clone(), on_select.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
     };
+    // An early mark would be cut off by the row's label.
+    let mut free_from = [geometry.left + 1.0; 256];
     let mark = |(nth, at): (usize, &usize)| {
         let (at, result) = (*at, &model.results[*at]);
         let next = visible[nth + 1..].iter().copied().find(|next| model.results[*next].row == result.row);
         let flags = [result.lost_at.is_some_and(|lost_at| lost_at <= now), active == Some(at), selected == Some(at)];
+        let free_from = &mut free_from[usize::from(result.row)];
+        let span = mark_span((result, next.map(|next| &model.results[next])), geometry, is_wide, *free_from);
+        *free_from = span.0 + span.1 / 2.0 + 1.0;
         let (model, geometry, on_select) = (model.clone(), *geometry, on_select.clone());
-        let view = memo((Rc::as_ptr(&model), next, flags, geometry), move |_| {
-            let results = (&model.results[at], next.map(|next| &model.results[next]));
-            mark(at, results, now, &geometry, is_wide, (active, selected), &on_select)
+        let view = memo((Rc::as_ptr(&model), span, flags, geometry), move |_| {
+            mark(at, &model.results[at], span, now, &geometry, (active, selected), &on_select)
         });
         html! { <key={at}>{ view }</> }
     };
     html! { <g class="marks" {onkeydown}>{ for visible.iter().enumerate().map(mark) }</g> }
 }
 
-/// Renders a result's mark. A mark that spans a wait ends before `next`, the following result in its row.
-fn mark(
-    at: usize,
+/// Returns the centre and the width of a result's mark. A mark that spans a wait ends before `next`, the following result
+/// in its row. Any other moves right if it would start before `free_from`.
+fn mark_span(
     (result, next): (&ClientResult, Option<&ClientResult>),
-    now: Tick,
     geometry: &ChartGeometry,
     is_wide: bool,
-    (active, selected): (Option<usize>, Option<usize>),
-    on_select: &Callback<usize>,
-) -> Html {
+    free_from: f64,
+) -> (f64, f64) {
     let size = geometry.mark_size;
-    let values: Vec<i64> = result.values.iter().copied().flatten().collect();
-    let width = match (result.wait, is_wide, values.len()) {
+    let width = match (result.wait, is_wide, result.values.iter().flatten().count()) {
         (Some(wait), ..) => {
             let room = next.map_or(f64::INFINITY, |next| geometry.x(next.invoked) - geometry.x(result.invoked) - 2.0);
             (wait.0 as f64 / 1_000.0 * geometry.per_ms).max(size).min(room.max(8.0))
@@ -292,12 +296,24 @@ fn mark(
         (.., 2) => 34.0,
         _ => size,
     };
-    let x = if result.wait.is_some() {
-        geometry.x(result.invoked) + width / 2.0
-    } else {
-        // An early mark would be cut off by the row's label.
-        (geometry.x(result.returned) - width / 2.0 - 1.0).max(geometry.left + width / 2.0 + 1.0)
+    let left = match result.wait {
+        Some(_) => geometry.x(result.invoked),
+        None => (geometry.x(result.returned) - width - 1.0).max(free_from.min(geometry.x(result.returned) + SHIFT_MAX)),
     };
+    (left + width / 2.0, width)
+}
+
+fn mark(
+    at: usize,
+    result: &ClientResult,
+    (x, width): (f64, f64),
+    now: Tick,
+    geometry: &ChartGeometry,
+    (active, selected): (Option<usize>, Option<usize>),
+    on_select: &Callback<usize>,
+) -> Html {
+    let size = geometry.mark_size;
+    let values: Vec<i64> = result.values.iter().copied().flatten().collect();
     let y = geometry.row_height * (f64::from(result.row) + 0.5) + 3.0;
     let is_lost = result.lost_at.is_some_and(|lost_at| lost_at <= now);
     let kind = match result.status {

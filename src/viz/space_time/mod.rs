@@ -30,6 +30,8 @@ const HITS_MAX: usize = 120;
 const LABELS_MAX: usize = 14;
 /// Width of a character, in tenths.
 const CHAR_WIDTH: i32 = 64;
+/// Height of a label.
+const LINE_HEIGHT: i32 = 12;
 
 /// Renders the diagram, `width` units wide, with its zoom buttons.
 pub fn space_time(
@@ -196,8 +198,6 @@ fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
 fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
     let mut by_style: Vec<(MessageStyle, String, String)> = Vec::new();
     let (mut crosses, mut waits) = (String::new(), String::new());
-    let mut labels = Vec::new();
-    let n_labels = if layout.arrows.len() <= LABELS_MAX { LABELS_MAX } else { 0 };
     for arrow in &layout.arrows {
         let style = style_of(index, styles, arrow.message);
         let known = by_style.iter().position(|(other, _, _)| *other == style).unwrap_or_else(|| {
@@ -217,9 +217,6 @@ fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
             }
             ArrowEnd::Open => {}
         }
-        if labels.len() < n_labels {
-            labels.push(label(arrow, index));
-        }
     }
     let render_style = |(style, lines, heads): (MessageStyle, String, String)| {
         html! {
@@ -234,7 +231,7 @@ fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
             { for by_style.into_iter().map(render_style) }
             <path key="waits" class="waits" d={waits} />
             <path key="crosses" class="crosses" d={crosses} />
-            <g key="labels" class="labels">{ for labels }</g>
+            <g key="labels" class="labels">{ for labels(index, layout) }</g>
         </g>
     }
 }
@@ -260,15 +257,23 @@ fn head(arrow: &Arrow) -> String {
     format!("M{}L{}L{}z", point(x1, y1), point(x1 - ax - wy, y1 - ay + wx), point(x1 - ax + wy, y1 - ay - wx))
 }
 
-fn label(arrow: &Arrow, index: &TraceIndex) -> Html {
-    // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
-    let (x, y) =
-        (arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5, arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5);
-    html! {
-        <text key={arrow.message.0} x={format_tenths(x + 50)} y={(y + 3).to_string()}>
-            { Names::of(index.recording()).replace_ids(&index.recording().label(arrow.message)) }
-        </text>
-    }
+/// Renders the label of each arrow that has room for one. The others name their message on hover.
+fn labels(index: &TraceIndex, layout: &SpaceTimeLayout) -> Vec<Html> {
+    let bar_label = |bar: &Bar| (bar.x..bar.x + bar.label_width, bar.lane);
+    let mut taken: Vec<_> = layout.bars.iter().map(bar_label).collect();
+    let label = |arrow: &Arrow| {
+        let text = Names::of(index.recording()).replace_ids(&index.recording().label(arrow.message));
+        // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
+        let x = arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5 + 50;
+        let y = arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5;
+        let end = x + text.chars().count() as i32 * CHAR_WIDTH;
+        if taken.iter().any(|(span, other_y)| span.start < end && x < span.end && (y - other_y).abs() < LINE_HEIGHT) {
+            return None;
+        }
+        taken.push((x..end, y));
+        Some(html! { <text key={arrow.message.0} x={format_tenths(x)} y={(y + 3).to_string()}>{ text }</text> })
+    };
+    layout.arrows.iter().filter(|_| layout.arrows.len() <= LABELS_MAX).filter_map(label).collect()
 }
 
 fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {

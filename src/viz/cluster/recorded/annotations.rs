@@ -11,13 +11,15 @@ use super::{Holding, Holdings, RecordedCluster};
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::to_endpoint;
 use crate::viz::cluster::draw::{coord, text_card, value_area, value_class};
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Rect, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
 use crate::viz::cluster::view_model::ValueStyle;
 use crate::viz::fault_state::{ClusterState, ReplicaState};
 use crate::viz::strings;
 
 /// How many recent operations are searched for a value's age.
 const WRITES_MAX: usize = 100;
+/// The most links that get a note each.
+const NOTES_MAX: usize = 4;
 /// The least height of a row of stored values.
 const ROW_MIN: f64 = 16.0;
 
@@ -86,33 +88,50 @@ pub fn render(layout: &Rc<ClusterLayout>, servers: Vec<ServerText>, state: &Clus
     let markers =
         layout.links.iter().enumerate().filter_map(|(index, link)| Some((index, link_marker(layout, link, state)?)));
     memo((layout.clone(), servers, markers.collect::<Vec<_>>()), |(layout, servers, markers)| {
-        let marker = |(index, text): &(usize, String)| {
-            let (x, y) = bezier_point(layout.links[*index].curve, 0.5);
-            html! { <text class="link-note" x={coord(x)} y={coord(y - 18.0)} font-size="13">{ text.clone() }</text> }
-        };
         let server = |(text, rect): (&ServerText, &Rect)| {
             memo((text.clone(), *rect, layout.clone()), |(text, rect, layout)| server(text, *rect, layout))
         };
         html! {
             <>
                 <g>{ for servers.iter().zip(&layout.servers).map(server) }</g>
-                <g>{ for markers.iter().map(marker) }</g>
+                <g>{ link_notes(layout, markers) }</g>
             </>
         }
     })
 }
 
+/// A link's note, and its place along the link, from 0 to 1.
+type Marker = (String, f64);
+
+/// Renders each link's note. So many that they would cover each other become one, in the corner of the picture.
+fn link_notes(layout: &ClusterLayout, markers: &[(usize, Marker)]) -> Html {
+    let note = |class: &'static str, (x, y): Point, text: String| {
+        html! { <text {class} x={coord(x)} y={coord(y)} font-size="13">{ text }</text> }
+    };
+    let on_link = |(index, (text, along)): &(usize, Marker)| {
+        let (x, y) = bezier_point(layout.links[*index].curve, *along);
+        note("link-note", (x, y - 18.0), text.clone())
+    };
+    match markers {
+        [(_, (first, _)), others @ ..] if markers.len() > NOTES_MAX => {
+            note("link-note start", (6.0, layout.size.1 - 5.0), format!("{first}, and {} more", others.len()))
+        }
+        _ => markers.iter().map(on_link).collect(),
+    }
+}
+
 /// Describes a link that is cut in one direction only, or that holds messages.
-fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -> Option<String> {
+fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -> Option<Marker> {
     let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
     let describe = |word: &str, directions: (bool, bool)| {
         let (from, to) = if directions.0 { link.ends } else { (link.ends.1, link.ends.0) };
         (directions.0 != directions.1).then(|| format!("{} → {} {word}", layout.name(from), layout.name(to)))
     };
     let held = (state.is_held(a, b), state.is_held(b, a));
-    describe("cut", (state.is_cut(a, b), state.is_cut(b, a)))
-        .or_else(|| describe("held", held))
-        .or_else(|| held.0.then(|| "held".to_owned()))
+    let cut = describe("cut", (state.is_cut(a, b), state.is_cut(b, a))).map(|text| (text, 0.5));
+    // Held messages wait near their receiver.
+    cut.or_else(|| Some((describe("held", held)?, if held.0 { 0.3 } else { 0.7 })))
+        .or_else(|| held.0.then(|| ("held".to_owned(), 0.5)))
 }
 
 fn server(text: &ServerText, rect: Rect, layout: &ClusterLayout) -> Html {
@@ -140,7 +159,7 @@ fn server(text: &ServerText, rect: Rect, layout: &ClusterLayout) -> Html {
         text_card((x, y), value, class, (cell.0 - 3.0, (cell.1 - 3.0).min(42.0)))
     };
     let font_size = if layout.is_narrow || rect.is_flat() { 13.0 } else { 16.0 };
-    let half_note = text.note.chars().count() as f64 * font_size * 0.24;
+    let half_note = text.note.chars().count() as f64 * font_size * 0.27;
     let note_x = rect.centre.0.min(layout.size.0 - half_note - 2.0).max(half_note + 2.0);
     // The menu button of a flat box is above it.
     let note_y = if rect.is_flat() { rect.bottom() + 18.0 } else { rect.top() - 11.0 };

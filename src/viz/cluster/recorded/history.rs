@@ -148,5 +148,7 @@ pub fn time_scale(results: &[ClientResult], end: Tick, is_narrow: bool) -> f64 {
     let mut gaps: Vec<u64> = results.iter().filter_map(gap).filter(|gap| *gap > 0).collect();
     gaps.sort_unstable();
     let whole = end.0.max(1_000) as f64 / 1_000.0 / PLOT_WIDTHS[usize::from(is_narrow)];
-    gaps.get(gaps.len() / 2).map_or(whole, |median| whole.min(*median as f64 / 1_000.0 / MARK_SPACING))
+    let spaced = gaps.get(gaps.len() / 2).map(|median| *median as f64 / 1_000.0 / MARK_SPACING);
+    // The chart moves marks aside that are a little too close.
+    spaced.filter(|spaced| whole > 2.0 * spaced).unwrap_or(whole)
 }

@@ -17,6 +17,8 @@ use crate::viz::playback::trace_index::lost_from;
 
 /// How far along its link a held message waits.
 const HELD_AT: f64 = 0.75;
+/// Where a request starts on a steep link, whose end may be under the client's speech bubble.
+const CLEAR_OF_BUBBLE: f64 = 0.35;
 /// In a run that has more messages in flight at once, their cards would hide each other and the servers.
 const CROWDED_FROM: usize = 40;
 /// How many messages of such a run keep their cards. The others are dots, unless they are lost or held.
@@ -50,6 +52,8 @@ struct Flight<'a> {
     position: Point,
     is_lost: bool,
     is_held: bool,
+    /// Whether its whole link is held, which the link's own note says.
+    is_link_held: bool,
 }
 
 fn flight<'a>(
@@ -64,16 +68,20 @@ fn flight<'a>(
     let lost = lost_from(record).filter(|lost| *lost <= at);
     let span = record.due.0.saturating_sub(record.sent.0).max(1) as f64;
     let progress = lost.unwrap_or(at).0.saturating_sub(record.sent.0) as f64 / span;
-    let is_held =
-        record.was_held && (at >= record.due || state.is_held(record.from, record.to) || state.is_message_held(id));
+    let is_link_held = state.is_held(record.from, record.to);
+    let is_held = record.was_held && (at >= record.due || is_link_held || state.is_message_held(id));
     let progress = progress.min(if record.was_held { HELD_AT } else { 1.0 });
+    let [from, .., to] = link.curve;
+    let leaves_bubble =
+        matches!(record.from, Endpoint::Client(_)) && (from.1 - to.1).abs() > (from.0 - to.0).abs() / 4.0;
+    let progress = if leaves_bubble { CLEAR_OF_BUBBLE + progress * (1.0 - CLEAR_OF_BUBBLE) } else { progress };
     let (x, y) = bezier_point(link.curve, if is_reversed { 1.0 - progress } else { progress });
     let position = (x, y + if lost.is_some() { 14.0 } else { 0.0 });
-    Some(Flight { id, link, is_reversed, progress, position, is_lost: lost.is_some(), is_held })
+    Some(Flight { id, link, is_reversed, progress, position, is_lost: lost.is_some(), is_held, is_link_held })
 }
 
 fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -> Html {
-    let &Flight { id, link, is_reversed, progress, position: (x, y), is_lost, is_held } = flight;
+    let &Flight { id, link, is_reversed, progress, position: (x, y), is_lost, is_held, is_link_held } = flight;
     let recording = cluster.index.recording();
     let scale = match layout.servers.len() {
         10.. => 0.7,
@@ -98,8 +106,9 @@ fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -
         }
         Symbol::Name(name) => text_card((x, y), &name, "value named", (110.0, 21.0 * scale)),
     };
-    let note =
-        [(is_lost, "lost"), (is_held, "held"), (is_duplicate, "duplicate")].into_iter().find(|(holds, _)| *holds);
+    let note = [(is_lost, "lost"), (is_held && !is_link_held, "held"), (is_duplicate, "duplicate")]
+        .into_iter()
+        .find(|(holds, _)| *holds);
     let note = note.map(|(_, note)| {
         html! { <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size="13">{ note }</text> }
     });

@@ -138,6 +138,11 @@ pub fn published_topics() -> impl Iterator<Item = &'static Topic> {
     TOPICS.iter().filter(|topic| topic.is_published)
 }
 
+/// Returns the [`published_topics`], followed by those of the user's decks.
+pub fn published_topics_with(decks: &[&'static Topic]) -> Vec<&'static Topic> {
+    published_topics().chain(decks.iter().copied()).collect()
+}
+
 /// Returns the topic that a lab belongs to.
 pub fn topic_of_lab(lab: &str) -> Option<&'static Topic> {
     TOPICS.iter().find(|topic| topic.labs.contains(&lab))

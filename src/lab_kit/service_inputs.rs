@@ -9,7 +9,6 @@
 
 use faultline_model::maths::capacity::{Fleet, Service};
 use faultline_model::tick::Tick;
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::controls::fields;
@@ -117,7 +116,7 @@ fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInpu
     let on_begin = Callback::from(move |_| {
         session.change(false, inputs.activate);
         // The button disappears, so move the focus to the first input of the sentence.
-        Timeout::new(0, || browser::focus(".own-numbers input")).forget();
+        browser::focus_after_render(".own-numbers input".to_owned(), browser::focus);
     });
     html! { <p class="own-numbers-begin">{ button(BEGIN, on_begin) }</p> }
 }

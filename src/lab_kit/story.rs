@@ -31,8 +31,8 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
             (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
         Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
-        _ if layout.own_story.is_some_and(|own| own.is_in_course) => {
-            let back = html! { <Link to={Route::Course} class="button primary">{ "Back to the course" }</Link> };
+        _ if layout.own_story.is_some_and(|own| own.has_course) => {
+            let back = html! { <Link to={Route::Course} class="button primary">{ "Go on with your course" }</Link> };
             (summary(layout), vec![back, layout.move_button("", EXPLORE, Move::Explore)])
         }
         _ if layout.own_story.is_some() => {

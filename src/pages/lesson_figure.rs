@@ -144,11 +144,7 @@ fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>
 /// Returns the control's value in `query`. The content build checks that it is present.
 fn control_value(query: &str, control: Option<&FigureControl>) -> String {
     let Some(control) = control else { return String::new() };
-    get_param(query, &control.key).unwrap_or_default().to_owned()
-}
-
-fn get_param<'a>(query: &'a str, key: &str) -> Option<&'a str> {
-    query.split('&').filter_map(|pair| pair.split_once('=')).find(|(name, _)| *name == key).map(|(_, value)| value)
+    query::value_of(query, &control.key).unwrap_or_default().to_owned()
 }
 
 fn with_value(query: &str, control: Option<&FigureControl>, value: &str) -> String {
@@ -170,7 +166,7 @@ fn at_time(query: &str, at: Tick) -> String {
 
 /// Returns the playhead position (`at=`) of `query`, where the figure's playback ends.
 fn end_time(query: &str) -> Tick {
-    get_param(query, "at").and_then(|at| parse_duration(at).ok()).unwrap_or_default()
+    query::value_of(query, "at").and_then(|at| parse_duration(at).ok()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -190,6 +186,6 @@ mod tests {
         let query = "r=1&at=43ms&do=0 write c0 x=1;5 read c1 x";
         assert_eq!(with_param(query, "r", "2"), "r=2&at=43ms&do=0 write c0 x=1;5 read c1 x");
         assert_eq!(at_time(query, Tick(2_500)), "r=1&at=2.5ms&do=0 write c0 x=1;5 read c1 x");
-        assert_eq!((end_time(query), get_param(query, "do")), (Tick(43_000), Some("0 write c0 x=1;5 read c1 x")));
+        assert_eq!((end_time(query), query::value_of(query, "do")), (Tick(43_000), Some("0 write c0 x=1;5 read c1 x")));
     }
 }

@@ -8,7 +8,7 @@ use crate::labs::{self, EmbedOption};
 use crate::platform::file_import::{self, plain_text};
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
-use crate::platform::{attachment, browser};
+use crate::platform::{attachment, browser, query};
 use crate::study::own::draft_tab::Document;
 use crate::study::own::drafts::{Draft, DraftStorage};
 use crate::study::own::hashed_id;
@@ -89,10 +89,9 @@ pub fn icon_button(path: &'static str, name: String, on_press: Option<Callback<M
 /// Returns the settings that a goal in `scene` can lock, with their labels.
 pub fn lockable(lab: &str, scene: &str) -> Vec<EmbedOption> {
     let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
-    // The steps of a live run are the faults that its user causes.
-    let is_live = scene.split('&').any(|pair| pair.starts_with("live="));
     let named = |&(key, label): &EmbedOption| match key {
-        "do" if is_live => (key, "Crashes and cuts"),
+        // The steps of a live run are the faults that its user causes.
+        "do" if query::is_live(scene) => (key, "Crashes and cuts"),
         "seed" => (key, "Random numbers (seed)"),
         _ => (key, label),
     };

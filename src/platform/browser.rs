@@ -220,6 +220,23 @@ pub fn focus_if_lost(selector: &str) {
     }
 }
 
+/// Calls `focus` once a state change has been rendered. On a slow device, Yew spreads a render over several tasks, so
+/// this tries after each of them until a matching element has the focus.
+pub fn focus_after_render(selector: String, focus: fn(&str)) {
+    const N_TASKS_MAX: u8 = 12;
+    fn attempt(selector: String, focus: fn(&str), n_left: u8) {
+        let retry = move || {
+            focus(&selector);
+            let active = document().and_then(|document| document.active_element());
+            if n_left > 0 && active.is_none_or(|element| element.matches(&selector) != Ok(true)) {
+                attempt(selector, focus, n_left - 1);
+            }
+        };
+        Timeout::new(0, retry).forget();
+    }
+    attempt(selector, focus, N_TASKS_MAX);
+}
+
 /// Focuses the first matching element unless a control has the focus. A click outside all controls focuses a container
 /// such as `<main>`, which does not count.
 pub fn focus_if_idle(selector: &str) {

@@ -31,6 +31,16 @@ pub fn is_tracking(key: &str) -> bool {
     TRACKING_PREFIXES.iter().any(|start| key.starts_with(start))
 }
 
+/// Returns the value of a key, as the query spells it.
+pub fn value_of<'a>(query: &'a str, key: &str) -> Option<&'a str> {
+    query.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+}
+
+/// Returns whether a lab's query describes a live run.
+pub fn is_live(query: &str) -> bool {
+    value_of(query, "live").is_some()
+}
+
 /// Returns a query in which `key` has `value`, or is left out if that is `None`.
 pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
     let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));

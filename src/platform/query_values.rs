@@ -95,7 +95,13 @@ pub fn parse_duration_in(text: &str, min: Tick, max: Tick) -> Result<Tick, Strin
     match parse_duration(&normalised) {
         Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
         Ok(_) => {
-            Err(format!("expected a duration from {} to {}, not `{}`", min.compact(), max.compact(), truncate(text)))
+            let (range, in_seconds) = (format!("{} to {}", min.compact(), max.compact()), format!("{}s", text.trim()));
+            let lacks_unit = text.trim().ends_with(|c: char| c.is_ascii_digit())
+                && parse_duration(&in_seconds).is_ok_and(|duration| (min..=max).contains(&duration));
+            Err(match lacks_unit {
+                true => format!("add a unit, as in `{}`: a bare number means milliseconds", truncate(&in_seconds)),
+                false => format!("expected a duration from {range}, not `{}`", truncate(text)),
+            })
         }
         Err(_) => Err(format!("expected a time such as 10ms or 2s, not `{}`", truncate(text))),
     }

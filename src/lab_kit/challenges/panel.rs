@@ -76,14 +76,17 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
     // The sidebar's elements exist only after the first render.
     use_is_mounted();
-    let place = (layout.mode.exercise().map(|(challenge, _)| challenge.id.clone()), layout.state_id);
     let step_extras = use_step_extras(layout, &judgement, status.is_stale || status.is_estimating);
     let is_asking = layout.is_asking();
     let is_in_use = layout.mode.is_challenges() && layout.has_moved;
+    let open_id = layout.mode.exercise().map(|(challenge, _)| challenge.id.clone());
+    let place = (open_id.clone(), layout.state_id);
+    let previous_id = use_mut_ref(|| None);
     use_effect_with((place, is_reached), move |_| {
+        let is_new = previous_id.replace(open_id.clone()) != open_id && open_id.is_some();
         match is_in_use {
-            // Not one of the choices, or a second press of Enter would answer.
-            true if is_asking => browser::focus(".challenge-host .say"),
+            // Not one of the buttons, or a second press of Enter would answer or show the hint.
+            true if is_asking || is_new => browser::focus(".challenge-host .say"),
             true => {
                 browser::focus_if_lost(".challenge-host :is(.goal.guide > .say, .suggested, .predictions .moves > *)")
             }

@@ -28,7 +28,7 @@ use self::timeline::LiveTimeline;
 use super::autoplay::use_autoplay;
 use super::controls::field;
 use super::layout::{LabLayout, PageSlots, use_layout};
-use super::live::{LiveLab, use_live_run, user_actions};
+use super::live::{LiveLab, n_user_actions, use_live_run};
 use super::page_state::{Mode, Move};
 use super::session::{Session, use_session};
 use super::sim::finite::FiniteRun;
@@ -174,7 +174,7 @@ fn use_playback<C: LiveLab>(
     let lazy_simulate = use_lazy_fn(spec.simulate, config.first_simulate().is_none());
     let simulate = config.first_simulate().or_else(|| lazy_simulate.as_ref().ok().map(|get| get(&())));
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let position = Some((until, past, session.state.n_cues, user_actions(config).len(), simulate.is_some()));
+    let position = Some((until, past, session.state.n_cues, n_user_actions(config), simulate.is_some()));
     let has_moved = use_mut_ref(|| None).replace(position) != position;
     if has_moved {
         rewind.set(Rewind { from: past.and(until).unwrap_or_default(), selected: None });
@@ -292,11 +292,11 @@ impl<C: LiveLab> Page<C> {
         let selected = selected.filter(|_| selected != self.selection.selected);
         // Moves the keyboard focus into a menu that opens, and back out of one that closes.
         if is_live && selected != self.selection.selected {
-            let focus = move || match selected {
-                Some(_) => browser::focus(".server-menu button"),
-                None => browser::focus_if_lost(".living [data-hand][tabindex='0']"),
+            let (selector, focus): (_, fn(&str)) = match selected {
+                Some(_) => (".server-menu button", browser::focus),
+                None => (".living [data-hand][tabindex='0']", browser::focus_if_lost),
             };
-            gloo::timers::callback::Timeout::new(0, focus).forget();
+            browser::focus_after_render(selector.to_owned(), focus);
         }
         self.selection.set(ControlsState { selected, ..*self.selection });
     }

@@ -35,7 +35,7 @@ pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, Simulate};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
-pub use run_cache::{use_live_run, user_actions};
+pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 pub use unaided::unaided_counts;
 

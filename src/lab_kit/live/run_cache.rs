@@ -107,6 +107,12 @@ pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
     actions
 }
 
+/// Counts the [`user_actions`] without copying them.
+pub fn n_user_actions<C: SimConfig>(config: &C) -> usize {
+    let scenario = config.scenario();
+    scenario.steps.len() + if scenario.live.changes.is_empty() { 0 } else { applied_changes(config).len() }
+}
+
 /// Strips the playhead and the current time, leaving only what determines the run.
 fn cache_key<C: SimConfig>(config: &C) -> C {
     let mut run = config.without_playhead();

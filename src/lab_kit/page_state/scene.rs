@@ -4,7 +4,7 @@ use faultline_model::tick::Tick;
 
 use crate::content::{Exercise, Scene};
 use crate::lab_kit::setting::Config;
-use crate::platform::query::encode_query;
+use crate::platform::query::{encode_query, value_of};
 use crate::platform::query_values::parse_duration_in;
 
 /// Parses a query from the content files.
@@ -23,8 +23,8 @@ pub fn with_playhead<C: Config>(mut config: C, at: Tick) -> C {
 
 /// Returns the time at which a scene's playback stops, or `None` for the end of the run.
 pub fn end_time(scene: &Scene) -> Option<Tick> {
-    let time_of = |prefix| parse_time(scene.query.split('&').find_map(|pair| pair.strip_prefix(prefix))?);
-    scene.until_ms.map(|ms| Tick(ms * 1_000)).or_else(|| time_of("at=")).or_else(|| time_of("live="))
+    let time_of = |key| parse_time(value_of(&scene.query, key)?);
+    scene.until_ms.map(|ms| Tick(ms * 1_000)).or_else(|| time_of("at")).or_else(|| time_of("live"))
 }
 
 /// Returns how far a live run has advanced, or `None` for any other run.

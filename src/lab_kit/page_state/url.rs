@@ -76,7 +76,7 @@ impl<C: Config> PageState<C> {
         let exercises = host.exercises(C::LAB);
         let named = target(exercises, &mut params, slide.as_deref(), &host);
         // A lock or a goal sets a task, so its run waits at the start unless the link says otherwise.
-        let has_time = scene_query.split('&').any(|pair| pair.starts_with("at=") || pair.starts_with("live="));
+        let has_time = query::value_of(&scene_query, "at").is_some() || query::is_live(&scene_query);
         let waits = host.replaces_story && named.is_none() && !has_time;
         let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
         let names_exercise = matches!(named, Some(Target::Step(_) | Target::Challenge(_)));

@@ -58,8 +58,8 @@ pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) ->
     let key = Settings { curve: Vec::new(), per_hour: 0, end: Default::default(), ..settings.clone() };
     let job = use_job((key, *is_open), || is_open.then(|| FalseAlertJob::new(settings)));
     let table_row = |(per_hour, months): (u32, &Vec<u32>)| {
-        let closed_form =
-            strings::pages_closed_form(&Settings { per_hour, ..settings.clone() }).replace("none", "no formula");
+        let closed_form = strings::pages_closed_form(&Settings { per_hour, ..settings.clone() })
+            .unwrap_or_else(|| "no formula".to_owned());
         row(crate::ui::format::format_thousands(per_hour.into()), vec![strings::pages_per_month(months), closed_form])
     };
     let rows = job.output.iter().flat_map(|results| LOADS.into_iter().zip(results.iter())).map(table_row).collect();

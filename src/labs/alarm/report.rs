@@ -20,8 +20,11 @@ pub fn report(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetric
         RESULTS.into_iter().zip(results(settings, metrics)).map(|(name, [_, result])| format!("{name}: {result}"));
     let rules = by_rule(settings, outcome, metrics);
     let rules = rules.into_iter().map(|[rule, after, formula]| format!("{rule}: {after} (formula: {formula})"));
-    let false_alerts =
-        format!("False alarms a month: {} (formula: {})", pages_per_month(false_alerts), pages_closed_form(settings));
+    let false_alerts = format!(
+        "False alarms a month: {} (formula: {})",
+        pages_per_month(false_alerts),
+        pages_closed_form(settings).as_deref().unwrap_or("none")
+    );
     // Content files use ordinary spaces.
     results.chain(rules).chain([false_alerts]).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }

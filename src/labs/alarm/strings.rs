@@ -315,17 +315,17 @@ pub fn pages_per_month(months: &[u32]) -> String {
 }
 
 /// Formats the closed-form number of pages per month. There is one only if a single failed request is enough to page.
-pub fn pages_closed_form(settings: &Settings) -> String {
+pub fn pages_closed_form(settings: &Settings) -> Option<String> {
     let pages_on_one_failure = |(nth, rule): (usize, &AlertRule)| {
         let n_requests = u64::from(settings.per_hour) * (rule.long.0 / Tick::HOUR.0);
         let limit = u64::from(rule.rate_tenths * settings.allowed_ppm) * n_requests;
         settings.has_rule[nth] && rule.is_page && limit < 10_000_000
     };
     if settings.n_failed_min > 1 || !ALL.iter().enumerate().any(pages_on_one_failure) {
-        return "none".to_owned();
+        return None;
     }
     let succeeding = Probability::from_down(f64::from(settings.allowed_ppm / 2) / 1e6);
-    fixed(failures_allowed(succeeding, f64::from(settings.per_hour) * 720.0), 1)
+    Some(fixed(failures_allowed(succeeding, f64::from(settings.per_hour) * 720.0), 1))
 }
 
 // --- Mean or percentile

@@ -16,6 +16,7 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::live_params::initial_config;
+use crate::platform::browser;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, message, select};
 
@@ -257,7 +258,7 @@ impl Editor {
         config.scenario.steps = vec![Step::once(FIRST_TIMEOUT, Action::Stand(self.candidate()))];
         config.scenario.live.until = Some(Tick::ZERO);
         self.session.restart(config);
-        gloo::timers::callback::Timeout::new(0, || crate::platform::browser::focus_if_lost(".living .play")).forget();
+        browser::focus_after_render(".living .play".to_owned(), browser::focus_if_lost);
     }
 }
 

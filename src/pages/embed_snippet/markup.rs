@@ -3,7 +3,7 @@
 //! Values from the query are escaped for their context: HTML attribute, URL or Markdown. No snippet contains a blank
 //! line, because that would end an HTML block in Markdown.
 
-use super::{EmbedConfig, EmbedContent};
+use super::{CardSet, EmbedConfig, EmbedContent};
 use crate::content::Lab;
 use crate::platform::attachment;
 use crate::platform::route::Route;
@@ -104,7 +104,7 @@ pub fn title(config: &EmbedConfig) -> String {
         EmbedContent::Task { .. } => "A programming task".to_owned(),
         EmbedContent::Card { .. } if config.route() == Route::Cards => "Quiz cards".to_owned(),
         EmbedContent::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
-        EmbedContent::Card { topic, .. } if config.card_set.is_empty() => format!("A question on {}", topic.title),
+        EmbedContent::Card { topic, .. } if config.card_set == CardSet::One => format!("A question on {}", topic.title),
         EmbedContent::Card { topic, .. } => format!("Questions on {}", topic.title),
     }
 }

@@ -27,7 +27,7 @@ pub const HEIGHT_RANGE: (u32, u32) = (200, 2_000);
 const HEIGHT_DEFAULT: u32 = 600;
 /// The height of a card, and of a slide, in pixels.
 pub const CARD_HEIGHT: u32 = 540;
-/// The value of [`EmbedConfig::card_set`] for all cards of a topic.
+/// The query value of [`CardSet::Topic`].
 const WHOLE_TOPIC: &str = "all";
 /// The lab embedded when the query names none.
 const LAB_DEFAULT: &str = "quorum";
@@ -87,14 +87,42 @@ pub enum EmbedContent {
     },
 }
 
+/// The cards that an embed of a card shows.
+#[derive(Debug, Clone, PartialEq)]
+pub enum CardSet {
+    /// That card alone.
+    One,
+    /// All cards of its topic.
+    Topic,
+    /// The cards with these comma-separated ids.
+    Chosen(String),
+}
+
+impl CardSet {
+    fn take(params: &mut QueryParams) -> CardSet {
+        match params.take_text(CHOSEN_KEY).unwrap_or_default().as_str() {
+            "" => CardSet::One,
+            WHOLE_TOPIC => CardSet::Topic,
+            ids => CardSet::Chosen(ids.to_owned()),
+        }
+    }
+
+    fn query_value(&self) -> &str {
+        match self {
+            CardSet::One => "",
+            CardSet::Topic => WHOLE_TOPIC,
+            CardSet::Chosen(ids) => ids,
+        }
+    }
+}
+
 /// An embed's content and display options.
 #[derive(Debug, Clone, PartialEq)]
 pub struct EmbedConfig {
     pub content: EmbedContent,
     /// The lecturer's story that the lab plays.
     pub story: Option<Rc<OwnStory>>,
-    /// The cards to show in place of the one: their comma-separated ids, [`WHOLE_TOPIC`], or empty.
-    pub card_set: String,
+    pub card_set: CardSet,
     /// Keys of the settings that users cannot change.
     pub locked: Vec<&'static str>,
     /// Names of the hidden elements.
@@ -133,7 +161,7 @@ impl EmbedConfig {
         EmbedConfig {
             content,
             story: None,
-            card_set: String::new(),
+            card_set: CardSet::One,
             locked: Vec::new(),
             hidden: Vec::new(),
             theme: Theme::Auto,
@@ -189,7 +217,7 @@ impl EmbedConfig {
             config.hidden = take_names(&mut params, "hidden", &config.hideable());
             config.take_scenario(&mut params);
         } else {
-            config.card_set = params.take_text(CHOSEN_KEY).unwrap_or_default();
+            config.card_set = CardSet::take(&mut params);
         }
         (config, params.finish(&KEYS))
     }
@@ -220,7 +248,7 @@ impl EmbedConfig {
             EmbedContent::Task { .. } => (TASK_HEIGHT, ""),
         };
         let rest = [
-            (CHOSEN_KEY, self.card_set.clone()),
+            (CHOSEN_KEY, self.card_set.query_value().to_owned()),
             ("preset", preset.to_owned()),
             ("locked", self.locked.join(",")),
             ("hidden", self.hidden.join(",")),
@@ -258,7 +286,7 @@ impl EmbedConfig {
         match self.content {
             EmbedContent::Lab { lab, .. } => Route::Lab(lab),
             // A topic's page has only that topic's cards.
-            EmbedContent::Card { .. } if !["", WHOLE_TOPIC].contains(&self.card_set.as_str()) => Route::Cards,
+            EmbedContent::Card { .. } if matches!(self.card_set, CardSet::Chosen(_)) => Route::Cards,
             EmbedContent::Card { topic, .. } => Route::TopicCards(topic),
             EmbedContent::Task { .. } => Route::ProtocolEditor,
         }
@@ -289,9 +317,11 @@ impl EmbedConfig {
     fn content_param(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let named = match &self.content {
             EmbedContent::Lab { preset, .. } => ("preset", preset.as_str()),
-            EmbedContent::Card { .. } if self.card_set == WHOLE_TOPIC => return None.into_iter(),
-            EmbedContent::Card { .. } if !self.card_set.is_empty() => (CHOSEN_KEY, self.card_set.as_str()),
-            EmbedContent::Card { id, .. } => ("card", *id),
+            EmbedContent::Card { id, .. } => match &self.card_set {
+                CardSet::One => ("card", *id),
+                CardSet::Topic => return None.into_iter(),
+                CardSet::Chosen(ids) => (CHOSEN_KEY, ids.as_str()),
+            },
             EmbedContent::Task { challenge, .. } => ("c", challenge.as_str()),
         };
         Some(named).filter(|(_, value)| !value.is_empty()).into_iter()
@@ -328,8 +358,8 @@ impl EmbedConfig {
                 EmbedConfig { hidden: vec!["hint", "solution"], height: TASK_HEIGHT, ..Self::new(content) }
             }
             _ => {
-                let card_set = params.take_text(CHOSEN_KEY).unwrap_or_default();
-                let first = card_set.split(',').next().and_then(find_card);
+                let card_set = CardSet::take(&mut params);
+                let first = card_set.query_value().split(',').next().and_then(find_card);
                 first.map_or_else(Self::default, |(topic, id)| EmbedConfig { card_set, ..Self::for_card(topic, id) })
             }
         }

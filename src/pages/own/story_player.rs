@@ -81,8 +81,8 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
 fn leaked(lab: &Lab, story: &Story, link: &str) -> &'static OwnStory {
     let topic = content::topic_of_lab(lab.id).map_or("", |topic| topic.id);
     let terms: Vec<_> = content::terms().iter().filter(|term| term.topics.iter().any(|id| id == topic)).collect();
-    let is_in_course = Joined::load(&LocalStorage).is_some() && !embed::is_embedded();
-    Box::leak(Box::new(OwnStory { is_in_course, ..compile(story, link.to_owned(), &terms) }))
+    let has_course = Joined::load(&LocalStorage).is_some() && !embed::is_embedded();
+    Box::leak(Box::new(OwnStory { has_course, ..compile(story, link.to_owned(), &terms) }))
 }
 
 /// Returns the id of the draft in this browser that `story` was made from.

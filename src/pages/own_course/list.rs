@@ -1,6 +1,5 @@
 //! The course's items, each with the buttons that move and remove it.
 
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::items::Entry;
@@ -50,7 +49,7 @@ pub fn list(course: &CourseHandle, found: &[Result<Entry, String>]) -> Html {
 
 /// Gives the focus a place once the list has been rendered, if moving or removing an item has taken it away.
 fn focus_later(selector: String) {
-    Timeout::new(0, move || browser::focus_if_lost(&selector)).forget();
+    browser::focus_after_render(selector, browser::focus_if_lost);
 }
 
 fn detail(entry: &Entry) -> Html {

@@ -16,6 +16,7 @@ use crate::pages::embed_snippet::{EmbedConfig, THEMES, Theme, parse_height};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::number::Quantity;
+use crate::platform::query::value_of;
 use crate::platform::query::{QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name};
 use crate::platform::route::Route;
@@ -186,9 +187,8 @@ fn changes(story: &OwnStory, key: &str) -> bool {
     let steps = story.exercises.story.iter();
     let shown = steps.flat_map(|step| step.outcomes.iter().map(|outcome| &outcome.shown).chain([step]));
     let scenes: Vec<&str> = shown.map(|exercise| exercise.scene.query.as_str()).collect();
-    let (pair, timed) = (format!("{key}="), format!(" {key}="));
-    let value = |scene: &str| scene.split('&').find(|it| it.starts_with(&pair)).map(str::to_owned);
-    scenes.iter().any(|scene| scene.contains(&timed) || value(scene) != value(scenes[0]))
+    let timed = format!(" {key}=");
+    scenes.iter().any(|scene| scene.contains(&timed) || value_of(scene, key) != value_of(scenes[0], key))
 }
 
 fn height_field(config: &EmbedConfig, change: &Change) -> Html {

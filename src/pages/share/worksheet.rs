@@ -15,7 +15,7 @@ use crate::pages::byline::byline;
 use crate::pages::own_work::lockable;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
-use crate::platform::query::encode_query;
+use crate::platform::query::{encode_query, with_value};
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::widgets::{checkbox, hint, status};
@@ -145,8 +145,8 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
 /// ends, that is the question's run.
 fn concealed_scene<'a>(steps: &'a [Exercise], goal: &'a Exercise) -> Option<&'a str> {
     let run = |step: &Exercise| {
-        let mut pairs: Vec<&str> = step.scene.query.split('&').collect();
-        pairs.retain(|pair| !matches!(pair.split('=').next(), Some("at" | FINGERPRINT_KEY)));
+        let settings = with_value(&with_value(&step.scene.query, "at", None), FINGERPRINT_KEY, None);
+        let mut pairs: Vec<&str> = settings.split('&').collect();
         pairs.sort_unstable();
         pairs.join("&")
     };

@@ -7,13 +7,13 @@ use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::capture::{end_of, events_since, is_live, pause_time, stopped_at};
+use super::capture::{end_of, events_since, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
 use crate::content::{Answer, Exercise, Scene};
 use crate::lab_kit::guest::RunHandle;
 use crate::lab_kit::page_state::{Cause, Move};
-use crate::platform::query::with_value;
+use crate::platform::query::{is_live, with_value};
 use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
 use crate::ui::portal::Portal;
 use crate::ui::widgets::use_is_mounted;

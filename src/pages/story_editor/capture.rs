@@ -9,25 +9,19 @@ use crate::content::Scene;
 use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
 use crate::lab_kit::setting::FINGERPRINT_KEY;
+use crate::lab_kit::sim::quorums::REPLIED_FIRST;
 use crate::labs;
 use crate::platform::browser;
-use crate::platform::query::with_value;
+use crate::platform::query::{is_live, value_of, with_value};
 use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
 use crate::viz::cluster::view_model::OpStatus;
 
 /// The longest value that a button names, in characters.
 const NAMED_VALUE_MAX: usize = 10;
+/// How a caption's sentences start if they tell how to operate the picture, or describe the author's selection.
+const ASIDES: [&str; 5] = ["Press ", "This component ", "This group ", "These blocks ", "These units "];
 /// An action is timed up to a tenth of a millisecond after the playhead.
 const ACTION_ROOM: Tick = Tick(200);
-
-/// Returns the value of a key in a query that is not percent-encoded.
-pub fn value_of<'a>(scene: &'a str, key: &str) -> Option<&'a str> {
-    scene.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
-}
-
-pub fn is_live(scene: &str) -> bool {
-    value_of(scene, "live").is_some()
-}
 
 /// Returns the time at which a scene stops, or zero.
 pub fn end_of(scene: &str) -> Tick {
@@ -117,10 +111,8 @@ pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
     let text = match last {
         Some(LiveRequest { caption, explanation, .. }) if explanation.starts_with(caption) => explanation.clone(),
         Some(LiveRequest { caption, explanation, .. }) => format!("{caption}. {explanation}"),
-        // Leave out the caption's advice on how to operate the picture, and what it says about the author's selection.
         None => {
-            let is_kept =
-                |it: &&str| !["Press ", "This component ", "These blocks "].iter().any(|start| it.starts_with(start));
+            let is_kept = |it: &&str| !ASIDES.iter().any(|start| it.starts_with(start));
             caption().unwrap_or_default().split_inclusive(". ").filter(is_kept).collect()
         }
     };
@@ -140,8 +132,8 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
     let (question, choices, correct): (_, &[&str], _) = match request.is_read {
         true => (
             // Where one reply decides, chance would otherwise decide the answer.
-            match request.explanation.split_once(" replied first") {
-                Some((server, _)) => format!("{server} replies first. What does {client} get?"),
+            match request.explanation.split_once(REPLIED_FIRST) {
+                Some((server, _)) => format!("{server}replies first. What does {client} get?"),
                 None => format!("What does {client} get?"),
             },
             &["The latest value", "An old value", "No value"],

@@ -1,18 +1,18 @@
 //! The form beside the picture: for a new step, for the open one, or for "What you learned".
 
 use faultline_model::tick::Tick;
-use gloo::timers::callback::Timeout;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::bench::Desk;
-use super::capture::{self, continues, end_of, events_since, is_live, last_request, scene_on_screen, step_run};
+use super::capture::{self, continues, end_of, events_since, last_request, scene_on_screen, step_run};
 use super::goal_form::{GoalForm, first_limit};
 use super::happened::{start_of, stretch};
 use super::question_form;
 use super::state::{Editor, Place};
 use crate::pages::own_work::icon_button;
 use crate::platform::browser;
+use crate::platform::query::is_live;
 use crate::study::own::story_copy::copy_into;
 use crate::study::own::story_file::{N_STEPS_MAX, StoryStep};
 use crate::study::own::story_step::{
@@ -43,7 +43,7 @@ pub fn form(desk: &Desk) -> Html {
 
 /// Moves the focus into the form, once that has been rendered.
 pub fn focus_first_field() {
-    Timeout::new(0, || browser::focus_into_view(".step-form :is(textarea, .primary)")).forget();
+    browser::focus_after_render(".step-form :is(textarea, .primary)".to_owned(), browser::focus_into_view);
 }
 
 pub fn text_area(label: &'static str, n_rows: u8, value: &str, on_input: Callback<String>) -> Html {

@@ -4,9 +4,10 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::bench::Desk;
-use super::capture::{decoded, end_of, events_since, is_live, scene_on_screen, stopped_at};
+use super::capture::{decoded, end_of, events_since, scene_on_screen, stopped_at};
 use super::state::Place;
 use crate::lab_kit::guest::{LiveAction, LiveRequest};
+use crate::platform::query::is_live;
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{kind, scene};
 use crate::ui::format::pluralise;

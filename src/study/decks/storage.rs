@@ -93,7 +93,7 @@ impl DecksHandle {
 
     /// Returns the built-in topics followed by the user's decks.
     pub fn all_topics(&self) -> Vec<&'static Topic> {
-        content::published_topics().chain(self.topics.iter().copied()).collect()
+        content::published_topics_with(&self.topics)
     }
 }
 

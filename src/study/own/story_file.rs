@@ -157,7 +157,7 @@ pub fn compile(story: &Story, link: String, terms: &[&Term]) -> OwnStory {
     let learned = story.learned.iter().map(|sentence| text.linked(sentence)).collect();
     OwnStory {
         id: progress_id(story),
-        is_in_course: false,
+        has_course: false,
         title: name(story).to_owned(),
         by: story.by.trim().to_owned(),
         link,

@@ -7,6 +7,7 @@ use faultline_content::story::{AnswerKind, Count, NumberAnswer, StepOutcome};
 use faultline_model::tick::parse_duration;
 
 use super::story_file::StoryStep;
+use crate::platform::query;
 use crate::study::typed_number;
 
 /// The longest sentence and the longest choice or button that the editor accepts, in characters.
@@ -160,13 +161,11 @@ pub fn set_run(step: &mut StoryStep, run: &StepRun) {
 /// actions, or starts before it has ended.
 pub fn starts_new_run(before: &StoryStep, step: &StoryStep) -> bool {
     let actions = |step| {
-        let pairs = scene(step).split('&').filter_map(|pair| pair.split_once('='));
-        let lists = pairs.filter(|(key, _)| matches!(*key, "do" | "set")).flat_map(|(_, list)| list.split(';'));
-        lists.filter(|action| !action.is_empty()).collect::<Vec<_>>()
+        let lists = ["do", "set"].into_iter().filter_map(|key| query::value_of(scene(step), key));
+        lists.flat_map(|list| list.split(';')).filter(|action| !action.is_empty()).collect::<Vec<_>>()
     };
-    let is_live =
-        |step| kind(step) != StepKind::Scripted && scene(step).split('&').any(|pair| pair.starts_with("live="));
-    let end = scene(before).split('&').find_map(|pair| parse_duration(pair.strip_prefix("live=")?).ok());
+    let is_live = |step| kind(step) != StepKind::Scripted && query::is_live(scene(step));
+    let end = query::value_of(scene(before), "live").and_then(|end| parse_duration(end).ok());
     // A step's start is rounded down to a millisecond.
     let is_later = end.unwrap_or_default().0 / 1_000 <= step.from_ms.into();
     let goes_on = is_later && actions(before).iter().all(|action| actions(step).contains(action));

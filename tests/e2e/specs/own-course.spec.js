@@ -63,7 +63,7 @@ test("a course link sets the student's Course and Quiz until they ask for all to
   await page.getByRole("link", { name: /^Open ?: Week 6: quorums$/ }).click();
   await playQuorumStory(page);
 
-  await page.getByRole("link", { name: "Back to the course" }).click();
+  await page.getByRole("link", { name: "Go on with your course" }).click();
   const done = page.locator(".course-list > li").filter({ has: page.getByRole("img", { name: "Done" }) });
   await expect(done.getByRole("heading")).toHaveText("Week 6: quorums");
   await expect(page.locator(".course-list > li").first().getByRole("link", { name: /^Start/ })).toBeVisible();

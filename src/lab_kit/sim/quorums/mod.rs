@@ -14,6 +14,7 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 pub use self::finite::finite_run;
 pub use self::marks::marks;
+pub use self::sentences::REPLIED_FIRST;
 use super::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
 use crate::viz::time_order::sort_by_time;

@@ -9,6 +9,9 @@ use crate::ui::format::pluralise;
 use crate::viz::cluster::actions::server_list;
 use crate::viz::strings::display_name;
 
+/// What follows the name of the server whose reply alone decided a read.
+pub const REPLIED_FIRST: &str = "replied first";
+
 impl Round {
     /// Explains the result of a read or a write, or returns `None` if its replies do not explain it.
     pub fn sentence(&self) -> Option<String> {
@@ -63,7 +66,7 @@ impl Round {
 
     fn success(&self) -> String {
         let (Round { value, n_needed, .. }, servers) = (self, self.voters());
-        let replied = if *n_needed > 1 { "replied" } else { "replied first" };
+        let replied = if *n_needed > 1 { "replied" } else { REPLIED_FIRST };
         if !self.is_read() {
             let rule = self.size.map_or("is a write quorum".to_owned(), |w| format!("meets W\u{a0}=\u{a0}{w}"));
             return format!("{servers} confirmed the {value}. That {rule}, so it is saved.");

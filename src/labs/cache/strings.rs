@@ -134,7 +134,7 @@ pub fn capacity(capacity: u32) -> String {
 
 /// Formats the cache's occupancy: `434 of 2,000 photos`.
 pub fn filled(cached: u32, size: u32) -> String {
-    format!("{} of {} photos", format_thousands(cached.into()), format_thousands(size.into()))
+    format!("{} of {}", format_thousands(cached.into()), format::pluralise_large(size.into(), "photo"))
 }
 
 /// Returns the legend that says how many requests a square in the queue represents.

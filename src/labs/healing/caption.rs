@@ -73,9 +73,15 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
     };
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
     let detected = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
-    let is_overloaded = detected.is_some_and(|event| INCIDENT_S + errors_s > event.at_s);
+    let detected_s = detected.map(|event| event.at_s).filter(|at_s| INCIDENT_S + errors_s > *at_s);
+    let is_overloaded = detected_s.and_then(|at_s| outcome.moments.get(at_s as usize)).is_some_and(|it| it.failed > 0);
     match (settings.trouble, errors_s) {
-        (Incident::Silent, _) if is_overloaded => {
+        (Incident::Silent, _) if detected_s.is_some() && !is_overloaded && !settings.has_readiness => {
+            "Requests failed until Kubernetes detected the failure, and again later: without a \
+             [readiness probe](term:readiness-probe), new pods get requests while they start."
+                .to_owned()
+        }
+        (Incident::Silent, _) if detected_s.is_some() => {
             format!(
                 "Requests failed for {errors_s}\u{a0}s: the other nodes lacked the headroom to cope until new pods were ready."
             )
@@ -126,6 +132,7 @@ mod tests {
             ("pods=9&busy=80&at=5m", "run at 120 %, so 17 % of requests fail"),
             ("pods=9", "failed for 55 s, until Kubernetes detected"),
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
+            ("pods=9&ready=off", "and again later"),
             ("trouble=update&ready=off", "readiness probe"),
             ("trouble=bug", "crash loop"),
             ("pods=9&nodes=10", "the node that failed held none"),

@@ -238,6 +238,7 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
     };
     let is_healed = restored.is_some() && outcome.errors_end_after_s().is_some();
     let healed = match restored.filter(|_| is_healed) {
+        Some(0) => "The desired number of pods was working throughout.".to_owned(),
         Some(after_s) => format!("The desired number of pods was working after {after_s}\u{a0}s."),
         None => no_recovery_reason(settings).to_owned(),
     };
@@ -281,7 +282,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
             if is_update { left.to_string() } else { String::new() },
         ),
         (
-            "Peak load on a pod",
+            "Peak load on a pod, as a share of its limit",
             with_percent_sign(load),
             if is_update && settings.version != Version::Slow {
                 with_percent_sign(n * u32::from(settings.busy_permille) / left.max(1) / u32::from(settings.limit) / 10)

@@ -8,7 +8,7 @@ use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::ui::widgets::{hint, panel, placeholder};
+use crate::ui::widgets::{button, hint, panel};
 
 type MultiLeaderSession = Session<MultiConfig>;
 
@@ -23,9 +23,17 @@ pub fn main_controls(session: &MultiLeaderSession) -> Html {
 
 /// Renders the settings for the workload, followers, topology and request routing.
 pub fn more(session: &MultiLeaderSession) -> Html {
-    let is_live = session.config.scenario().live.until.is_some();
-    let note = if is_live { hint(strings::FINITE_ONLY) } else { placeholder() };
-    panel("more", strings::MORE, vec![note, fields(session, "", &["story", "followers", "topology", "ask"])])
+    let parts = match session.config.scenario().live.until {
+        Some(_) => {
+            let session = session.clone();
+            let on_open = Callback::from(move |_| {
+                session.play(MultiConfig { conflicts: session.config.conflicts, ..MultiConfig::default() });
+            });
+            vec![hint(strings::FINITE_ONLY), html! { <p class="actions">{ button(strings::AS_SCENARIO, on_open) }</p> }]
+        }
+        None => vec![fields(session, "", &["story", "followers", "topology", "ask"])],
+    };
+    panel("more", strings::MORE, parts)
 }
 
 /// Renders the network settings and the seed.

@@ -58,8 +58,8 @@ pub const TWO_LEADERS_NOTE: &str = "With two leaders there is only one link, so 
 pub const OUT_OF_ORDER: &str = "Updates that overtook";
 
 pub const MORE: &str = "Requests and leaders";
-pub const FINITE_ONLY: &str =
-    "The live run always has two leaders and one number. These settings apply to the scenarios under Challenges.";
+pub const FINITE_ONLY: &str = "The live run always has two leaders and one number. A scenario can have carts, counters, followers and more data centres.";
+pub const AS_SCENARIO: &str = "Open a scenario with editable steps";
 pub const COMPARING: &str = "Comparing version vectors";
 pub const COMPARING_HINT: &str = "Choose how many writes of each leader the versions A and B contain.";
 pub const COMPARED: [&str; 4] = ["Writes", "A", "is", "B"];

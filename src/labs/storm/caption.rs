@@ -9,7 +9,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::strings;
-use super::view_model::{ServerState, server_state};
+use super::view_model::{ServerState, is_cut_off, sends_retries, server_state};
 use crate::ui::format::format_thousands;
 use crate::ui::format::short_seconds;
 
@@ -30,6 +30,10 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
             format!(
                 "The load of {load} requests a second exceeds the capacity of {capacity}, so some must wait or fail."
             )
+        }
+        ServerState::Healthy if is_cut_off(outcome, at) => {
+            "The server is healthy, but the [circuit breaker](term:circuit-breaker) is open and rejects the requests."
+                .to_owned()
         }
         ServerState::Healthy if sheds_when_healthy(settings, outcome) => {
             "The queue is so short that it rejects requests even while the server is healthy.".to_owned()
@@ -111,10 +115,6 @@ fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
     n_refused > n_sent / 10
 }
 
-fn sends_retries(settings: &Settings) -> bool {
-    settings.n_tries > 1 && settings.budget_percent != Some(0)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -135,6 +135,7 @@ mod tests {
             ("run=60s&at=20.2s", "has just stopped"),
             ("run=60s&queue=1", "even while the server is healthy"),
             ("run=60s&pause=jitter", "Back-off only delays"),
+            ("run=60s&breaker=gobreaker", "is open and rejects"),
             ("load=140&run=240s", "spare capacity"),
         ] {
             let config = StormConfig::from_query(query).0;

@@ -12,7 +12,7 @@ use faultline_model::tick::Tick;
 use super::mitigations::TrialResult;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
-use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, short_seconds};
+use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, pluralise, short_seconds};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const LOAD: &str = "Load: new requests per second";
@@ -65,6 +65,7 @@ pub const MITIGATIONS_HINT: &str = "The same incident with one remedy at a time,
     ten times with different seeds. ± gives the 95 % confidence interval of the mean.";
 pub const MITIGATIONS_HEAD: [&str; 2] = ["Remedy", "Time to recover"];
 pub const MITIGATIONS_PROGRESS: &str = "Running each remedy ten times …";
+const NO_INCIDENT: &str = "the run has no incident";
 pub const NO_FORMULA: &str = "no formula";
 pub const TRY_IT: &str = "Try it";
 pub const CONTENTION: &str = "When does jitter help?";
@@ -274,6 +275,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     ];
     if end >= settings.end && has_recovered {
         lines[0].status = VerdictStatus::NotTested;
+        lines[0].sentence = "The run ends before the incident does.".to_owned();
     }
     if settings.breaker.is_some() {
         lines.push(line(
@@ -302,7 +304,9 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
     let rest = measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
-    std::iter::once(["Recovered".to_owned(), recovered(outcome.recovery)]).chain(rest).collect()
+    let has_incident = settings.trouble_at < settings.end;
+    let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
+    std::iter::once(["Recovered".to_owned(), recovered]).chain(rest).collect()
 }
 
 /// Returns the measures of a run as (name on the page, name in the report, value).
@@ -314,7 +318,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         (None, _) => "there is none".to_owned(),
         (Some(_), None) => "never opened".to_owned(),
         (Some(_), Some(first)) => {
-            format!("first opened at {}; opened {} times in all", short_seconds(first), opened.count() + 1)
+            format!("first opened at {}; opened {} in all", short_seconds(first), pluralise(opened.count() + 1, "time"))
         }
     };
     [
@@ -328,7 +332,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Circuit breaker", "Circuit breaker", breaker),
         ("Time to recover, by a formula that ignores chance", "Closed form, recovered", closed_form(settings)),
         (
-            "Shortest outage that starts a storm, on average (by chance, a slightly shorter one can too)",
+            "Shortest outage after which replies come too late, on average",
             "Closed form, shortest outage that starts a storm",
             format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
         ),
@@ -338,7 +342,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 /// Formats the closed-form recovery time.
 pub fn closed_form(settings: &Settings) -> String {
     match storm::closed_form(settings) {
-        _ if settings.trouble_at >= settings.end => "the run has no incident".to_owned(),
+        _ if settings.trouble_at >= settings.end => NO_INCIDENT.to_owned(),
         None => NO_FORMULA.to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
         Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),

@@ -119,6 +119,16 @@ pub fn server_state(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> 
     }
 }
 
+/// Returns whether clients retry at all.
+pub fn sends_retries(settings: &Settings) -> bool {
+    settings.n_tries > 1 && settings.budget_percent != Some(0)
+}
+
+/// Returns whether the circuit breaker has rejected most requests in the second before `at`.
+pub fn is_cut_off(outcome: &ServiceOutcome, at: Tick) -> bool {
+    sum_last_second(outcome, at, |slot| slot.n_cut_off) > sum_last_second(outcome, at, |slot| slot.n_sent)
+}
+
 /// Returns the largest power of ten that is at most `n`, and at least 1.
 fn floor_power_of_ten(n: u32) -> u32 {
     10_u32.pow(n.max(1).ilog10())
@@ -146,7 +156,7 @@ pub fn snapshot(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout:
         () if answered * 2 > sum(|slot| slot.n_asked) => (Expression::Good, ["Answered", ""]),
         () if refused * 2 > sent => (Expression::Bad, ["Rejected", "at once"]),
         () if is_before_timeout => (Expression::Calm, ["Waiting …", ""]),
-        () if settings.n_tries > 1 => (Expression::Bad, ["Timeout", "I’ll retry"]),
+        () if sends_retries(settings) => (Expression::Bad, ["Timeout", "I’ll retry"]),
         () => (Expression::Bad, ["Timeout", "I give up"]),
     };
     Snapshot {

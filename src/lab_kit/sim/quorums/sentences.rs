@@ -50,7 +50,9 @@ impl Round {
         let (client, failed) =
             (self.client(), if self.coordinator.is_some() && !self.is_read() { "failed" } else { "timed out" });
         if self.is_read() && self.replies.len() >= self.n_needed {
-            return format!("Too few replicas confirmed the write-back, so {client}’s read {failed}.");
+            return format!(
+                "Too few replicas confirmed the write-back (a second round trip) in time, so {client}’s read {failed}."
+            );
         }
         let few = if self.replies.is_empty() { "No replica".to_owned() } else { format!("Only {}", self.voters()) };
         let (answered, letter, request) = match self.is_read() {

@@ -1,5 +1,6 @@
 //! Class results page: aggregates the exam reports that students sent to their teacher.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -23,6 +24,11 @@ const FILE_MAX: usize = 50_000_000;
 /// The contents of a file or of the text area.
 type Bytes = Rc<[u8]>;
 
+thread_local! {
+    /// The pasted text and the files, so that Back from a lab returns to them. They hold names, so they are never stored.
+    static LAST_INPUT: RefCell<(String, Vec<(String, Bytes)>)> = RefCell::default();
+}
+
 lazy_view! { static MAIL_READER: Bytes => Vec<MailText> = teaching_mail::teaching_mail(read_mail); }
 
 fn read_mail(bytes: &Bytes) -> Vec<MailText> {
@@ -39,8 +45,10 @@ fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailTex
 
 #[component]
 pub fn ClassResultsPage() -> Html {
-    let pasted = use_state(String::new);
-    let files = use_state(Vec::<(String, Bytes)>::new);
+    let pasted = use_state(|| LAST_INPUT.with_borrow(|(pasted, _)| pasted.clone()));
+    let files = use_state(|| LAST_INPUT.with_borrow(|(_, files)| files.clone()));
+    let input = ((*pasted).clone(), (*files).clone());
+    use_effect(move || LAST_INPUT.set(input));
     let on_input = {
         let pasted = pasted.setter();
         Callback::from(move |event: InputEvent| {
@@ -101,7 +109,7 @@ pub fn ClassResultsPage() -> Html {
                 <div class="opening">
                     <div class="field">
                         <label for="reports">{ "Paste the reports, one below the other" }</label>
-                        <textarea id="reports" rows="6" spellcheck="false" oninput={on_input} />
+                        <textarea id="reports" rows="6" spellcheck="false" value={(*pasted).clone()} oninput={on_input} />
                     </div>
                     <div>
                         <div class="tools">
@@ -113,7 +121,7 @@ pub fn ClassResultsPage() -> Html {
                                 { button("Remove the files", on_remove) }
                             }
                         </div>
-                        { hint("Nothing leaves this computer, and nothing is kept: closing the page forgets all names.") }
+                        { hint("Nothing leaves this computer, and nothing is kept: closing or reloading the page forgets all names.") }
                     </div>
                 </div>
             }) }
@@ -128,7 +136,7 @@ pub fn ClassResultsPage() -> Html {
                 <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
                 <li>{ "A report that was cut off on its way is named and left out." }</li>
                 <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender or its file, or else a number." }</li>
-                <li>{ "A mistake is common if at least a fifth of the class made it. Each leads to the run that shows what is right." }</li>
+                <li>{ "A mistake is common if at least a fifth of the class made it, and at least two students. If a lab can show what is right, the mistake links to that run." }</li>
                 <li>{ "Reports of different exams are kept apart. Send the same link to everybody." }</li>
             </ul>
         </div>
@@ -153,10 +161,9 @@ fn class_view(class: &ClassResults) -> Html {
     let (n, average) = (class.submissions.len(), class.average());
     let mistakes = class.mistakes();
     let questions = class.questions();
-    let question_rows = questions
-        .iter()
-        .enumerate()
-        .map(|(at, (question, n_right))| row(format!("{}. {question}", at + 1), vec![format!("{n_right} of {n}")]));
+    let question_rows = questions.iter().enumerate().map(|(at, (question, n_right))| {
+        row(format!("{}. {question}", at + 1), vec![format!("{n_right}\u{a0}of\u{a0}{n}")])
+    });
     let csv = class.csv();
     let on_save = Callback::from(move |_: MouseEvent| {
         // The browser shows its own message if it blocks the download.
@@ -167,7 +174,7 @@ fn class_view(class: &ClassResults) -> Html {
             <h2>{ format!("Exam {}", class.exam) }</h2>
             <p>{ format!("On average {}.{} of {} answers were right.", average / 10, average % 10, questions.len()) }</p>
             if mistakes.is_empty() {
-                <p>{ "No mistake was common." }</p>
+                <p>{ if n > 1 { "No mistake was common." } else { "It takes at least two reports to find common mistakes." } }</p>
             } else {
                 <ol class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ol>
             }
@@ -189,7 +196,8 @@ fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     html! {
         <li>
             <strong>{ heading }</strong>
-            <p>{ format!("{} Right: {}", answer.question, answer.right) }</p>
+            <p>{ answer.question.clone() }</p>
+            <p>{ format!("Right answer: {}", answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }
         </li>
     }

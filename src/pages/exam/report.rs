@@ -127,7 +127,7 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     html! {
         <>
             <details class="share-result">
-                <summary>{ "Share or print" }</summary>
+                <summary>{ "Send to your teacher, share or print" }</summary>
                 <label class="field name">
                     <span>{ "Your name (only in the text that you copy)" }</span>
                     <input id={NAME_FIELD} type="text" autocomplete="name" maxlength="80" />

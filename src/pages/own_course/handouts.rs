@@ -147,6 +147,7 @@ fn ExamForm(ExamFormProps { id, contents }: &ExamFormProps) -> Html {
     html! {
         <>
             { size_fields(&config, change) }
+            { hint("If the course has fewer questions that can be marked, the exam asks all of those. “Try it” shows how many.") }
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
             { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
             <p class="actions">

@@ -66,7 +66,7 @@ const CLASS_RESULTS: Tool = Tool {
     id: "class",
     class: "",
     title: "See how the class did",
-    text: "Paste in your students’ exam reports to find the common mistakes, each with the run that corrects it. \
+    text: "Paste in your students’ exam reports to find the common mistakes, and the lab runs that correct many of them. \
            Nothing is uploaded or kept.",
     sketch: Sketch {
         view_box: VIEW_BOX,

@@ -31,6 +31,9 @@ test("the reports of a class become a table, and the common mistake leads to its
   await expect(page.getByText("30 of 30 had no answer").first()).toBeVisible();
   await page.getByRole("link", { name: "Show it in the lab" }).first().click();
   await expect(page).toHaveURL(/labs\//);
+  await page.goBack();
+  await expect(page.getByRole("status").filter({ hasText: "30 reports." })).toBeVisible();
+  await expect(page.getByLabel("Paste the reports")).toHaveValue(/^Name: Mia/);
 });
 
 test("saved emails are decoded, and students with the same name all count", async ({ page }) => {

@@ -246,6 +246,9 @@ fn nines_of(n: &str) -> Option<Probability> {
 }
 
 fn count(text: &str) -> Result<u64, AnswerError> {
+    if matches!(text, "none" | "zero") {
+        return Ok(0);
+    }
     let (first, rest) = number(text)?;
     if let Some(denominator) = rest.strip_prefix('/') {
         let (whole, after) = number(denominator.trim_start())?;
@@ -338,6 +341,7 @@ mod tests {
     #[test]
     fn counts_are_parsed_with_thousands_separators() {
         check("7", Unit::Count, "7");
+        check("None", Unit::Count, "0");
         check("7 replicas", Unit::Count, "7");
         check("2.5", Unit::Count, "2.5");
         check("2,5", Unit::Count, "2.5");

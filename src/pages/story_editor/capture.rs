@@ -102,6 +102,13 @@ pub fn last_request(events: &LiveEvents, until: Tick) -> Option<&LiveRequest> {
     events.requests.iter().rfind(|request| request.returned <= until)
 }
 
+/// Returns the last request that has ended by `until`, unless the picture has moved on to a later request or action.
+pub fn request_on_screen(events: &LiveEvents, until: Tick) -> Option<&LiveRequest> {
+    let starts = events.requests.iter().map(|it| it.invoked).chain(events.actions.iter().map(|it| it.at));
+    let latest = starts.filter(|at| *at < until).max();
+    last_request(events, until).filter(|request| latest <= Some(request.returned))
+}
+
 /// Proposes a step's sentence: why its last request ended as it did, or else the picture's caption.
 pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
     let caption = || {
@@ -202,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_pauses_between_requests() {
+    fn a_run_pauses_between_requests_and_only_then_has_a_result_to_describe() {
         let request = |(invoked, returned): (u64, u64)| LiveRequest {
             invoked: Tick(invoked),
             returned: Tick(returned),
@@ -216,6 +223,9 @@ mod tests {
         let requests = [(0, 1_000), (2_000, 2_400), (2_000, 3_000), (3_300, 4_000)].map(request);
         let pause = |n| pause_time(&requests, Tick(5), n).map(|at| at.0);
         assert_eq!([pause(1), pause(2), pause(3)], [Some(3_100), Some(4_350), None]);
+        let events = LiveEvents { actions: Vec::new(), requests: requests.into() };
+        let described = |until| request_on_screen(&events, Tick(until)).map(|request| request.returned.0);
+        assert_eq!([1_500, 2_200, 3_100, 3_500].map(described), [Some(1_000), None, Some(3_000), None]);
     }
 
     #[test]

@@ -136,8 +136,10 @@ fn add(desk: &Desk, index: usize) -> Result<usize, String> {
     let from = start_after(desk, &shown, before);
     let events = events_since(run, from);
     let button = capture::proposed_button(run.layout.lab, before, &shown, &events);
-    let mut step =
-        StoryStep { say: capture::proposed_sentence(last_request(&events, end_of(&shown))), ..StoryStep::default() };
+    let mut step = StoryStep {
+        say: capture::proposed_sentence(capture::request_on_screen(&events, end_of(&shown))),
+        ..StoryStep::default()
+    };
     step.proposed = step.say.clone();
     set_run(&mut step, &step_run(run, shown, from));
     wait_for_run(&mut step);
@@ -176,7 +178,7 @@ fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
         None => Some(start_of(&step)).filter(|from| *from <= end_of(&shown)).unwrap_or_default(),
     };
     let shown = if kind(&step) == StepKind::Goal { capture::without_fingerprint(&shown) } else { shown };
-    let proposed = capture::proposed_sentence(last_request(&events_since(run, from), end_of(&shown)));
+    let proposed = capture::proposed_sentence(capture::request_on_screen(&events_since(run, from), end_of(&shown)));
     for sentence in [&mut step.say, &mut step.then, &mut step.common.then] {
         if !sentence.is_empty() && *sentence == step.proposed {
             sentence.clone_from(&proposed);

@@ -126,6 +126,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
+    use_uncovered_picture(has_moved && matches!(state.mode(), Mode::Story { .. }), state.n_cues);
     let (open_tab, guest) = (use_state(|| None), use_context::<Guest>());
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
@@ -164,6 +165,16 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         score_host: use_node_ref(),
         goal_host: use_node_ref(),
     }
+}
+
+/// On a phone, scrolls the page's header away after a move in the story, so that its panel covers less of the picture.
+#[hook]
+fn use_uncovered_picture(is_in_story: bool, n_cues: u32) {
+    use_effect_with(n_cues, move |_| {
+        if is_in_story && browser::is_narrow() && !embed::is_embedded() {
+            browser::uncover(".bench > .stage", ".guide.story");
+        }
+    });
 }
 
 /// Keeps the keyboard in the guide after a press that replaces its buttons.

@@ -196,6 +196,17 @@ pub fn scroll_up_to(selector: &str) {
     }
 }
 
+/// Scrolls down until the element `panel`, which stays at the bottom of the screen, no longer covers `covered`, or until
+/// that reaches the top.
+pub fn uncover(covered: &str, panel: &str) {
+    let rect = |selector| Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect());
+    if let (Some(window), Some(covered), Some(panel)) = (window(), rect(covered), rect(panel))
+        && panel.top() > covered.top()
+    {
+        window.scroll_by_with_x_and_y(0.0, (covered.bottom() - panel.top()).min(covered.top()).max(0.0));
+    }
+}
+
 /// Focuses the first matching element, and scrolls only if it is out of view.
 pub fn focus_into_view(selector: &str) {
     if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {

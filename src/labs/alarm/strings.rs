@@ -149,7 +149,8 @@ pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, 
 
 /// Formats the remaining error budget.
 pub fn budget_left(permille: u32) -> String {
-    with_percent_sign(permille.div_ceil(10))
+    // Only an empty budget reads 0 %.
+    with_percent_sign(((permille + 4) / 10).max(permille.min(1)))
 }
 
 /// Formats the monthly error budget as a number of requests.

@@ -177,7 +177,13 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
             };
             let is_new = network == Network::Connected && !verdict.has_changed;
             let untested = || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", change] });
-            return ("open", early_client.or(unserved_client).map_or_else(untested, awaited));
+            let unanswered = |client| {
+                [
+                    "not known until".to_owned(),
+                    format!("{} has an answer", participant_name(Participant::Client(client))),
+                ]
+            };
+            return ("open", early_client.map(awaited).or(unserved_client.map(unanswered)).unwrap_or_else(untested));
         }
         Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
         Corner::Kept => return ("kept", owned(kept)),
@@ -224,7 +230,7 @@ mod tests {
         assert_eq!([0, 161_300].map(|us| text_of(0, us)), ["not tested yet ", "not tested since the last change"]);
         let mut of_ap: Vec<String> = (73..160).map(|ms| text_of(1, ms * 1_000)).collect();
         of_ap.dedup();
-        assert!(of_ap.iter().any(|text| text.starts_with("waiting for")), "{of_ap:?}");
+        assert!(of_ap.iter().any(|text| text.starts_with("not known until")), "{of_ap:?}");
         assert!(!of_ap[1..].iter().any(|text| text.starts_with("not tested")), "{of_ap:?}");
         let was_lost =
             |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);

@@ -286,7 +286,8 @@ fn notes(scene: &Scene) -> Vec<Html> {
     let (history, [width, height], x) = (scene.history, scene.geometry.size, if scene.is_narrow { 3 } else { 14 });
     let n_pending = history.ops.iter().filter(|op| op.is_timed_out() && op.end < scene.geometry.window.from).count();
     let key = match n_pending {
-        0 if scene.is_narrow || history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
+        0 if history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
+        0 if scene.is_narrow => format!("W: write. R: read. Keys start as {}.", history.initial),
         0 => format!("W(x)1 writes 1 to x. R(x)0 is a read that returned 0. Keys start as {}.", history.initial),
         n => format!("{} may still take effect", pluralise(n, "earlier timeout")),
     };

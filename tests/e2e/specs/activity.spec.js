@@ -51,6 +51,8 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await lab.tabs.showAll();
   await page.getByLabel("The same diagram as text").fill("(web 99.9% | spare 99.9%) > (db 99.9% | replica 99.9%)");
   await expect(lab.challenges.reached).toBeVisible();
+  // The tick is saved after it has been painted.
+  await expect(totals(overview).nth(1)).toHaveText(/^1 of/);
   await lab.open();
   await lab.challenges.open();
   await expect(lab.challenges.goals.nth(1)).toHaveText(/solved$/);

@@ -1,5 +1,6 @@
 //! A question's choices and the verdict on an answer, as stories, predictions and slides show them.
 
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::autoplay::end_time;
@@ -37,10 +38,20 @@ pub fn skip_button(exercise: &Exercise, playhead: &Playhead) -> Html {
 /// Renders a button for each choice.
 pub fn choice_buttons(question: &Exercise, on_move: &Callback<Move>) -> Vec<Html> {
     let button = |choice: usize| {
-        let onclick = on_move.reform(move |_| Move::Answer(Some(choice)));
+        let on_move = on_move.clone();
+        let onclick = Callback::from(move |event: MouseEvent| {
+            if !is_second_click(&event) {
+                on_move.emit(Move::Answer(Some(choice)));
+            }
+        });
         html! { <button type="button" class="guess" {onclick}>{ dynamic_text(question.choices()[choice].clone()) }</button> }
     };
     choice_order(question).into_iter().map(button).collect()
+}
+
+/// Returns whether a click ends a double click, whose first half may have put this button under the mouse.
+fn is_second_click(event: &MouseEvent) -> bool {
+    event.detail() > 1 && event.dyn_ref::<PointerEvent>().is_none_or(|event| event.pointer_type() == "mouse")
 }
 
 /// Returns the key handler with which a digit selects a choice.

@@ -10,6 +10,9 @@ use crate::lab_kit::prometheus_rules::long_window;
 use crate::ui::format::{exact_percent, short_duration};
 use crate::ui::format::{fixed_against, format_thousands, nonzero_percent, rounded};
 
+/// With fewer failures, the time of a page depends more on chance than on the burn rate.
+const N_FAILURES_FEW: u64 = 10;
+
 /// Explains the run at time `at`, without giving away later events. The text may link to the glossary.
 pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
     let Some([from, until]) = metrics.incident.filter(|[from, _]| *from <= at) else {
@@ -35,8 +38,15 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     }
     let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
     match detection {
+        Some(after) if outcome.counts.n_failed(from + after) < N_FAILURES_FEW => format!(
+            "{burn}. With so little traffic, a few failures page Ana, and chance decides when: here after {}.",
+            short_duration(after)
+        ),
         Some(after) => format!("{burn}, so Ana is paged after {}.", short_duration(after)),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
+        None if outcome.counts.n_failed(at) == 0 => {
+            "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()
+        }
         None if settings.has_rule[..2] == [false; 2] => {
             format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
         }
@@ -120,6 +130,7 @@ mod tests {
     fn caption_names_the_cause() {
         for (query, expected) in [
             ("at=5m", "Ana has not been paged"),
+            ("errors=10m 1%25&load=10&run=1d", "chance decides when"),
             ("at=620s", "has reached its threshold yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),

@@ -74,7 +74,7 @@ mod tests {
             (OUTAGE, 21, "23.1 % used: paging Ana"),
             (OUTAGE, 30, "23.1 % used; last 5 minutes are fine"),
             (OUTAGE, 81, "0.0 % used"),
-            ("errors=10m 100%25&load=10&least=5&short=off", 29, "41.6 % used; too few failures"),
+            ("errors=10m 100%25&load=10&least=5&short=off", 29, "41.7 % used; too few failures"),
         ] {
             let settings = AlarmConfig::from_query(query).0.run;
             let statuses = rule_statuses(&settings, &outcome(&settings), Tick(minute * Tick::MINUTE.0));

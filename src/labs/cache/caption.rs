@@ -25,7 +25,10 @@ pub fn caption(config: &CacheConfig, run: &CacheRun, at: Tick) -> String {
 
 fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
     if warm_misses(run) > config.capacity {
-        return format!("Even the warm cache is too small for this traffic. {}", strings::warm_load(config, run));
+        return format!(
+            "Even before the restart, the cache is too small for this traffic. {}",
+            strings::warm_load(config, run)
+        );
     }
     if second < EMPTIED_S {
         let ratio = format::percent_from_ppm(run.warm_ppm, 1);
@@ -117,7 +120,7 @@ mod tests {
             ("room=2000", "too late to be cached"),
             ("room=2000&late=on", "16\u{a0}s after the restart, because even the late replies"),
             ("room=1000", "There was no outage"),
-            ("room=100&traffic=1040", "Even the warm cache is too small for this traffic. Of 1,040 requests"),
+            ("room=100&traffic=1040", "the cache is too small for this traffic. Of 1,040 requests"),
         ] {
             let config = CacheConfig::from_query(query).0;
             let text = caption(&config, &CacheRun::compute(&config), config.at);

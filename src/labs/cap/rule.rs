@@ -35,10 +35,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
             ("A lost", "To the servers that are left, crashes look like a partition.")
         }
         (None, Some(_), _) => ("A lost", "A running server could not reach enough of the others in time."),
-        (None, None, Network::Partitioned) if verdicts.iter().any(|it| it.early_client.is_some()) => (
-            "C or A",
-            "A request that began before the [partition](term:network-partition) does not count. The next one will.",
-        ),
+        (None, None, Network::Partitioned) if verdicts.iter().any(|it| it.early_client.is_some()) => {
+            ("C or A", "A request that began before the last fault does not count. The next one will.")
+        }
         (None, None, Network::Partitioned) => {
             ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")
         }

@@ -165,18 +165,12 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let owned = |lines: [&str; 2]| lines.map(str::to_owned);
     let (client, reply) = match corner {
         Corner::Untested => {
-            let change = match network {
-                Network::Partitioned => "the partition",
-                Network::Crashed(_) => "the crash",
-                Network::CutLink => "the cut",
-                Network::Healed => "the repair",
-                Network::Connected => "the last change",
-            };
             let awaited = |client| {
                 [format!("waiting for {}’s", participant_name(Participant::Client(client))), "next request".to_owned()]
             };
             let is_new = network == Network::Connected && !verdict.has_changed;
-            let untested = || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", change] });
+            let untested =
+                || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", "the last change"] });
             let unanswered = |client| {
                 [
                     "not known until".to_owned(),
@@ -228,15 +222,32 @@ mod tests {
             corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
         };
         assert_eq!([0, 161_300].map(|us| text_of(0, us)), ["not tested yet ", "not tested since the last change"]);
-        let mut of_ap: Vec<String> = (73..160).map(|ms| text_of(1, ms * 1_000)).collect();
-        of_ap.dedup();
-        assert!(of_ap.iter().any(|text| text.starts_with("not known until")), "{of_ap:?}");
-        assert!(!of_ap[1..].iter().any(|text| text.starts_with("not tested")), "{of_ap:?}");
         let was_lost =
             |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
         assert_eq!(
             [0, 1].map(|system| was_lost(system).map(|it| it.was_lost)),
             [Some([false, true]), Some([true, false])]
         );
+    }
+
+    #[test]
+    fn availability_is_not_called_untested_once_a_client_has_been_answered() {
+        let mut n_half_tested = 0;
+        for cut_ms in (60..110).step_by(5) {
+            let query = format!("live=1s&workload=value&lat=3ms&timeout=24ms&do={cut_ms} partition r0 r1 | r2");
+            let config: CapConfig = scene::parse(&query);
+            let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(200_000)));
+            let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
+            let run = ClusterRun { model, actions, stale_from: NEVER, kind };
+            let text = |ms: u64| {
+                let verdict = Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[1], 3);
+                verdict.map(|it| corner_text(it.availability, it, [""; 2]).1.join(" ")).expect("it has responses")
+            };
+            let mut texts: Vec<String> = (cut_ms + 1..190).map(text).collect();
+            texts.dedup();
+            assert!(!texts[1..].iter().any(|text| text.starts_with("not tested")), "{texts:?}");
+            n_half_tested += texts.iter().filter(|text| text.starts_with("not known until")).count();
+        }
+        assert!(n_half_tested > 0);
     }
 }

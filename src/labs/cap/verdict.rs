@@ -138,7 +138,10 @@ impl Verdict {
         let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
         let inconsistent = inconsistent.or_else(|| judged.iter().find(|it| it.reply == Reply::Conflicting));
         let refused = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed));
-        let unanswered = refused.or_else(|| tested().find(|it| it.reply == Reply::TimedOut && should_answer(it)));
+        let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
+        // A further fault does not excuse a request that the partition had already held up.
+        let met_fault = tested().chain(judged.iter().filter(|it| is_split && was_split(it)));
+        let unanswered = refused.or(met_fault.filter(|it| it.reply == Reply::TimedOut).find(|it| should_answer(it)));
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
         let unserved = homes.find(|(client, _)| answered().all(|it| it.client != *client)).map(|(client, _)| client);
@@ -156,7 +159,6 @@ impl Verdict {
             None => Corner::Kept,
         };
         let answers_alone = matches!(responses.side, Side::Ap | Side::Weak | Side::Eventual);
-        let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
         // A read after the repair is still stale because of the partition, if the latest write met that partition.
         let missed_write = |read: &Response| {
             let is_latest = |it: &&Response| it.client != read.client;
@@ -174,8 +176,9 @@ impl Verdict {
         // Reads from before a partition say nothing about what the sides of an AP system have stored since.
         let last_split = judged.iter().find(|it| answers_alone && looks_back && was_split(it)).map(|it| it.invoked);
         let is_read = answered().any(|it| it.is_read && last_split.is_none_or(|at| it.invoked >= at));
-        let is_early =
-            |it: &&Response| !looks_back && it.reply == Reply::Correct && instant.has_changed_since(it.invoked);
+        let is_early = |it: &&Response| {
+            !looks_back && matches!(it.reply, Reply::Correct | Reply::TimedOut) && instant.has_changed_since(it.invoked)
+        };
         let so_far = || responses.all.iter().take_while(|it| it.returned <= at).map(|it| it.reply);
         Some(Verdict {
             was_lost: [so_far().any(|it| it == Reply::Stale), so_far().any(|it| it == Reply::Refused)],
@@ -281,6 +284,23 @@ mod tests {
         assert_eq!(corners(&run, 124), lost);
         assert_eq!(corners(&run, 145), [(Network::Connected, Untested, Untested); 2]);
         assert_eq!(corners(&run, 190), [(Network::Connected, Kept, Kept); 2]);
+    }
+
+    #[test]
+    fn a_timeout_during_a_partition_counts_even_if_a_server_has_crashed_meanwhile() {
+        let mut n_timeouts = 0;
+        for crash_ms in (41..140).step_by(3) {
+            let run = live_run("value", &format!("40 partition r0 r1 | r2;{crash_ms} crash r1"));
+            let panel = &run.model.panels[0];
+            let responses = panel.lab_data.get::<Responses>().expect("it has responses");
+            let is_held_up = |it: &&Response| it.reply == Reply::TimedOut && it.invoked > Tick(40_000);
+            for response in responses.all.iter().filter(is_held_up).filter(|it| it.returned.0 > crash_ms * 1_000) {
+                let verdict = Verdict::at(&Instant::at(&run, response.returned, false), panel, 3);
+                assert!(verdict.is_some_and(|it| matches!(it.availability, Corner::Lost(..))), "crash at {crash_ms}");
+                n_timeouts += 1;
+            }
+        }
+        assert!(n_timeouts > 0);
     }
 
     #[test]

@@ -159,7 +159,7 @@ impl Picture<'_> {
         let font_size = [17, 17, 14, SMALL][pages.len() - 1];
         html! {
             <g>
-                { text("soft", [x, y - 25], SMALL, format!("On disk: must total {TOTAL}")) }
+                { text("soft", [x, y - 25], SMALL, format!("On disk: should total {TOTAL}")) }
                 { chip([x, y], [150, 34], tone, font_size, &sum) }
             </g>
         }

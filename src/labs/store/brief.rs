@@ -131,7 +131,7 @@ fn explain(
         Requirement::Survives(_, limit) if drill.faults != Default::default() => {
             let verdict = match witness.filter(|it| cluster.serves(*it, drill.selected_key().position, &drill.faults)) {
                 Some(client) if cluster.latency(client) > limit => {
-                    format!(" Over {limit}, as it is without any fault.")
+                    format!(" The limit is {limit}, which this design misses even without a fault.")
                 }
                 Some(_) => format!(" Over the limit of {limit}."),
                 None => String::new(),

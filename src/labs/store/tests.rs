@@ -93,7 +93,7 @@ fn each_failed_requirement_has_a_drill_that_shows_why() {
     expect![[r#"
         photo-thumbnails: Drill: node B is down. Ana’s write is refused: the only node that stores “cat” is down.
         user-accounts: Drill: zone 1 is down. Ana’s write is refused: the only node that stores “login” is down.
-        shopping-cart: Drill: node A is down. Over 10 ms, as it is without any fault. B and H confirmed the 1, so Ana’s write is saved after 82 ms.
+        shopping-cart: Drill: node A is down. The limit is 10 ms, which this design misses even without a fault. B and H confirmed the 1, so Ana’s write is saved after 82 ms.
         shopping-cart: Drill: Europe is cut off. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only B.
         shopping-cart: Drill: Europe is down. Ana’s write is refused: QUORUM needs 2 replicas, but she can reach only H.
         price-list: Too slow. Ben asked B and H for “tea” and got the latest value, 1, after 82 ms.

@@ -236,7 +236,7 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
             if outcome.errors.is_empty() {
                 { placeholder() }
             } else {
-                { table("What could not be used", &head(&["Line:column", "What, and what would be right"]),
+                { table("What could not be used", &head(&["Line:column", "The problem, and how to fix it"]),
                     outcome.errors.iter().map(error).collect()) }
             }
             { if n_more > 0 { hint(format!("and {n_more} more")) } else { placeholder() } }

@@ -63,3 +63,10 @@ test("the picture's controls reach the URL and the tabs, and a drag is one undo 
   await expect(inDoubt.first()).toHaveText("0.70");
   await expect(inDoubt.last()).toHaveText(/^0\.\d\d to 0\.\d\d$/);
 });
+
+test("a double click on the story's button does not answer the question that it opens", async ({ page }) => {
+  const lab = await openLab(page, "commit");
+  await lab.story.button("Crash the coordinator").dblclick({ delay: 100 });
+  await expect(lab.story.choices).toHaveCount(3);
+  await expect(lab.story.region).not.toContainText(/You said|You predicted/);
+});

@@ -26,3 +26,12 @@ test("the story drives the picture, and the arrow keys step from event to event"
     await lab.expectParameter("at", time);
   }
 });
+
+test("the list of challenges does not show how Play's run ends", async ({ page }) => {
+  const lab = await openLab(page, "healing", "mode=play");
+  await expect(lab.caption).toContainText("All pods were back");
+  await lab.challenges.open();
+  await expect(lab.caption).toContainText("No request fails");
+  await page.getByRole("group", { name: "Mode" }).getByRole("button", { name: "Play" }).click();
+  await expect(lab.caption).toContainText("All pods were back");
+});

@@ -120,7 +120,10 @@ mod tests {
             ("room=2000", "too late to be cached"),
             ("room=2000&late=on", "16\u{a0}s after the restart, because even the late replies"),
             ("room=1000", "There was no outage"),
-            ("room=100&traffic=1040", "the cache is too small for this traffic. Of 1,040 requests"),
+            (
+                "room=100&traffic=1040",
+                "Even before the restart, the cache is too small for this traffic. Of 1,040 requests",
+            ),
         ] {
             let config = CacheConfig::from_query(query).0;
             let text = caption(&config, &CacheRun::compute(&config), config.at);

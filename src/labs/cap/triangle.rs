@@ -216,12 +216,12 @@ mod tests {
         let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(200_000)));
         let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
         let run = ClusterRun { model, actions, stale_from: NEVER, kind };
-        let text_of = |system: usize, us| {
-            let verdict = Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[system], 3)
-                .expect("it has responses");
+        let text = |us| {
+            let verdict =
+                Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[0], 3).expect("it has responses");
             corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
         };
-        assert_eq!([0, 161_300].map(|us| text_of(0, us)), ["not tested yet ", "not tested since the last change"]);
+        assert_eq!([0, 161_300].map(text), ["not tested yet ", "not tested since the last change"]);
         let was_lost =
             |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
         assert_eq!(

@@ -97,14 +97,17 @@ struct RouterState {
 #[derive(Default)]
 struct NavigationCounters {
     requested: Cell<u32>,
-    /// The last navigation whose page is on screen.
+    /// The last navigation that has been handed to the renderer.
     committed: Cell<u32>,
+    /// The last navigation whose page is on screen. A render can take several tasks, and a scroll position saved in
+    /// between would be the old page's.
+    shown: Cell<u32>,
 }
 
 impl NavigationCounters {
     /// Returns whether a navigation was requested but is not on screen yet.
     fn is_pending(&self) -> bool {
-        self.requested != self.committed
+        self.requested != self.shown
     }
 }
 
@@ -157,6 +160,10 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
         })
     };
     use_history(&root, &counters, navigate);
+    {
+        let counters = counters.clone();
+        use_effect_with(state.navigation_id, move |id| counters.shown.set(*id));
+    }
     use_effect_with(state.location.route.clone(), |route| browser::set_title(&route.document_title()));
     use_effect_with((), |()| browser::set_root_attribute("data-app", Some("ready")));
     Site {

@@ -175,6 +175,29 @@ test("a page with another part of the program starts at its top, and Back return
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
 });
 
+test("Back returns to where one was, however long the page takes to render", async ({ page }) => {
+  await open(page, "topics/reliability/");
+  const cards = page.getByRole("link", { name: "Quiz yourself" });
+  await cards.scrollIntoViewIfNeeded();
+  const y = await page.evaluate(() => scrollY);
+  await follow(page, cards, "**/cards/reliability/");
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
+  // As on a slow device, Yew runs out of time at once, and goes on only after the scroll position is due to be saved.
+  await page.evaluate(() => {
+    const [now, later] = [Date.now, setTimeout];
+    let skipped = 0;
+    Date.now = () => now() + 20 * skipped++;
+    window.setTimeout = (callback, ms) => {
+      if (!ms) [window.setTimeout, Date.now] = [later, now];
+      return later(callback, ms || 500);
+    };
+    dispatchEvent(new Event("scroll"));
+    history.back();
+  });
+  await expect(page).toHaveTitle("Reliability and availability · Faultline");
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
+});
+
 // A visitor who is quicker than the network: the page says that its texts are coming, then shows them.
 test("texts that come late fill the page that was asked for, and its heading keeps the focus", async ({ page }) => {
   let release;

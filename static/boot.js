@@ -188,6 +188,21 @@ function keepEarlyPress() {
   });
 }
 
+/** Asks once more for a style sheet that did not arrive, because a lab's picture is unreadable without its own. */
+function retryStyleSheets() {
+  const hasRules = ({ sheet }) => {
+    try {
+      return sheet.cssRules.length > 0;
+    } catch {
+      return false;
+    }
+  };
+  for (const link of document.querySelectorAll('link[rel=stylesheet][href*="/looks-"]')) {
+    // The rules of a sheet from another origin cannot be read.
+    if (link.href.startsWith(`${self.origin}/`) && !hasRules(link)) link.after(link.cloneNode());
+  }
+}
+
 /** Has the site kept for times without a network; not in other people's pages. */
 function keepSite() {
   if (/^http/.test(location.protocol) && !/[?&]embed=1/.test(location.search)) {
@@ -250,6 +265,7 @@ function onError(event) {
 
 addEventListener("error", onError);
 addEventListener("unhandledrejection", onError);
+retryStyleSheets();
 keepEarlyPress();
 ready().then(finish);
 ready().then(keepSite);

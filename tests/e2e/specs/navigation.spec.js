@@ -135,6 +135,16 @@ test("a web page in place of the course text gives a message, and another try su
   await expect(page.getByRole("term").first()).toBeVisible();
 });
 
+test("a lab's style sheet that does not arrive is fetched again", async ({ page, complaints }) => {
+  complaints.allow(/looks-commit/);
+  await page.route("**/looks-commit.css", (route) => route.abort("connectionreset"), { times: 1 });
+  await open(page, "labs/commit/?step=2");
+  // Only the lab's own sheet hides the control that answers this step's question.
+  await expect(page.getByLabel("A bank in doubt")).toBeAttached();
+  await expect(page.getByLabel("A bank in doubt")).toBeHidden();
+  await expect(page.locator('link[rel=stylesheet][href$="looks-commit.css"]')).toHaveCount(2);
+});
+
 test("where the host does not say that the site was replaced, a page can be loaded again", async ({ page, complaints }) => {
   complaints.allow(/404/);
   await open(page, "doubts/");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::maths::confidence::Mean;
 use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use web_sys::Node;
@@ -12,6 +13,7 @@ use super::layout::{LabLayout, PageSlots, pending_stage, use_layout, use_prerend
 use super::service_inputs::sidebar_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
+use crate::ui::format;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, panel};
@@ -21,6 +23,16 @@ use crate::viz::queue::layout::window_length;
 use crate::viz::verdicts::{VerdictLine, verdicts};
 
 pub const GUARANTEES: &str = "Guarantees";
+
+/// Returns a sentence to append to a caption if the measured mean is far from the exact one, in microseconds.
+///
+/// Near full load, a queue changes so slowly that the confidence interval of a short run is too narrow.
+pub fn untypical_run(mean: Mean, exact: Option<f64>) -> String {
+    let is_far = |exact: &f64| (exact - mean.value).abs() > mean.half.max(0.05 * exact);
+    exact.filter(is_far).map_or_else(String::new, |exact| {
+        format!(" This run is too short to be typical: the formula gives a mean of {}.", format::response_time(exact))
+    })
+}
 
 /// Page state of a queueing lab. `R` is the lab's run type.
 pub struct QueuePage<C: Config, R: 'static> {
@@ -88,6 +100,11 @@ pub fn use_queue_page<C: Config, R: 'static>(
 }
 
 impl<C: Config, R> QueuePage<C, R> {
+    /// Returns whether the picture must show no requests. A story's question builds on the run so far, so it keeps them.
+    pub fn hides_requests(&self) -> bool {
+        self.layout.is_asking() && !self.layout.mode.is_story()
+    }
+
     /// Renders the page while the first run is being computed.
     pub fn pending(self, progress_bar: Html) -> Html {
         self.layout.view(&self.session, PageSlots { stage: pending_stage(self.prerendered, progress_bar), ..self.page })
@@ -96,7 +113,7 @@ impl<C: Config, R> QueuePage<C, R> {
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
         let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, step, .. } = spec;
-        let look = format!("{look} {}", self.layout.is_asking());
+        let look = format!("{look} {} {}", self.layout.is_asking(), self.hides_requests());
         let props = QueueTabProps {
             session: self.session,
             layout: self.layout,

@@ -6,10 +6,14 @@ use faultline_model::tick::Tick;
 
 use super::run::PolicyResult;
 use super::strings;
+use crate::lab_kit::queue_page::untypical_run;
 
 /// Explains a policy's result.
 pub fn caption(result: &PolicyResult) -> String {
-    format!("{} {}", cause(&result.setup), strings::outcome(result).replace(" ms", "\u{a0}ms"))
+    // The formula for two choices is only a limit.
+    let exact = result.closed_form_mean().filter(|_| result.setup.rule != TwoChoices && result.is_stable());
+    let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
+    format!("{} {}", cause(&result.setup), outcome.replace(" ms", "\u{a0}ms"))
 }
 
 fn cause(setup: &Setup) -> &'static str {
@@ -41,7 +45,15 @@ fn cause(setup: &Setup) -> &'static str {
 mod tests {
     use super::*;
     use crate::lab_kit::setting::Config;
+    use crate::labs::balancing::run::BalancingRun;
     use crate::labs::balancing::settings::BalancingConfig;
+
+    #[test]
+    fn a_run_that_misses_the_formula_says_so() {
+        let caption = |query| caption(BalancingRun::compute(&BalancingConfig::from_query(query).0).result(Random));
+        assert!(caption("busy=98").contains("too short to be typical: the formula gives a mean of 5"));
+        assert!(!caption("").contains("typical"));
+    }
 
     #[test]
     fn only_stale_data_is_blamed_for_a_herd() {

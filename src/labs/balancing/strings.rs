@@ -36,8 +36,9 @@ pub const RESUME: &str = "Continue";
 pub const COMPARED: &str = "All algorithms on the same requests";
 pub const COMPARED_COLUMNS: [&str; 5] =
     ["Algorithm", "Mean response time", "p99", "Mean by formula", "Sent to server 1"];
-pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. The formula for two choices is exact \
-    only in the limit of many servers.";
+pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. Near full load, queues change so slowly that \
+    a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
+    exact only in the limit of many servers.";
 
 pub const LIMITS: &str = "Rate limiting";
 pub const LIMITS_COLUMNS: [&str; 3] = ["Algorithm", "Most in any second", "Most in any 60 seconds"];

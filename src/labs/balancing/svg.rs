@@ -14,6 +14,8 @@ use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, straight, stroke};
 
+/// With more workers than this, a server is drawn as one box.
+const N_WORKER_BOXES_MAX: usize = 4;
 /// Highest mean response time that Ana is happy with.
 const ACCEPTABLE_MEAN: Tick = Tick(600_000);
 const LOAD_SIZE: [i32; 2] = [38, 18];
@@ -55,7 +57,7 @@ pub fn render(scene: &Scene) -> Html {
         queue_view_model(&result.setup, &result.outcome, at, timeout, QueueGeometry::behind_balancer(is_narrow));
     let mut balancer = BalancerView::new(result, at);
     if scene.hides_requests {
-        (queues.cards, queues.overflow) = (Vec::new(), Vec::new());
+        queues.clear_requests();
         (balancer.earlier, balancer.reason) = Default::default();
         balancer.servers.fill_with(|| (Role::Ignored, None));
     }
@@ -164,6 +166,21 @@ fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
         let [x, y, width, height] = [x, y, width, height].map(|n| fixed(*n, 1));
         format!("M{x} {y}h{width}v{height}h-{width}z")
     };
+    // The outlines of many workers would merge into one grid, so their server gets a single box.
+    let whole = |workers: &[Server]| {
+        let (first, last) = (workers[0], workers[workers.len() - 1]);
+        let bottom = workers.iter().map(|it| it.y + it.height).fold(0.0, f64::max);
+        slot(&Server {
+            y: first.y + 1.0,
+            width: last.x + last.width - first.x,
+            height: bottom - first.y - 2.0,
+            ..first
+        })
+    };
+    let slots: String = match usize::from(setup.n_servers) {
+        n if n > N_WORKER_BOXES_MAX => queues.servers.chunks(n).map(whole).collect(),
+        _ => queues.servers.iter().map(slot).collect(),
+    };
     let right = queues.layout.size.0 as i32;
     let number = |(nth, y): (usize, &f64)| {
         html! { <g key={nth}>{ text("", [right - 13, *y as i32 + 5], 14, (nth + 1).to_string()) }</g> }
@@ -175,7 +192,7 @@ fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
     };
     html! {
         <>
-            <path class="slots" d={queues.servers.iter().map(slot).collect::<String>()} />
+            <path class="slots" d={slots} />
             { by_key(queues.lanes.iter().enumerate().map(number)) }
             { text(class, [right - 6, if scene.is_narrow { NARROW.balancer[1] } else { WIDE.balancer[1] } + 34], SMALL, heading) }
         </>

@@ -38,7 +38,7 @@ pub fn BalancingLab() -> Html {
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
-    let hides_requests = is_asking && !page.layout.mode.is_story();
+    let hides_requests = page.hides_requests();
     let draw = {
         let run = run.clone();
         Callback::from(move |at| {
@@ -55,7 +55,7 @@ pub fn BalancingLab() -> Html {
         setup: &result.setup,
         // Each policy has a separate run, so it needs a separate identity.
         run_id: Rc::as_ptr(&run) as usize + rule as usize,
-        view_key: format!("{timeout} {is_narrow} {hides_requests}"),
+        view_key: format!("{timeout} {is_narrow}"),
         at,
         draw,
         step: Some(Step { label: strings::NEXT_REQUEST, next }),

@@ -101,8 +101,8 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         (BalancingPolicy::Client, _) => {
             format!("Client {} always goes to server {server}.", decision.client.unwrap_or_default() + 1)
         }
-        (BalancingPolicy::Fewest, _) => format!("Compares all: none shows fewer than server {server}."),
-        (BalancingPolicy::Quickest, _) => format!("Compares all: none looks faster than server {server}."),
+        (BalancingPolicy::Fewest, _) => format!("Compares all: server {server} seems the emptiest."),
+        (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
         _ => format!("Draws server {server} at random."),
     }
 }
@@ -158,7 +158,7 @@ mod tests {
             It is the turn of server 6. It does not look at the queues.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
-            Compares all: none shows fewer than server 4. Data 709 ms old: 88 more sent to server 4.
+            Compares all: server 4 seems the emptiest. Data 709 ms old: 88 more sent to server 4.
             Draws servers 2 and 4, and takes the emptier: 2. Data 709 ms old: 15 more sent to server 2."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }

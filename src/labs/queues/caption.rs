@@ -4,6 +4,7 @@ use faultline_model::queueing::ServiceTimeDist;
 
 use super::run::QueuesRun;
 use super::strings::{self, utilisation};
+use crate::lab_kit::queue_page::untypical_run;
 use crate::ui::format::{self, fixed};
 
 /// Explains the run's response time, or why its queue is unstable.
@@ -33,9 +34,10 @@ pub fn caption(run: &QueuesRun) -> String {
     };
     format!(
         "At {}\u{a0}% [utilisation](term:utilisation), the measured mean [response time](term:response-time) is \
-         {}{parts}. The [p99](term:percentile) is {p99}.{cause}",
+         {}{parts}. The [p99](term:percentile) is {p99}.{cause}{}",
         utilisation(run),
         format::response_time(mean),
+        untypical_run(run.mean, run.closed_form.as_ref().ok().map(|closed| closed.mean_us())),
     )
 }
 
@@ -77,6 +79,26 @@ mod tests {
     fn response_time_is_split_into_waiting_and_service() {
         let text = caption(&run("busy=75")).replace('\u{a0}', " ");
         assert!(text.contains("is 404 ms: 304 ms in the queue plus 100 ms of service"), "{text}");
+    }
+
+    #[test]
+    fn only_a_run_far_from_the_formula_is_called_untypical() {
+        let is_untypical = |query| caption(&run(query)).contains("too short to be typical");
+        assert_eq!(["busy=75", "busy=95&seed=3", "busy=99"].map(is_untypical), [false, false, true]);
+    }
+
+    #[test]
+    fn hidden_requests_leave_no_trace_in_the_picture() {
+        use crate::labs::queues::view::queue_view;
+        use crate::viz::queue::{QueueView, queue};
+        const QUERY: &str = "n=10&slow=3&line=turns&busy=50&at=8s";
+        let markup = |hides_requests| {
+            let (config, run) = (QueuesConfig::from_query(QUERY).0, run(QUERY));
+            format!("{:?}", queue(&QueueView { hides_requests, ..queue_view(&run, config.at, config.slo, false) }))
+        };
+        for trace in ["ask late", "older than", "+ ", "waiting"] {
+            assert_eq!([false, true].map(|hides| markup(hides).contains(trace)), [true, false], "{trace}");
+        }
     }
 
     #[test]

@@ -18,6 +18,7 @@ mod view;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
+use crate::viz::queue::queue;
 use run::QueuesRun;
 use settings::QueuesConfig;
 use yew::{Html, html};
@@ -45,7 +46,7 @@ impl LabSpec for QueuesConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        view::render_queues(&QueuesRun::compute(self), self.at, self.slo, props.viewport.is_narrow, false)
+        queue(&view::queue_view(&QueuesRun::compute(self), self.at, self.slo, props.viewport.is_narrow))
     }
 
     fn summary(&self) -> RunSummary {

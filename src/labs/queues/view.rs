@@ -43,10 +43,13 @@ pub fn QueuesLab() -> Html {
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
-    let is_asking = page.layout.is_asking();
+    let (is_asking, hides_requests) = (page.layout.is_asking(), page.hides_requests());
+    let hides_curve = is_asking || page.layout.mode.has_view("no-curve");
     let draw = {
         let run = run.clone();
-        Callback::from(move |now| render_queues(&run, now, slo, is_narrow, is_asking))
+        Callback::from(move |now| {
+            queue(&QueueView { hides_requests, ..queue_view(&run, now, slo, is_narrow) }.asking(is_asking))
+        })
     };
     page.view(QueuePageSpec {
         run: run.clone(),
@@ -63,7 +66,7 @@ pub fn QueuesLab() -> Html {
         sidebar_keys: &["busy", "n", "line"],
         working: if is_asking { placeholder() } else { working_box(&working(&run)) },
         other_stage: None,
-        under: if is_asking {
+        under: if hides_curve {
             placeholder()
         } else {
             by_load(&run, curve.output.as_deref().filter(|_| curve.is_settled), is_narrow)
@@ -78,20 +81,18 @@ fn working_box(lines: &[String]) -> Html {
     html! { <p class="working">{ for lines.iter().map(|line| html! { <span>{ with_terms(line) }</span> }) }</p> }
 }
 
-/// Renders the queues at time `at`. The response time is hidden if `is_asking`.
-pub fn render_queues(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool, is_asking: bool) -> Html {
+/// Describes the picture of the queues at time `at`.
+pub fn queue_view(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool) -> QueueView<'_> {
     let is_good = run.is_stable() && run.p99() <= slo;
-    queue(
-        &QueueView {
-            setup: &run.setup,
-            outcome: &run.outcome,
-            at,
-            latency_target: slo,
-            expression: if is_good { Expression::Good } else { Expression::Bad },
-            speech: strings::ana(run),
-            description: strings::outcome(run),
-            geometry: QueueGeometry::new(is_narrow),
-        }
-        .asking(is_asking),
-    )
+    QueueView {
+        setup: &run.setup,
+        outcome: &run.outcome,
+        at,
+        latency_target: slo,
+        expression: if is_good { Expression::Good } else { Expression::Bad },
+        speech: strings::ana(run),
+        description: strings::outcome(run),
+        geometry: QueueGeometry::new(is_narrow),
+        hides_requests: false,
+    }
 }

@@ -103,6 +103,14 @@ pub struct QueueViewModel {
     pub n_hidden: u16,
 }
 
+impl QueueViewModel {
+    /// Removes the requests from the picture.
+    pub fn clear_requests(&mut self) {
+        self.cards.clear();
+        self.overflow.clear();
+    }
+}
+
 impl QueueGeometry {
     /// Returns the wide or narrow geometry.
     pub fn new(is_narrow: bool) -> QueueGeometry {

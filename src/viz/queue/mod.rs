@@ -29,6 +29,8 @@ pub struct QueueView<'a> {
     /// The run's result in a sentence.
     pub description: String,
     pub geometry: QueueGeometry,
+    /// Whether the queues are drawn empty, because their lengths would answer a prediction.
+    pub hides_requests: bool,
 }
 
 impl QueueView<'_> {
@@ -48,7 +50,10 @@ impl QueueView<'_> {
 
 /// Renders the queue visualisation.
 pub fn queue(view: &QueueView) -> Html {
-    let vm = queue_view_model(view.setup, view.outcome, view.at, view.latency_target, view.geometry);
+    let mut vm = queue_view_model(view.setup, view.outcome, view.at, view.latency_target, view.geometry);
+    if view.hides_requests {
+        vm.clear_requests();
+    }
     let (width, height) = vm.layout.size;
     html! {
         <svg class="people-picture queue-picture" viewBox={format!("0 0 {width} {height}")} role="img"
@@ -65,6 +70,9 @@ pub fn queue(view: &QueueView) -> Html {
 
 /// Returns the text alternative.
 fn label(view: &QueueView, vm: &QueueViewModel) -> String {
+    if view.hides_requests {
+        return "The queues and their servers, before any request is shown.".to_owned();
+    }
     let n = view.setup.n_queues * view.setup.n_servers;
     let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
     let number = if vm.n_waiting == 1 { String::new() } else { format!("{} ", vm.n_waiting) };

@@ -22,24 +22,28 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
             n => format!("{n} times"),
         };
         return format!(
-            "The error rate is within the [SLO](term:slo), yet Ana is paged {paged}: with little traffic, a few failures look like an outage."
+            "The error rate is within the [SLO](term:slo), yet Ana is paged {paged}: with little traffic, it takes very few failures to look like an outage."
         );
     };
     let detection = metrics.detection_time.filter(|after| from + *after <= at);
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
-        let (after, window) = (short_duration(after), last_window(settings, outcome, until + reset));
+        let (after, (also_fired, window)) = (short_duration(after), last_window(settings, outcome, until + reset));
         return match at < until + reset {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(
-                "Ana was paged after {after}. The alert reset {} after the errors, once they had left {window}.",
+                "Ana was paged after {after}.{also_fired} The alert reset {} after the errors, once they had left {window}.",
                 short_duration(reset)
             ),
         };
     }
     let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
     match detection {
-        Some(after) if outcome.counts.n_failed(from + after) < N_FAILURES_FEW => format!(
-            "{burn}. With so little traffic, a few failures page Ana, and chance decides when: here after {}.",
+        Some(after) if n_failed_in_window(outcome, from + after) < N_FAILURES_FEW => format!(
+            "{burn}. With so little traffic, {} Ana, and chance decides when: here after {}.",
+            match n_failed_in_window(outcome, from + after) {
+                1 => "a single failed request pages".to_owned(),
+                n => format!("just {n} failed requests page"),
+            },
             short_duration(after)
         ),
         Some(after) => format!("{burn}, so Ana is paged after {}.", short_duration(after)),
@@ -54,21 +58,27 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     }
 }
 
-/// Names the window that kept the alert firing until `at`.
-fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
-    let mut rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
-    let last = rules.rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
-    match last.map(|(rule, _)| rule) {
-        Some(rule) if settings.has_short => {
-            format!(
-                "the short window ({}) of the rule for the last {}",
-                window_name(rule.short),
-                window_name(rule.long)
-            )
-        }
-        Some(rule) => format!("the window of the rule for the last {}", window_name(rule.long)),
-        None => "its window".to_owned(),
-    }
+/// Counts the failures in the long window of the fastest paging rule that is firing at `at`.
+fn n_failed_in_window(outcome: &AlertOutcome, at: Tick) -> u64 {
+    let is_firing = |rings: &[[Tick; 2]]| rings.iter().any(|[from, until]| (*from..=*until).contains(&at));
+    let firing = RULES.iter().zip(&outcome.rings).find(|(rule, rings)| rule.is_page && is_firing(rings));
+    firing.map_or_else(|| outcome.counts.n_failed(at), |(rule, _)| outcome.counts.within(at, rule.long)[0])
+}
+
+/// Names the window that kept the alert firing until `at`, after a sentence that introduces its rule if several fired.
+fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> (String, String) {
+    let fired = || RULES.iter().zip(&outcome.rings).filter(|(rule, rings)| rule.is_page && !rings.is_empty());
+    let last = fired().rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
+    let Some((rule, _)) = last else { return (String::new(), "its window".to_owned()) };
+    let (kind, length) = if settings.has_short { ("short window", rule.short) } else { ("window", rule.long) };
+    let (also_fired, article) = match fired().next().is_some_and(|(first, _)| first != rule) {
+        true => (format!(" The rule for the last {} fired too.", window_name(rule.long)), "that"),
+        false => (String::new(), "the"),
+    };
+    (
+        also_fired,
+        format!("{article} rule’s {kind} ({})", if length == Tick::HOUR { "one hour" } else { window_name(length) }),
+    )
 }
 
 /// Returns whether the errors have one rate, from their start to their end.
@@ -127,6 +137,18 @@ mod tests {
     use crate::labs::alarm::settings::AlarmConfig;
 
     #[test]
+    fn false_alarms_before_the_incident_are_not_counted_as_its_failures() {
+        let goal = crate::content::exercises(AlarmConfig::LAB).goals().find(|goal| goal.title == "Let Ana sleep");
+        let mut config: AlarmConfig = crate::lab_kit::page_state::scene::parse(&goal.expect("a goal").scene.query);
+        for (n_failed_min, expected) in [(1, "a single failed request"), (3, "just 3 failed requests")] {
+            config.run.n_failed_min = n_failed_min;
+            let outcome = outcome(&config.run);
+            let text = caption(&config.run, &outcome, &metrics(&config.run, &outcome), config.run.end);
+            assert!(text.contains(expected), "{text}");
+        }
+    }
+
+    #[test]
     fn caption_names_the_cause() {
         for (query, expected) in [
             ("at=5m", "Ana has not been paged"),
@@ -138,12 +160,16 @@ mod tests {
                 "errors=10m 0.2%25; 20m 0.5%25; 30m 1%25; 40m 2%25; 50m 5%25; 1h 10%25; 1h10m 20%25",
                 "error rate of 1.44 % over an hour is a [burn rate](term:burn-rate) of 14.4",
             ),
+            ("load=10", "a single failed request pages Ana"),
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),
             (
                 "errors=10m 100%25; 20m 0%25&six=off",
-                "reset 4.9 min after the errors, once they had left the short window (5",
+                "reset 4.9 min after the errors, once they had left the rule’s short window (5",
             ),
-            ("errors=10m 100%25; 20m 0%25", "short window (30 minutes) of the rule for the last 6 hours"),
+            (
+                "errors=10m 100%25; 20m 0%25",
+                "last 6 hours fired too. The alert reset 29.8 min after the errors, once they had left that rule’s short window (30",
+            ),
         ] {
             let config = AlarmConfig::from_query(query).0;
             let outcome = outcome(&config.run);

@@ -57,9 +57,14 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
     });
     let is_false_alert = |[at, _]: &&[Tick; 2]| incident.is_none_or(|[from, until]| *at < from || *at > until);
     let n_false_alerts = pages.iter().filter(is_false_alert).count();
-    let (failed, budget) = (outcome.counts.n_failed(end), settings.budget_millionths().max(1));
-    let used_permille = (failed * 1_000_000_000 + budget / 2) / budget;
+    let [_, used_permille] = budget_used_permille(settings, outcome.counts.n_failed(end));
     AlertMetrics { incident, detection_time, reset_time, has_ended, pages, n_false_alerts, used_permille }
+}
+
+/// Returns the thousandths of the error budget that `n_failed` requests use: rounded down, and rounded to the nearest.
+pub fn budget_used_permille(settings: &Settings, n_failed: u64) -> [u64; 2] {
+    let (used, budget) = (n_failed * 1_000_000_000, settings.budget_millionths().max(1));
+    [used / budget, (used + budget / 2) / budget]
 }
 
 /// Number of evenly spaced playback stops.

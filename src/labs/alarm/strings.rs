@@ -15,7 +15,7 @@ use crate::ui::format::{
 };
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const ERRORS: &str = "Error rate: requests that fail";
+pub const ERRORS: &str = "Error rate during the incident";
 pub const CURVE: &str = "Error rate over time (or draw it on the chart)";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
@@ -47,7 +47,8 @@ pub const ALARMS: &str = "Alert rules";
 pub const RESULTS_HEAD: [&str; 2] = ["Measure", "This run"];
 pub const BY_RULE: &str = "Detection time of each rule";
 pub const BY_RULE_HEAD: [&str; 3] = ["Rule", "Fired after", "Formula"];
-pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate threshold × (1 − SLO) ÷ error rate.";
+pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate threshold × (1 − SLO) ÷ error rate. \
+    With little traffic, the formula’s column gives the mean wait for enough failed requests, if that is longer.";
 
 // Labels in the visualisation.
 pub const FAILING: &str = "Error rate (1 − SLI)";

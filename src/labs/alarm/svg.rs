@@ -57,19 +57,27 @@ impl AlertRenderer {
         AlertRenderer { settings: settings.clone(), outcome: outcome.clone(), layout, curves, charted_rule }
     }
 
-    /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it.
-    pub fn render(&self, at: Tick, playhead: Option<&Playhead>, overlay: impl FnOnce(&'static Layout) -> Html) -> Html {
+    /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it. While the user
+    /// `is_predicting`, no rule is singled out, because that would tell which one fires first.
+    pub fn render(
+        &self,
+        at: Tick,
+        playhead: Option<&Playhead>,
+        is_predicting: bool,
+        overlay: impl FnOnce(&'static Layout) -> Html,
+    ) -> Html {
         let Layout { width, height, .. } = *self.layout;
         let snapshot = snapshot(&self.settings, &self.outcome, at);
+        let charted = self.charted_rule.filter(|_| !is_predicting);
         html! {
             <svg class="people-picture sketch alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
                 { ana(true, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
                 { phone(snapshot.mood) }
                 { self.budget_jar(&snapshot) }
-                { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status)) }
+                { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status, charted == Some(status.rule))) }
                 { self.ben(&snapshot) }
-                { self.chart(at, playhead) }
+                { self.chart(at, playhead, charted) }
                 { overlay(self.layout) }
             </svg>
         }
@@ -94,12 +102,11 @@ impl AlertRenderer {
     }
 
     /// Renders a rule's condition, and a gauge that is full when its long window reaches the threshold.
-    fn rule_status(&self, nth: i32, status: &RuleStatus) -> Html {
+    fn rule_status(&self, nth: i32, status: &RuleStatus, is_charted: bool) -> Html {
         let Layout { rules: [x, y], pitch, width, is_tall, .. } = *self.layout;
         let (gauge, y) = (if is_tall { 44 } else { 100 }, y + pitch * nth);
         let [condition, state] = status.label.clone();
         let filled = gauge * status.fill_permille.min(1_000) as i32 / 1_000;
-        let is_charted = self.charted_rule == Some(status.rule);
         html! {
             <g key={nth} class={if status.is_firing { "watch ringing" } else { "watch" }}>
                 { rect([x - 6, y - 16], [width - x + 2, pitch - 3], if is_charted { Tone::Glow } else { Tone::Paper }) }
@@ -129,8 +136,8 @@ impl AlertRenderer {
 
     /// Renders the charted rule's windows, which end at `at`: a band for the long one, and a bracket for the short one.
     /// A window that reaches back before the run has an open left end.
-    fn windows(&self, at: Tick) -> Html {
-        let (Some(rule), [left, right, top, bottom]) = (self.charted_rule, self.layout.chart) else {
+    fn windows(&self, at: Tick, charted: Option<&AlertRule>) -> Html {
+        let (Some(rule), [left, right, top, bottom]) = (charted, self.layout.chart) else {
             return Html::default();
         };
         let x = |at| x_of(at, self.settings.end, [left, right]);
@@ -155,7 +162,7 @@ impl AlertRenderer {
         }
     }
 
-    fn chart(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
+    fn chart(&self, at: Tick, playhead: Option<&Playhead>, charted: Option<&AlertRule>) -> Html {
         let [left, right, top, bottom] = self.layout.chart;
         let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
         let size = SMALL;
@@ -173,7 +180,7 @@ impl AlertRenderer {
         html! {
             <g class="over-time">
                 { text("end soft", [right, top - 36], size, strings::FAILING) }
-                <g>{ self.windows(at) }</g>
+                <g>{ self.windows(at, charted) }</g>
                 <path class="errors" d={errors.clone()} />
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />

@@ -43,7 +43,9 @@ pub fn AlarmLab() -> Html {
     let tabs = use_lazy_idle(&LAZY_TABS);
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
-    let visualisation = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
+    let is_predicting = page.layout.is_asking() && !session.mode().is_story();
+    let visualisation =
+        prepared.renderer.render(playhead.at, Some(playhead), is_predicting, |layout| curve_editor(&session, layout));
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
     let working = working(&session.config.run);
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
@@ -63,6 +65,10 @@ pub fn AlarmLab() -> Html {
 pub fn static_view(config: &AlarmConfig, viewport: Viewport) -> Html {
     let outcome = outcome(&config.run);
     let metrics = metrics(&config.run, &outcome);
-    AlertRenderer::new(&config.run, &outcome, &metrics, viewport.is_narrow)
-        .render(config.initial_time(), None, |_| Html::default())
+    AlertRenderer::new(&config.run, &outcome, &metrics, viewport.is_narrow).render(
+        config.initial_time(),
+        None,
+        false,
+        |_| Html::default(),
+    )
 }

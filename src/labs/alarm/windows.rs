@@ -3,6 +3,7 @@
 use faultline_model::alerting::{AlertOutcome, AlertRule, RULES, Settings};
 use faultline_model::tick::Tick;
 
+use super::run::budget_used_permille;
 use super::strings;
 use crate::lab_kit::prometheus_rules::{budget_spent_percent, threshold_ppm};
 
@@ -43,10 +44,9 @@ pub fn rule_statuses(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> V
         let rule = &RULES[nth];
         let is_firing = outcome.rings[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
         let [n_failed, _] = outcome.counts.within(at, rule.long);
-        let (used, budget) = (n_failed * 1_000_000_000, settings.budget_millionths().max(1));
-        let (rounded, limit) = ((used + budget / 2) / budget, budget_spent_percent(rule) * 10);
+        let ([floor, rounded], limit) = (budget_used_permille(settings, n_failed), budget_spent_percent(rule) * 10);
         // Rounding must not reach the rule's limit before the errors do.
-        let used_permille = if rounded == limit { used / budget } else { rounded };
+        let used_permille = if rounded == limit { floor } else { rounded };
         let is_over = |window| mean_ppm(outcome, at, window) > threshold_ppm(settings, rule);
         let held_back = match () {
             () if is_firing || !is_over(rule.long) => None,

@@ -219,7 +219,7 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
             .view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
     });
     let error = |error: &ImportError| {
-        let position = format!("{}:{}", error.position.line, error.position.column);
+        let position = format!("Line {}, column {}", error.position.line, error.position.column);
         Row { class: "", name: text(position), cells: vec![message(&error.message)] }
     };
     let n_more = outcome.n_errors - outcome.errors.len();
@@ -227,8 +227,8 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
         <div>
             <p class="message" role="status">{ &outcome.message }{ match outcome.n_errors {
                 0 => String::new(),
-                1 => " One thing could not be used as it stands.".to_owned(),
-                n => format!(" {n} things could not be used as they stand."),
+                1 => " There is one problem, listed below.".to_owned(),
+                n => format!(" There are {n} problems, listed below."),
             } }</p>
             { for outcome.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
             { ambiguity }
@@ -236,7 +236,7 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
             if outcome.errors.is_empty() {
                 { placeholder() }
             } else {
-                { table("What could not be used", &head(&["Line:column", "The problem, and how to fix it"]),
+                { table("What could not be used", &head(&["Where", "The problem, and how to fix it"]),
                     outcome.errors.iter().map(error).collect()) }
             }
             { if n_more > 0 { hint(format!("and {n_more} more")) } else { placeholder() } }

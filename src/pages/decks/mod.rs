@@ -100,7 +100,7 @@ fn status_notice(status: &StorageStatus) -> Html {
 /// Lists the stored decks.
 fn deck_list(decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
     if decks.collection.decks().is_empty() {
-        return html! { <p>{ "There is no deck of yours in this browser yet." }</p> };
+        return html! { <p>{ "You have no decks in this browser yet." }</p> };
     }
     let entry = |deck: &UserDeck| html! { <li key={deck.id.clone()}>{ deck_view(deck, decks, action) }</li> };
     html! { <ul class="shelf">{ for decks.collection.decks().iter().map(entry) }</ul> }
@@ -174,25 +174,25 @@ fn how_to() -> Html {
         <div class="prose">
             <p>
                 { "When you open a file with the name or the " }<code>{ "id" }</code>
-                { " of a deck that is here, the page asks whether to replace it. Cards that keep their ids keep what you know of \
-                   them. A card with a fault is left out and named, and the others are read." }
+                { " of a deck that is here, the page asks whether to replace it. Cards that keep their ids keep your progress. \
+                   A card with an error is skipped and listed, and the others are imported." }
             </p>
             <p>{ "An exam asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>
             <p>
-                { "In texts " }<code>{ "*emphasis*" }</code>{ ", " }<code>{ "**strong**" }</code>{ " and " }
-                <code>{ "`code`" }</code>{ " are understood; HTML is shown as it is written. Addresses stand as text." }
+                { "Texts may use " }<code>{ "*emphasis*" }</code>{ ", " }<code>{ "**strong**" }</code>{ " and " }
+                <code>{ "`code`" }</code>{ ". HTML and web addresses are shown as plain text." }
             </p>
             { table("Columns of a CSV file, and keys of TOML", &head(&["CSV", "TOML and meaning"]), vec![
-                column("question", "prompt: what is asked. Must be there."),
-                column("answer", "answer: what is right. Must be there, but for an order."),
-                column("id", "id: small letters, digits, hyphens; without it the question's words are the card's name."),
+                column("question", "prompt: the question. Required."),
+                column("answer", "answer: the correct answer. Required, unless the card has steps."),
+                column("id", "id: lower-case letters, digits and hyphens. Without one, the question identifies the card."),
                 column("why", "why: shown with the answer."),
                 column("wrong 1, wrong 2 …", "distractors = [{ text = … }]: wrong choices, up to eight."),
-                column("why wrong 1 …", "wrong_because: what is wrong with it."),
-                column("belief 1 …", "belief: the belief behind it, as a sentence."),
+                column("why wrong 1 …", "wrong_because: why that choice is wrong."),
+                column("belief 1 …", "belief: the misconception behind that choice, as a sentence."),
                 column("step 1, step 2 …", "order = [ … ]: three to seven steps in their right order."),
                 column("unit", "numeric = { unit = … }: the answer is a number in duration, percent, count, share or ms."),
-                column("tolerance", "numeric = { tolerance = … }: 1%, exact, or as much in the unit itself."),
+                column("tolerance", "numeric = { tolerance = … }: 1%, exact, or an amount in the answer’s unit."),
                 column("lab, scenario", "evidence = { lab = …, scenario = … }: opens a lab at that state."),
             ]) }
         </div>

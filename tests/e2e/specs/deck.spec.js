@@ -36,7 +36,7 @@ async function give(page, name, text) {
 async function openDeck(page) {
   await open(page, "deck/");
   await give(page, "week-3.toml", DECK);
-  await expect(page.getByText("“Week 3” opened: 2 cards. One thing could not be used as it stands.")).toBeVisible();
+  await expect(page.getByText("“Week 3” opened: 2 cards. There is one problem, listed below.")).toBeVisible();
 }
 
 test("a TOML file is imported with its error located, and its cards reach exams and exports", async ({ page }) => {
@@ -44,8 +44,8 @@ test("a TOML file is imported with its error located, and its cards reach exams 
   await open(page, "deck/");
   page.on("request", (request) => requests.push(request.method()));
   await give(page, "week-3.toml", DECK);
-  const fault = page.getByRole("row", { name: /^16:\d+/ });
-  await expect(fault).toContainText("a text stands in quotes on one line");
+  const fault = page.getByRole("row", { name: /^Line 16, column \d+/ });
+  await expect(fault).toContainText("a text goes in quotes on one line");
   await expect(page.getByRole("region", { name: "Week 3" })).toContainText("2 cards");
   expect(requests.filter((method) => method !== "GET")).toEqual([]);
 
@@ -98,7 +98,7 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
   }
   await deck.getByRole("button", { name: "Remove" }).click();
   await deck.getByRole("button", { name: "Yes, remove it" }).click();
-  await expect(page.getByText("There is no deck of yours in this browser yet.")).toBeVisible();
+  await expect(page.getByText("You have no decks in this browser yet.")).toBeVisible();
 
   await test.step("a word that is mended, or an accent that a Mac writes apart, makes no card new", async () => {
     const table = "question,answer,wrong 1\nWas heißt das für Ben?,Er wartet,Er liest\nWarum?,Darum,Nie\n";
@@ -126,8 +126,8 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
     await text.fill("question\tanswer\nIs it?\tYes\nWhy?\t");
     await page.getByLabel("Name of the deck").fill("Chapter 2.1");
     await page.getByRole("button", { name: "Add the deck" }).click();
-    await expect(page.getByText("“Chapter 2.1” opened: 1 card. One thing could not be used as it stands.")).toBeVisible();
-    await expect(page.getByRole("row", { name: /^3:1/ })).toContainText("it has no answer; write one");
+    await expect(page.getByText("“Chapter 2.1” opened: 1 card. There is one problem, listed below.")).toBeVisible();
+    await expect(page.getByRole("row", { name: /^Line 3, column 1/ })).toContainText("it has no answer; write one");
     await text.fill("question\tanswer\nIs it?\tYes\nWhy?\tSo");
     await page.getByRole("button", { name: "Add the deck" }).click();
     await page.getByRole("button", { name: "Replace it" }).click();

@@ -3,6 +3,7 @@
 //! ```text
 //! failover⇥followers notice that the leader is silent
 //! and elect another                   a line without a tab continues the answer above
+//! What is a quorum?                   unless it is a question, which then lacks its answer
 //! lease⇥a lock that ends⇥page 7       extra cells are ignored
 //! ```
 //!
@@ -23,6 +24,8 @@ const N_SAMPLE_ROWS: usize = 3;
 
 const NO_CARDS: &str = "there are no cards in it; begin a table with a line of names such as `question,answer`, or write \
                         `Q:` and `A:` before the texts";
+
+const NO_ANSWER: &str = "it has no answer; write one after a tab";
 
 /// Parses a table without a header row.
 ///
@@ -51,15 +54,16 @@ struct HeaderlessTable {
     sample: Vec<usize>,
     /// Non-empty columns, which are the candidates for question and answer.
     filled: Vec<usize>,
-    /// Note about a title line that was skipped.
-    title_note: Option<String>,
+    /// What was skipped or joined.
+    notes: Vec<String>,
 }
 
 impl HeaderlessTable {
     fn detect(text: &str, separator: char, header: &FileHeader) -> Option<HeaderlessTable> {
         let mut rows = Rows::new(text, separator).skip_to(header.n_lines + 1).collect::<Vec<_>>();
+        let mut joined_note = None;
         if separator == '\t' {
-            rows = join_continuations(rows);
+            (rows, joined_note) = join_continuations(rows);
         }
         let is_cloze = |row: &Row| header.is_anki && row[0].0.contains(CLOZE);
         let is_wide = |row: &Result<Row, ImportError>| row.as_ref().is_ok_and(|row| row.len() > 1 || is_cloze(row));
@@ -77,18 +81,18 @@ impl HeaderlessTable {
         let filled: Vec<usize> = (0..n).filter(|at| !header.metadata_columns.contains(at)).filter(has_text).collect();
         let has_cloze = valid.first().is_some_and(|row| is_cloze(row));
         let title_note =
-            title.map(|title| format!("“{}” stands above the cards, and was left out.", truncate(title.trim())));
+            title.map(|title| format!("“{}” is above the cards, and was left out.", truncate(title.trim())));
         (filled.len() > 1 || has_cloze && filled.len() == 1).then_some(HeaderlessTable {
             separator,
             rows,
             sample,
             filled,
-            title_note,
+            notes: title_note.into_iter().chain(joined_note).collect(),
         })
     }
 
     fn parse(self, header: &FileHeader, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
-        let HeaderlessTable { separator, rows, sample, filled, title_note } = self;
+        let HeaderlessTable { separator, rows, sample, filled, notes } = self;
         let valid: Vec<&Row> = sample.iter().filter_map(|at| rows[*at].as_ref().ok()).collect();
         let is_header = |at: &usize| valid[0][*at].0.len() <= HEADER_LEN_MAX && !valid[0][*at].0.contains('?');
         let is_unambiguous = header.is_anki || filled.len() == 2 && (valid.len() == 1 || !filled.iter().all(is_header));
@@ -113,7 +117,7 @@ impl HeaderlessTable {
         let extra = rows[start..].iter().flatten().find_map(|row| row.iter().enumerate().find(is_extra));
         let extra = extra.map(|(_, (text, _))| format!("Further cells were left out, such as “{}”.", truncate(text)));
 
-        let mut parsed = ParsedDeck { notes: title_note.into_iter().chain(extra).collect(), ..ParsedDeck::default() };
+        let mut parsed = ParsedDeck { notes: notes.into_iter().chain(extra).collect(), ..ParsedDeck::default() };
         let cleaner = CellCleaner { is_html: header.is_html, ..CellCleaner::default() };
         let decode = |cell| {
             let cell = unescape_formula(cell);
@@ -126,11 +130,21 @@ impl HeaderlessTable {
 }
 
 /// Appends each line without a tab to the previous cell, which is how Quizlet writes multi-line definitions.
-fn join_continuations(rows: Vec<Result<Row, ImportError>>) -> Vec<Result<Row, ImportError>> {
+/// Also returns a note about the first such line.
+fn join_continuations(rows: Vec<Result<Row, ImportError>>) -> (Vec<Result<Row, ImportError>>, Option<String>) {
     let mut joined: Vec<Result<Row, ImportError>> = Vec::new();
+    let (mut note, mut has_card) = (None, false);
     for row in rows {
+        has_card |= row.as_ref().is_ok_and(|row| row.len() > 1);
         match (joined.last_mut(), row) {
+            (_, Ok(row)) if has_card && row.len() == 1 && row[0].0.trim_end().ends_with('?') => {
+                joined.push(Err(ImportError { position: row[0].1, message: NO_ANSWER.to_owned() }));
+            }
             (Some(Ok(before)), Ok(row)) if row.len() == 1 && before.len() > 1 => {
+                let line = truncate(row[0].0.trim());
+                note.get_or_insert_with(|| {
+                    format!("Lines without an answer, such as “{line}”, were added to the answer above them.")
+                });
                 if let Some((text, _)) = before.last_mut() {
                     text.extend(["\n", &row[0].0]);
                 }
@@ -138,7 +152,7 @@ fn join_continuations(rows: Vec<Result<Row, ImportError>>) -> Vec<Result<Row, Im
             (_, row) => joined.push(row),
         }
     }
-    joined
+    (joined, note)
 }
 
 /// Converts `term – definition` notes, or Quizlet's semicolon-terminated cards, to tab-separated rows.

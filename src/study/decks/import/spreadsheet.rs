@@ -323,11 +323,19 @@ mod tests {
             // A multi-line definition, as Quizlet exports it.
             (
                 "retry\tit asks again\nafter a pause\nhedge\tit asks two",
-                "retry it asks again/after a pause · hedge it asks two",
+                "retry it asks again/after a pause · hedge it asks two \
+                 · Lines without an answer, such as “after a pause”, were added to the answer above them.",
             ),
             (
                 "retry – it asks again\nafter a pause\nhedge – it asks two",
-                "retry it asks again/after a pause · hedge it asks two",
+                "retry it asks again/after a pause · hedge it asks two \
+                 · Lines without an answer, such as “after a pause”, were added to the answer above them.",
+            ),
+            // A question is no part of the answer above it.
+            (
+                "What is R?\tReplies\nWhat is N?\nWhat is W?\tWrites\nWhat is Raft?",
+                "What is R? Replies · What is W? Writes · line 2, column 1: it has no answer; write one after a tab · \
+                 line 4, column 1: it has no answer; write one after a tab",
             ),
             (
                 "What is R?\tHow many reply\nWhat is N?\tAll copies\tpage 3\nWhat is W?\tHow many confirm\tpage 4",
@@ -336,7 +344,7 @@ mod tests {
             ),
             (
                 "Week 3\nWhat is R?\tReplies\nWhat is W?\tWrites",
-                "What is R? Replies · What is W? Writes · “Week 3” stands above the cards, and was left out.",
+                "What is R? Replies · What is W? Writes · “Week 3” is above the cards, and was left out.",
             ),
             (
                 "#separator:Semicolon\n#html:false\nWhat is R?;Replies, in all;x\n#tags?;Words;",

@@ -296,7 +296,7 @@ fn suggest_fix(message: &str) -> &'static str {
     match () {
         () if is_about("duplicate") => "take one of the two away",
         () if is_about("string") || is_about("quot") => {
-            "a text stands in quotes on one line, or in three quotes on several; a quote in it is written \\\""
+            "a text goes in quotes on one line, or in three quotes on several; a quote in it is written \\\""
         }
         () if is_about("array") || is_about("table") => "brackets and braces are closed, with commas between",
         () => "a line is `name = \"text\"`",
@@ -456,8 +456,8 @@ answer = "y"
                 id,question,answer
                 q-zkdqwyv,Good?,3
                 q-8d8d46q,Last?,y
-                line 2, column 16: invalid basic string, expected `"`; a text stands in quotes on one line, or in three quotes on several; a quote in it is written \"
-                line 9, column 16: invalid basic string, expected `"`; a text stands in quotes on one line, or in three quotes on several; a quote in it is written \"
+                line 2, column 16: invalid basic string, expected `"`; a text goes in quotes on one line, or in three quotes on several; a quote in it is written \"
+                line 9, column 16: invalid basic string, expected `"`; a text goes in quotes on one line, or in three quotes on several; a quote in it is written \"
                 line 14, column 1: duplicate key; take one of the two away
                 line 20, column 1: there is no `distracters` here; it knows id, prompt, answer, why, distractors, order, numeric, evidence
                 line 23, column 10: expected a text in quotes here, such as `prompt = "Why?"`

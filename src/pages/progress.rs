@@ -68,7 +68,7 @@ pub fn ProgressPage() -> Html {
                    programs and latest exam. Importing it adds to your work and replaces none of it." }
             </p>
             { backup_controls }
-            { hint("Deleting all progress keeps your decks, programs and exam.") }
+            { hint("Deleting all progress keeps your decks, stories, courses, programs and exam.") }
             <p class="message" role="status">{ &*message }</p>
         </div>
     }
@@ -154,7 +154,7 @@ fn misconceptions(progress: &Progress) -> Html {
         <section hidden={ranked.is_empty()}>
             <h2>{ "Misconceptions to review" }</h2>
             <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
-                <li key={misconception.id.clone()}>{ format!("“{}” ({count})", misconception.text) }</li>
+                <li key={misconception.id.clone()}>{ format!("“{}” (behind {})", misconception.text, pluralise(count, "wrong answer")) }</li>
             }) }</ul>
         </section>
     }

@@ -45,7 +45,8 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
         })
     };
     let dialog = now.filter(|_| *is_open).map(|now| {
-        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} today={now.day()} /></Dialog> }
+        let n_started = scope.schedule(&progress, now).n_started();
+        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} today={now.day()} {n_started} /></Dialog> }
     });
     html! {
         <div class="quiz-plan">
@@ -60,16 +61,18 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
 struct PlanFormProps {
     scope: StudyScope,
     today: Day,
+    /// The number of cards first seen today.
+    n_started: usize,
 }
 
 #[component]
-fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
+fn PlanForm(PlanFormProps { scope, today, n_started }: &PlanFormProps) -> Html {
     let handle = use_progress();
     let typed = use_state(|| {
         handle.progress.settings.exam.filter(|exam| exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
     let selected = &scope.active;
-    let workload = workload(&handle.progress, selected, &typed, *today);
+    let workload = workload(&handle.progress, selected, &typed, *today, *n_started);
     let onsubmit = {
         let (exam, selected) = (Day::parse(&typed), selected.clone());
         Callback::from(move |_: SubmitEvent| {
@@ -101,13 +104,16 @@ fn PlanForm(PlanFormProps { scope, today }: &PlanFormProps) -> Html {
     }
 }
 
-/// Describes the daily workload for these topics and the exam date in `typed`.
-fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: Day) -> String {
+/// Describes the daily workload for these topics and the exam date in `typed`. `n_started` cards were new today.
+fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: Day, n_started: usize) -> String {
     let counts = progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied());
     let n_unseen = counts.n_cards - counts.n_answered;
     let cards = pluralise(n_unseen, "card");
     let exam = Day::parse(typed).filter(|day| *day > today);
-    let n_new = forecast::new_card_quota(StudySettings { exam, ..progress.settings }, today, n_unseen);
+    // Today's quota includes the cards that have already been started today.
+    let n_planned = n_unseen + n_started;
+    let n_new = forecast::new_card_quota(StudySettings { exam, ..progress.settings }, today, n_planned);
+    let so_far = if n_started > 0 { format!(" You have already done {n_started} today.") } else { String::new() };
     let daily = format!("{} a day", pluralise(n_new, "new card"));
     let n_days = exam.map_or(0, |exam| exam.since(today));
     let days = pluralise(n_days as usize, "day");
@@ -116,12 +122,17 @@ fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: 
         None if !typed.is_empty() => "Choose a date after today.".to_owned(),
         _ if n_unseen == 0 => "You have tried all of these cards, so only reviews are left.".to_owned(),
         None => format!("{cards} to learn. Without an exam date, you get {daily}."),
-        Some(_) if forecast::exceeds_daily_cap(n_unseen, n_days) => {
-            format!("{cards} are too many for {days}, even with {daily}. Choose fewer topics to see every card.")
+        Some(_) if forecast::exceeds_daily_cap(progress.settings, n_planned, n_days) => {
+            format!(
+                "{cards} are too many for {days}, even with {daily}. Choose fewer topics, or more new cards a day under Progress."
+            )
         }
         Some(_) => {
             let minutes = estimate_minutes(progress, n_new * ANSWERS_PER_NEW_CARD / 2) as usize;
-            format!("{cards} to learn in {days}: {daily}, or about {} with reviews.", pluralise(minutes, "minute"))
+            format!(
+                "{cards} to learn in {days}: up to {daily}, or about {} with reviews.{so_far}",
+                pluralise(minutes, "minute")
+            )
         }
     }
 }
@@ -137,11 +148,23 @@ mod tests {
         for (topics, typed, expected) in [
             (&all[..1], "", " cards to learn. Without an exam date, you get 10 new cards a day."),
             (&all[..1], "2026-11-21", "Choose a date after today."),
-            (&all[..1], "2026-12-16", " cards to learn in 25 days: 3 new cards a day"),
+            (&all[..1], "2026-12-16", " cards to learn in 25 days: up to 3 new cards a day"),
             (&all[..], "2026-11-26", " cards are too many for 5 days, even with 40 new cards a day."),
         ] {
-            let sentence = workload(&Progress::default(), topics, typed, today);
+            let sentence = workload(&Progress::default(), topics, typed, today, 0);
             assert!(sentence.contains(expected), "{sentence}");
         }
+    }
+
+    #[test]
+    fn cards_started_today_count_towards_the_daily_figure() {
+        let today = Day::parse("2026-11-21").expect("a date");
+        let topics: Vec<&'static Topic> = content::published_topics().take(1).collect();
+        let n_daily = (content::card_ids(topics[0].id).len() + 14).div_ceil(7);
+        let sentence = workload(&Progress::default(), &topics, "2026-11-28", today, 14);
+        assert!(
+            sentence.contains(&format!("up to {n_daily} new")) && sentence.ends_with("done 14 today."),
+            "{sentence}"
+        );
     }
 }

@@ -6,23 +6,27 @@ use super::schedule::Schedule;
 use crate::platform::local_date::{Day, LocalTime};
 use crate::study::progress::{Progress, StudySettings};
 
-/// Maximum number of new cards per day before an exam.
+/// Maximum number of new cards per day before an exam, unless the student has chosen a higher pace.
 const BEFORE_EXAM_MAX: usize = 40;
 
 /// Returns the quota of new cards for a day that starts with `n_unseen` unseen cards.
 ///
 /// With an exam date, the unseen cards are spread over the remaining days, keeping the last tenth for review. The quota
-/// is recomputed daily, so it absorbs skipped days. It is capped at forty, even if some cards then remain unseen.
+/// is recomputed daily, so it absorbs skipped days. It has a daily cap, even if some cards then remain unseen.
 pub fn new_card_quota(settings: StudySettings, day: Day, n_unseen: usize) -> usize {
     match settings.exam.map_or(0, |exam| exam.since(day)) as usize {
         0 => settings.new_per_day.into(),
-        n_days => per_day(n_unseen, n_days).min(BEFORE_EXAM_MAX),
+        n_days => per_day(n_unseen, n_days).min(daily_cap(settings)),
     }
 }
 
 /// Returns whether seeing `n_unseen` cards in `n_days` would exceed the daily cap.
-pub fn exceeds_daily_cap(n_unseen: usize, n_days: u32) -> bool {
-    per_day(n_unseen, n_days.max(1) as usize) > BEFORE_EXAM_MAX
+pub fn exceeds_daily_cap(settings: StudySettings, n_unseen: usize, n_days: u32) -> bool {
+    per_day(n_unseen, n_days.max(1) as usize) > daily_cap(settings)
+}
+
+fn daily_cap(settings: StudySettings) -> usize {
+    BEFORE_EXAM_MAX.max(settings.new_per_day.into())
 }
 
 fn per_day(n_unseen: usize, n_days: usize) -> usize {
@@ -39,7 +43,7 @@ impl Schedule<'_> {
     pub fn is_exam_too_near(&self) -> bool {
         let (n_seen, n_cards) = self.n_seen();
         let n_days = self.settings.exam.map_or(0, |exam| exam.since(self.today));
-        n_days > 0 && exceeds_daily_cap(n_cards - n_seen + self.n_started(), n_days)
+        n_days > 0 && exceeds_daily_cap(self.settings, n_cards - n_seen + self.n_started(), n_days)
     }
 
     /// Forecasts [reviews, new cards] for each of `n_days`, starting today. Assumes that the student answers every card
@@ -141,6 +145,9 @@ mod tests {
         }
         // The daily cap holds even if cards remain unseen.
         assert!(until_exam(600, 7, |_| false).iter().all(|n_new| *n_new == BEFORE_EXAM_MAX));
+        // It does not slow down a student who has chosen a higher pace.
+        let eager = StudySettings { exam: Some(Day(3)), new_per_day: 100, ..StudySettings::default() };
+        assert_eq!((new_card_quota(eager, Day(0), 191), exceeds_daily_cap(eager, 191, 3)), (64, false));
         // From the day of the exam, the normal quota applies.
         assert_eq!(new_card_quota(StudySettings { exam: Some(Day(5)), ..StudySettings::default() }, Day(5), 300), 10);
     }

@@ -91,7 +91,7 @@ impl<'a> Schedule<'a> {
     }
 
     /// Counts the cards first seen today.
-    pub(super) fn n_started(&self) -> usize {
+    pub fn n_started(&self) -> usize {
         self.memories().filter(|memory| memory.first == self.today).count()
     }
 

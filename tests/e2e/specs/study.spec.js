@@ -180,7 +180,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "quiz/?plan=1");
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
   await plan.getByLabel("Date of the exam").fill("2026-12-16");
-  await expect(plan.getByRole("status")).toHaveText(/^\d+ cards to learn in 25 days: \d+ new cards a day, or about \d+ minutes/);
+  await expect(plan.getByRole("status")).toHaveText(/^\d+ cards to learn in 25 days: up to \d+ new cards a day, or about \d+ minutes/);
   await plan.getByRole("button", { name: "Save the plan" }).click();
   await expect(page.getByText("Your exam is in 25 days.")).toBeVisible();
   await page.getByRole("button", { name: "Change the plan" }).click();

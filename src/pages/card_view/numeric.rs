@@ -11,10 +11,11 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 pub fn number_field(typed: &str, unit: Unit, reading: &Result<String, String>, on_type: Callback<String>) -> Html {
     let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let (Ok(note) | Err(note)) = reading;
+    let precision = if unit == Unit::Percent { " Near 100 %, keep three digits after the nines." } else { "" };
     html! {
         <div class="number-answer">
             <label for="number-answer">{ "Your answer" }</label>
-            <p class="hint" id="number-hint">{ format!("Write {}.", answer::example(unit)) }</p>
+            <p class="hint" id="number-hint">{ format!("Write {}.{precision}", answer::accepted_forms(unit)) }</p>
             <div class="number-line">
                 <input id="number-answer" type="text" inputmode="decimal" autocomplete="off" spellcheck="false"
                     maxlength="60" value={typed.to_owned()} {oninput} aria-describedby="number-hint number-reading"

@@ -122,8 +122,10 @@ pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
                 (given.down - right.down, right.down)
             };
             let limit = reference * f64::from(ppm) / MILLION as f64;
+            // Behind a row of nines, an answer with too few digits is near, although it is not right.
+            let near = if right.down < 0.01 { reference / 2.0 } else { 0.0 }.max(limit * NEAR_FACTOR as f64);
             // The extra term absorbs floating-point rounding.
-            verdict(deviation.abs() <= limit + 1e-12 * reference, deviation.abs() <= limit * NEAR_FACTOR as f64)
+            verdict(deviation.abs() <= limit + 1e-12 * reference, deviation.abs() <= near)
         }
         _ => Verdict::Wrong,
     }
@@ -197,6 +199,7 @@ mod tests {
         assert_eq!(grade(share(0.9999), share(0.999), one), Verdict::Wrong);
         assert_eq!(grade(share(0.99901), share(0.999), one), Verdict::Right);
         assert_eq!(grade(share(0.99905), share(0.999), one), Verdict::Near);
+        assert_eq!(grade(share(0.999_999_9), share(0.999_999_875), one), Verdict::Near);
         assert_eq!(grade(share(0.0101), share(0.01), one), Verdict::Right);
     }
 

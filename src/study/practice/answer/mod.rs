@@ -38,7 +38,9 @@ pub fn parse(text: &str, unit: Unit) -> Result<Value, String> {
     };
     parsed.map_err(|error| match error {
         AnswerError::Message(sentence) => sentence,
-        AnswerError::Invalid => format!("“{}” cannot be read here: write {}", truncate(text.trim()), example(unit)),
+        AnswerError::Invalid => {
+            format!("“{}” cannot be read here: write {}", truncate(text.trim()), accepted_forms(unit))
+        }
     })
 }
 
@@ -103,14 +105,14 @@ fn strip_thousands_separators(text: &str) -> String {
     (0..chars.len()).filter(|at| !is_between(*at)).map(|at| chars[at]).collect()
 }
 
-/// Describes the accepted formats for a unit, with examples.
-pub fn example(unit: Unit) -> &'static str {
+/// Says how to write an answer. It has no example, which could be the answer to the question on screen.
+pub fn accepted_forms(unit: Unit) -> &'static str {
     match unit {
-        Unit::Duration => "a time with its units, such as 43m 50s, 43:50 or 0.73 h",
-        Unit::Ms => "a time, such as 12 ms, 12 or 0.012 s",
-        Unit::Percent => "a percentage, such as 99.9 %, 0.999 or 3 nines",
-        Unit::Share => "a share, such as 0.25, 1/4 or 25 %",
-        Unit::Count => "a number, such as 7 or 2.5",
+        Unit::Duration => "a time with its units: d, h, min or s",
+        Unit::Ms => "a time in ms, or with another unit",
+        Unit::Percent => "a percentage, a decimal or a number of nines",
+        Unit::Share => "a decimal, a fraction or a percentage",
+        Unit::Count => "a number, with decimals if it is not whole",
     }
 }
 
@@ -278,7 +280,10 @@ fn count(text: &str) -> Result<u64, AnswerError> {
 }
 
 fn mismatch(text: &str, kind: &str, unit: Unit) -> AnswerError {
-    AnswerError::Message(format!("“{text}” is {kind}, which does not fit this question: write {}", example(unit)))
+    AnswerError::Message(format!(
+        "“{text}” is {kind}, which does not fit this question: write {}",
+        accepted_forms(unit)
+    ))
 }
 
 #[cfg(test)]
@@ -387,7 +392,7 @@ mod tests {
             ("4 thousand requests", Unit::Count, "4000"),
             ("1.5 million", Unit::Count, "1500000"),
             ("1,500 ms", Unit::Ms, "1500 ms, 1.5 ms"),
-            ("4x4", Unit::Count, "“4x4” cannot be read here: write a number, such as 7 or 2.5"),
+            ("4x4", Unit::Count, "“4x4” cannot be read here: write a number, with decimals if it is not whole"),
         ] {
             check_readings(text, unit, expect);
         }
@@ -397,36 +402,28 @@ mod tests {
     fn errors_describe_the_accepted_formats() {
         check("", Unit::Count, "Nothing is written yet");
         check("-3", Unit::Count, "A number below zero cannot be the answer");
-        check(
-            "soon",
-            Unit::Duration,
-            "“soon” cannot be read here: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
-        );
+        check("soon", Unit::Duration, "“soon” cannot be read here: write a time with its units: d, h, min or s");
         check("43", Unit::Duration, "A time needs its unit: write 43m 50s, 43:50 or 0.73 h");
         check("1,000", Unit::Count, "“1,000” can be 1 and a fraction, or 1000: write 1.000 or 1000");
         check("120 %", Unit::Percent, "“120 %” is more than the whole: a share is at most 100 %, or 1");
         check(
             "99.9 %",
             Unit::Duration,
-            "“99.9 %” is a share, which does not fit this question: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+            "“99.9 %” is a share, which does not fit this question: write a time with its units: d, h, min or s",
         );
         check(
             "12 ms",
             Unit::Percent,
-            "“12 ms” is a time, which does not fit this question: write a percentage, such as 99.9 %, 0.999 or 3 nines",
+            "“12 ms” is a time, which does not fit this question: write a percentage, a decimal or a number of nines",
         );
         check(
             "5 %",
             Unit::Count,
-            "“5 %” is a share, which does not fit this question: write a number, such as 7 or 2.5",
+            "“5 %” is a share, which does not fit this question: write a number, with decimals if it is not whole",
         );
-        check("1/0", Unit::Share, "“1/0” cannot be read here: write a share, such as 0.25, 1/4 or 25 %");
-        check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number, such as 7 or 2.5");
-        check(
-            "43:70",
-            Unit::Duration,
-            "“43:70” cannot be read here: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
-        );
+        check("1/0", Unit::Share, "“1/0” cannot be read here: write a decimal, a fraction or a percentage");
+        check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number, with decimals if it is not whole");
+        check("43:70", Unit::Duration, "“43:70” cannot be read here: write a time with its units: d, h, min or s");
     }
 
     proptest! {

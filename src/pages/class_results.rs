@@ -103,7 +103,7 @@ pub fn ClassResultsPage() -> Html {
             </p>
             <p>
                 { "Send them the link of an " }<Link to={Route::Exam}>{ "exam" }</Link>
-                { ". At its end they press “Copy the report” and send you the text. Put all texts here." }
+                { ". At its end they open “Send to your teacher”, press “Copy the report” and send you the text. Paste all the reports here." }
             </p>
             { client_only(|| html! {
                 <div class="opening">
@@ -176,7 +176,7 @@ fn class_view(class: &ClassResults) -> Html {
             if mistakes.is_empty() {
                 <p>{ if n > 1 { "No mistake was common." } else { "It takes at least two reports to find common mistakes." } }</p>
             } else {
-                <ol class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ol>
+                <ul class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ul>
             }
             { table("Right answers by question", &head(&["Question", "Right"]), question_rows.collect()) }
             { table("Answers by student", &student_columns(questions.len()), class.submissions.iter().map(student_row).collect()) }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::setup::ExamSetup;
 use crate::platform::course_path::in_course_order;
 use crate::platform::query::QueryWarning;
+use crate::study::exam::QuestionSet;
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{button, client_only, dynamic_text};
@@ -19,6 +20,8 @@ pub fn landing_page(
     let n = setup.n_questions();
     let minutes = setup.config.minutes;
     let topics: Vec<&str> = in_course_order(&setup.config.topics).iter().map(|topic| topic.title).collect();
+    let has_own_numbers =
+        setup.config.has_own_numbers && setup.questions.as_ref().as_ref().is_some_and(QuestionSet::has_calculations);
     let begin = html! {
         <p>
             <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
@@ -33,7 +36,7 @@ pub fn landing_page(
             {
                 match n {
                     None => loading,
-                    Some(0) => html! { <p class="lead">{ "This link has no questions for this browser." }</p> },
+                    Some(0) => html! { <p class="lead">{ "This exam is empty: its topics have no questions of the chosen kind, or its deck is not in this browser." }</p> },
                     Some(n) => html! {
                         <p class="lead">{ dynamic_text(format!("{}, {}", pluralise(n, "question"), pluralise(minutes.into(), "minute"))) }</p>
                     },
@@ -43,7 +46,7 @@ pub fn landing_page(
             { client_only(|| begin) }
             <ul class="prose">
                 <li>{ "The clock starts when you press Begin, and keeps running if you close the page." }</li>
-                <li hidden={!setup.config.has_own_numbers}>{ "Your calculations have numbers of their own, so other students’ answers will differ." }</li>
+                <li hidden={!has_own_numbers}>{ "Your calculations have numbers of their own, so other students’ answers will differ." }</li>
                 <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
             </ul>
             <details>

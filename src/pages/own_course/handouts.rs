@@ -5,18 +5,22 @@ use yew::prelude::*;
 
 use super::card_export::CardExport;
 use super::embedded_cards::EmbeddedCards;
-use super::items::Contents;
+use super::items::{Contents, Entry};
 use super::links::{course_query, exam_query, quiz_query};
 use super::package::PackageForm;
+use crate::content::{CARD_EDITION, TextBundle};
 use crate::pages::exam::size_fields;
 use crate::pages::share::copy::{CopyButton, link_field, local_warning};
 use crate::platform::browser;
+use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::route::Route;
-use crate::study::exam::ExamConfig;
+use crate::study::decks::use_decks;
+use crate::study::exam::{ExamConfig, QuestionSet};
 use crate::study::own::pack::LINK_MAX;
+use crate::ui::format::pluralise;
 use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{checkbox, error_message, hint, select};
+use crate::ui::widgets::{checkbox, error_message, hint, select, status};
 
 const TOO_LONG: &str = "Your stories and decks are too long for a link. Remove some, or hand out the LMS package. If you \
                         host Faultline, you can also put the course’s file on your site and link to course/#course=its-name.toml.";
@@ -48,7 +52,7 @@ pub fn Handouts(HandoutsProps { id, contents, problem }: &HandoutsProps) -> Html
             <div>
                 { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, &query))) }
                 { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm contents={contents()} query={(*query).clone()} /> })) }
-                { handout("Practice exam or homework", "The same timed questions for everyone", false, for_cards(html! { <ExamForm key={id.clone()} id={id.clone()} contents={contents()} /> })) }
+                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm key={id.clone()} id={id.clone()} contents={contents()} /> })) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} /> }) }
                 { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm id={id.clone()} contents={contents()} {blocker} /> }) }
             </div>
@@ -121,6 +125,27 @@ fn QuizForm(QuizFormProps { contents, query }: &QuizFormProps) -> Html {
     }
 }
 
+/// Counts the course's questions that an exam with `config` could ask, once all their cards have loaded.
+#[hook]
+fn use_n_available(contents: &Contents, config: &ExamConfig) -> Option<usize> {
+    let ids: Vec<String> = contents.entries.iter().filter_map(Entry::topic_id).collect();
+    let mut topics = use_decks().all_topics();
+    topics.retain(|topic| ids.iter().any(|id| id == topic.id));
+    let bundles: Vec<TextBundle> = topics.iter().copied().map(TextBundle::Cards).collect();
+    let is_known = topics.len() == ids.len() && bundles.iter().all(|bundle| bundle.is_loaded());
+    use_text_bundles(bundles);
+    is_known.then(|| QuestionSet::n_eligible(&ExamConfig { topics, edition: CARD_EDITION, ..config.clone() }))
+}
+
+/// Says so if the course has fewer questions than the exam should ask.
+fn shortage(n_available: Option<usize>, n_wanted: usize) -> String {
+    match n_available {
+        Some(0) => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
+        Some(n) if n < n_wanted => format!("The exam has only {}: the course has no more.", pluralise(n, "question")),
+        _ => String::new(),
+    }
+}
+
 #[derive(Properties, PartialEq)]
 struct ExamFormProps {
     id: String,
@@ -141,20 +166,24 @@ fn ExamForm(ExamFormProps { id, contents }: &ExamFormProps) -> Html {
             config.set(next);
         }
     };
+    let n_available = use_n_available(contents, &config);
     let (on_numbers, on_reseed) = (change.clone(), change.clone());
     let on_reseed =
         Callback::from(move |_| on_reseed(&|config| config.seed = browser::new_seed().unwrap_or(config.seed + 1)));
     html! {
         <>
             { size_fields(&config, change) }
-            { hint("If the course has fewer questions that can be marked, the exam asks all of those. “Try it” shows how many.") }
+            { status(shortage(n_available, config.n.into())) }
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
-            { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
+            { hint("Everyone gets the same questions. Only the numbers in calculations can differ, if the exam has any.") }
+            <div hidden={n_available == Some(0)}>
+                { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
+            </div>
             <p class="actions">
                 <button type="button" class="plain" onclick={on_reseed}>{ "Draw other questions" }</button>
                 <Link to={Route::ClassResults}>{ "Class results" }</Link>
             </p>
-            { hint("Only the calculations have numbers that can differ. All reports still form one table in Class results. Students can find the answers, so do not grade it.") }
+            { hint("All reports form one table in Class results. Students can find the answers, so do not grade it.") }
         </>
     }
 }

@@ -32,6 +32,11 @@ impl QuestionSet {
         QuestionSet { items, fingerprint: hash }
     }
 
+    /// Returns whether any question has numbers that can differ between students.
+    pub fn has_calculations(&self) -> bool {
+        self.items.iter().any(|question| matches!(question.card.kind, CardKind::Numeric(_)))
+    }
+
     /// Returns the questions that an attempt at this exam was begun with, even if cards have been added or reworded
     /// since. A damaged attempt, or one whose cards are gone, gets the exam's current questions.
     pub fn of_attempt(&self, config: &ExamConfig, attempt: &Attempt) -> QuestionSet {
@@ -104,6 +109,12 @@ mod tests {
     }
 
     #[test]
+    fn only_some_exams_have_calculations() {
+        let has_calculations = |query| question_set(query).has_calculations();
+        assert_eq!(["kinds=calculate&n=3", "topics=consensus&n=20"].map(has_calculations), [true, false]);
+    }
+
+    #[test]
     fn with_own_numbers_each_attempt_has_the_same_cards_and_keeps_its_numbers() {
         let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         let begun_at = |query: &str, now: u64| {
@@ -111,12 +122,12 @@ mod tests {
             let questions = QuestionSet::new(&config);
             questions.of_attempt(&config, &Attempt::begin(&questions, query.to_owned(), now))
         };
-        let [ana, ana_again, ben] = [1, 1, 2].map(|now| begun_at("kinds=numeric&n=10&numbers=own", now));
+        let [ana, ana_again, ben] = [1, 1, 2].map(|now| begun_at("kinds=calculate&n=10&numbers=own", now));
         let cards = |set: &QuestionSet| set.items.iter().map(|item| item.card.id.clone()).collect::<Vec<_>>();
         assert_eq!((cards(&ana), &ana.fingerprint), (cards(&ben), &ben.fingerprint));
         assert_ne!(ana.items, ben.items);
         assert_eq!(ana, ana_again);
-        assert_eq!(begun_at("kinds=numeric&n=10", 1), begun_at("kinds=numeric&n=10", 2));
+        assert_eq!(begun_at("kinds=calculate&n=10", 1), begun_at("kinds=calculate&n=10", 2));
     }
 
     #[test]

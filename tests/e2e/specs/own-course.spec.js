@@ -83,6 +83,17 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
   await expect(titles(page)).toHaveCount(3);
 });
 
+test("an exam counts the course's questions, and has no link if there are none", async ({ page }) => {
+  await open(page, "teachers/course/");
+  await addTopics(page, ["Consensus"]);
+  const form = await openHandout(page, "Practice exam");
+  await expect(form).toContainText(/The exam has only \d+ questions/);
+  await expect(form.getByRole("textbox", { name: "Exam link" })).toBeVisible();
+  await form.getByRole("combobox", { name: "Kind" }).selectOption("Only calculations");
+  await expect(form).toContainText("This course has no questions of this kind");
+  await expect(form.getByRole("textbox", { name: "Exam link" })).toBeHidden();
+});
+
 test("homework has the own deck and other numbers for each student, and their reports form one table", async ({ page }) => {
   await openSample(page);
   const form = await openHandout(page, "Practice exam");
@@ -175,6 +186,6 @@ test("a few cards of the course go to Share as an embed", async ({ page }) => {
   const dialog = page.getByRole("dialog");
   for (const nth of [0, 1]) await dialog.getByRole("checkbox").nth(nth).check();
   await dialog.getByRole("button", { name: "Continue to Share" }).click();
-  await expect(dialog.getByLabel("Element", { exact: true })).toContainText(/<faultline-lab cards="[\w-]+,[\w-]+"/);
+  await expect(dialog.getByLabel("element", { exact: true })).toContainText(/<faultline-lab cards="[\w-]+,[\w-]+"/);
   await expect(page.frameLocator("dialog iframe").getByRole("article")).toBeVisible();
 });

@@ -83,19 +83,19 @@ impl HostPlatform {
         match self {
             HostPlatform::Html => &[
                 "Paste the element where you want the lab. A page needs the script only once, however many labs it has.",
-                "If you may not use scripts, use the frame. It does the same, with a fixed height.",
+                "If you may not use scripts, use the iframe. It does the same, with a fixed height.",
                 "If your page has a content security policy, allow this site in frame-src, and in script-src for the \
                  element.",
             ],
             HostPlatform::Moodle => &[
                 "Add a Page, or a Text and media area, and open the source of its text: the button </> of the editor, \
                  in older versions behind “Show more buttons”.",
-                "Paste the frame and save. Moodle may remove scripts from a text, so use the frame and not the element.",
-                "If your Moodle removes frames too, add a URL with the address below, and choose Embed under Appearance.",
+                "Paste the iframe and save. Moodle may remove scripts from a text, so use the iframe and not the element.",
+                "If your Moodle removes iframes too, add a URL with the address below, and choose Embed under Appearance.",
             ],
             HostPlatform::Canvas => &[
                 "Edit a page, an assignment or a quiz question, and choose the HTML editor, </>, below the text.",
-                "Paste the frame, go back, and look at it before you save. Canvas removes scripts, so the element does not work there.",
+                "Paste the iframe, go back, and look at it before you save. Canvas removes scripts, so the element does not work there.",
             ],
             HostPlatform::MkDocs => &[
                 "Add the script once, in mkdocs.yml.",
@@ -111,22 +111,22 @@ impl HostPlatform {
             ],
             HostPlatform::Docusaurus => &[
                 "Add the script once, in docusaurus.config.js.",
-                "Paste the element into a page, .md or .mdx. If only one page has a lab, use the frame instead.",
+                "Paste the element into a page, .md or .mdx. If only one page has a lab, use the iframe instead.",
             ],
             HostPlatform::VitePress => &[
-                "Paste the frame into the page, with an empty line before and after it. VitePress compiles its pages, and a script in one breaks the build.",
+                "Paste the iframe into the page, with an empty line before and after it. VitePress compiles its pages, and a script in one breaks the build.",
             ],
             HostPlatform::Hugo => &[
                 "Save the shortcode once, as layouts/shortcodes/faultline.html. Hugo removes HTML from Markdown, but it allows shortcodes.",
                 "Paste the line into a page.",
             ],
             HostPlatform::Slides => &[
-                "In reveal.js or Quarto, paste the frame into a slide. Page Down and the arrow keys still change the slide after a click in the lab.",
+                "In reveal.js or Quarto, paste the iframe into a slide. Page Down and the arrow keys still change the slide after a click in the lab.",
                 "Other slide tools ask for the address of a web object. Make it 960 × 540 pixels, or any size of that shape.",
             ],
             HostPlatform::Elsewhere => &[
                 "Wikis, forums and messengers: paste the link on its own line. Many of them show its title and its picture.",
-                "Some programs ask for the address of a frame, such as Notion’s Embed or a slide’s web object. Use the address of the frame.",
+                "Some programs ask for the address of an iframe, such as Notion’s Embed or a slide’s web object. Use the address of the iframe.",
             ],
         }
     }
@@ -137,36 +137,35 @@ impl HostPlatform {
         let frame = || iframe(config, root);
         let url = || format!("{}\n", iframe_url(config, root));
         match self {
-            HostPlatform::Html => vec![text("Element", element(config, root)), text("Frame", frame())],
-            HostPlatform::Moodle => vec![text("Frame", frame()), text("Address", url())],
-            HostPlatform::Canvas | HostPlatform::VitePress => vec![text("Frame", frame())],
+            HostPlatform::Html => vec![text("element", element(config, root)), text("iframe", frame())],
+            HostPlatform::Moodle => vec![text("iframe", frame()), text("address", url())],
+            HostPlatform::Canvas | HostPlatform::VitePress => vec![text("iframe", frame())],
             HostPlatform::MkDocs => vec![
-                text("In mkdocs.yml", format!("extra_javascript:\n  - {root}embed.js\n")),
-                text("Element", without_script(config, root)),
+                text("lines for mkdocs.yml", format!("extra_javascript:\n  - {root}embed.js\n")),
+                text("element", without_script(config, root)),
             ],
             HostPlatform::Slides => {
                 let slide = self.sized(config);
-                vec![text("Frame", iframe(&slide, root)), text("Address", format!("{}\n", iframe_url(&slide, root)))]
+                vec![text("iframe", iframe(&slide, root)), text("address", format!("{}\n", iframe_url(&slide, root)))]
             }
-            HostPlatform::MdBook => vec![text("Element", element(config, root))],
+            HostPlatform::MdBook => vec![text("element", element(config, root))],
             HostPlatform::JupyterBook => vec![
-                text("Directive", myst_directive(config, root)),
-                text("Raw block", format!("```{{raw}} html\n{}```\n", frame())),
-                text("Cell of a notebook", notebook_cell(config, root)),
+                text("directive", myst_directive(config, root)),
+                text("raw block", format!("```{{raw}} html\n{}```\n", frame())),
+                text("notebook cell", notebook_cell(config, root)),
             ],
             HostPlatform::Docusaurus => vec![
-                text("In docusaurus.config.js", format!("scripts: [{{src: '{root}embed.js', async: true}}],\n")),
-                text("Element", without_script(config, root)),
-                text("Frame", frame()),
+                text("line for docusaurus.config.js", format!("scripts: [{{src: '{root}embed.js', async: true}}],\n")),
+                text("element", without_script(config, root)),
+                text("iframe", frame()),
             ],
-            HostPlatform::Hugo => vec![
-                text("layouts/shortcodes/faultline.html", SHORTCODE.to_owned()),
-                text("In the page", shortcode(config, root)),
-            ],
+            HostPlatform::Hugo => {
+                vec![text("shortcode", SHORTCODE.to_owned()), text("line for the page", shortcode(config, root))]
+            }
             HostPlatform::Elsewhere => vec![
-                text("Link", format!("{}\n", link_url(config, root))),
-                text("Link in Markdown", markdown(config, root)),
-                text("Address of the frame", url()),
+                text("link", format!("{}\n", link_url(config, root))),
+                text("link as Markdown", markdown(config, root)),
+                text("address of the iframe", url()),
             ],
         }
     }
@@ -219,16 +218,16 @@ mod tests {
         check(
             HostPlatform::JupyterBook,
             expect![[r##"
-                # Directive
+                # directive
                 :::{iframe} https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600
                 :width: 100%
                 CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?
                 :::
-                # Raw block
+                # raw block
                 ```{raw} html
                 <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side&amp;fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="600" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
                 ```
-                # Cell of a notebook
+                # notebook cell
                 from IPython.display import IFrame
                 IFrame("https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600", width="100%", height=600)
             "##]],
@@ -240,10 +239,10 @@ mod tests {
         check(
             HostPlatform::Hugo,
             expect![[r##"
-                # layouts/shortcodes/faultline.html
+                # shortcode
                 <iframe src="{{ .Get "src" }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}"
                   loading="lazy" allow="clipboard-write; fullscreen"></iframe>
-                # In the page
+                # line for the page
                 {{< faultline src="https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side&fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" height="600" >}}
             "##]],
         );
@@ -254,13 +253,13 @@ mod tests {
         check(
             HostPlatform::Docusaurus,
             expect![[r##"
-                # In docusaurus.config.js
+                # line for docusaurus.config.js
                 scripts: [{src: 'https://example.org/faultline/embed.js', async: true}],
-                # Element
+                # element
                 <faultline-lab lab="cap" side="ap" lock="side" height="600">
                   <a href="https://example.org/faultline/labs/cap/?side=ap">CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?</a>
                 </faultline-lab>
-                # Frame
+                # iframe
                 <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side&amp;fit=600" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="600" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
             "##]],
         );

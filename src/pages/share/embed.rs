@@ -99,7 +99,7 @@ fn snippet((nth, Snippet { name, text }): (usize, Snippet)) -> Html {
     html! {
         <div class="snippet" key={name}>
             <pre tabindex="0" aria-label={name}>{ text.clone() }</pre>
-            <CopyButton name={format!("Copy: {name}")} {text} done="Copied" {class} />
+            <CopyButton name={format!("Copy the {name}")} {text} done="Copied" {class} />
         </div>
     }
 }
@@ -109,7 +109,7 @@ fn oembed(site: &Site, config: &EmbedConfig) -> Option<Snippet> {
     let lab = config.lab().filter(|_| config.platform == HostPlatform::Elsewhere && config.story.is_none())?;
     let url = browser::meta_property("og:url")?;
     let root = url.strip_suffix(&site.location.route.path())?;
-    Some(Snippet { name: "oEmbed, of the lab as it comes", text: format!("{}\n", oembed_url(lab, root)) })
+    Some(Snippet { name: "lab’s oEmbed address", text: format!("{}\n", oembed_url(lab, root)) })
 }
 
 fn choice<T: Copy + PartialEq + 'static>(

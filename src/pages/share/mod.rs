@@ -94,6 +94,8 @@ pub fn ShareDialog(ShareDialogProps { request, first, link_extras, builder, on_c
         Output::File => request.story.as_deref().map(file).unwrap_or_default(),
         Output::Worksheet => html! { <worksheet::WorksheetOutput request={request.clone()} /> },
     };
+    // A dialogue focuses its first radio button, even if another is selected.
+    use_effect_with((), |()| browser::focus(".share > .radio-row :checked"));
     let on_select = Callback::from(move |nth: usize| open.set(outputs[nth]));
     html! {
         <Dialog title="Share" class="share" on_close={on_close.reform(|_| ())}>

@@ -29,7 +29,7 @@ test("a lab's state goes by Share into a page of another origin", async ({ page,
   await page.getByRole("checkbox", { name: "Challenges" }).check();
   await expect(sliderOf(preview, "n")).toBeDisabled();
 
-  const html = await text("Element").textContent();
+  const html = await text("element").textContent();
   await page.goto(await host(`<h1>A course</h1>${html}`));
   const lab = await frameOf(page, "faultline-lab");
   await expect(sliderOf(lab, "n")).toBeDisabled();
@@ -40,7 +40,7 @@ test("a lab's state goes by Share into a page of another origin", async ({ page,
 
 test("the plain frame shows the same", async ({ page, host }) => {
   await open(page, "embed/?lab=quorum&n=5&locked=n&place=moodle");
-  const html = await builder(page).text("Frame").textContent();
+  const html = await builder(page).text("iframe").textContent();
   await page.goto(await host(`<h1>A course</h1>${html}`));
   const lab = page.frameLocator("iframe");
   await expect(sliderOf(lab, "n")).toBeDisabled();
@@ -55,21 +55,21 @@ test("a released address keeps its prediction, its goal or its card, and records
   await page.getByText("Options", { exact: true }).click();
   await list("Theme").last().selectOption({ label: "Dark" });
   await list("What to embed").selectOption({ label: labField("cap", "title") });
-  await expect(text("Element")).toContainText('lab="cap" theme="dark"');
+  await expect(text("element")).toContainText('lab="cap" theme="dark"');
   await expect(page).toHaveURL(/embed\/\?lab=cap&look=dark$/);
 
   await open(page, "embed/?card=nines-of-995");
   await expect(preview.getByRole("article")).toHaveCount(1);
 
   await open(page, "embed/?lab=quorum&aim=reads_survive:2,n_max:4&place=elsewhere");
-  await open(page, (await text("Link").textContent()).trim());
+  await open(page, (await text("link").textContent()).trim());
   await expect(page.getByRole("region", { name: "Goal" }).getByRole("listitem"), "the link keeps the goal").toHaveCount(2);
 });
 
 test("what is copied is in the clipboard", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "embed/?lab=cap&place=elsewhere");
-  await page.getByRole("button", { name: "Copy: Link in Markdown" }).click();
+  await page.getByRole("button", { name: "Copy the link as Markdown" }).click();
   await expect(page.getByRole("status").filter({ hasText: "Copied" })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^\[CAP theorem: [^\]]+\]\(http:\/\/[^ )]+\/labs\/cap\/\)\n$/);

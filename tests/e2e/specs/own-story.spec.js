@@ -22,7 +22,7 @@ test("a story with a question, a number and a goal plays from its link and in an
   expect(await violations(page, { within: "dialog" })).toEqual([]);
   await editor.dialog.getByRole("radio", { name: "Embed" }).check();
   await expect(page.frameLocator("dialog iframe").getByText("Written by the sender")).toBeVisible();
-  const element = await editor.dialog.getByLabel("Element", { exact: true }).textContent();
+  const element = await editor.dialog.getByLabel("element", { exact: true }).textContent();
 
   await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");

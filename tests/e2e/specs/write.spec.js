@@ -176,7 +176,7 @@ test("homework by link has the teacher's question and a marked starter", async (
   await page.getByLabel("Students start from the program in the editor").check();
   await editor.button("Share the task").click();
   await page.getByRole("radio", { name: "Embed" }).check();
-  await editor.button("Copy: Element").click();
+  await editor.button("Copy the element").click();
   await expect(page.getByText("Copied", { exact: true })).toBeVisible();
   await page.keyboard.press("Escape");
   const html = await page.evaluate(() => navigator.clipboard.readText());

@@ -24,6 +24,13 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
+test("in a course page, a goal has its controls although the lab hides all of its own", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 600 });
+  await openLab(page, "placement", "embed=1&fit=600&challenge=few-sub-keys");
+  await expect(page.getByRole("combobox", { name: "Shard by" })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("slider", { name: "Salting: sub-keys of the hot key" })).toBeInViewport({ ratio: 1 });
+});
+
 test("dragging a boundary and across keys follows the story, and a drag is one undo step", async ({ page }) => {
   const lab = await openLab(page, "placement");
   await lab.waitUntilLoaded();

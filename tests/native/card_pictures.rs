@@ -175,7 +175,10 @@ fn a_static_picture_changes_with_the_answer() {
             (pause_ms, Some(until_ms)) => (at(pause_ms.unwrap_or_default()), at(until_ms)),
             (Some(_), None) => panic!("`{}` needs `until_ms`, because its lab has no clips", card.id),
             (None, None) if picture.before.is_empty() => continue,
-            (None, None) => (picture.before.clone(), run.scenario.clone()),
+            (None, None) => {
+                assert_eq!(picture.before, format!("{}&results=off", run.scenario), "`{}` shows another run", card.id);
+                (picture.before.clone(), run.scenario.clone())
+            }
         };
         let descriptor = labs::descriptor(&run.lab).expect("a lab");
         let [first, last] = [first, last].map(|scenario| {

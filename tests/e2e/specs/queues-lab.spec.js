@@ -6,6 +6,14 @@ import { atSize } from "../support/page-checks.js";
 
 test.use(STILL);
 
+test("a prediction hides the queues, and its feedback leads to the tab with the evidence", async ({ page }) => {
+  const lab = await openLab(page, "queues", "challenge=queues-more-machines");
+  await expect(lab.stage.getByRole("img", { name: "before any request is shown" })).toBeVisible();
+  await lab.button("About 6 times").click();
+  await lab.button("See it under Theory").click();
+  await expect(page.getByText("Throughput peaks at 31 servers").first()).toBeVisible();
+});
+
 test("the story, the load and a user's own numbers drive the picture and the verdicts", async ({ page }) => {
   const lab = await openLab(page, "queues");
   const { story } = lab;

@@ -9,10 +9,11 @@ use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
 use super::guest::Guest;
+use super::layout::STAGE_ID;
 use super::page_state::{Action, Cause, HostOptions, Mode, Move, PageState, scene};
 use super::setting::Config;
-use crate::platform::embed;
 use crate::platform::navigation::use_site;
+use crate::platform::{browser, embed};
 use crate::study::progress::activity::{self, Kind};
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
@@ -155,6 +156,14 @@ impl<C: Config> Session<C> {
     /// Opens a scene in Play mode.
     pub fn play(&self, scene: C) {
         self.dispatch(Action::OpenInPlay(scene));
+    }
+
+    /// Like [`Self::play`], for a button far below the picture. An embed's host page stays where it is.
+    pub fn play_in_view(&self, scene: C) {
+        self.play(scene);
+        if !embed::is_embedded() {
+            browser::scroll_to(STAGE_ID);
+        }
     }
 
     /// Modifies the scene and clears the URL's trace fingerprint. A change within a gesture (a drag) joins the current

@@ -14,7 +14,7 @@ use crate::viz::playback::Playhead;
 const SHOW_ME: &str = "Show me";
 const WATCH: &str = "Watch what happens …";
 const SKIP_GOAL: &str = "Skip this goal";
-const TRY_ANOTHER: &str = "Try a different slider. This one then goes back.";
+const TRY_ANOTHER: &str = "Try another slider. This one will reset itself.";
 
 /// An open story step.
 pub struct StepView<'a> {

@@ -109,8 +109,7 @@ pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
 
 /// Counts the [`user_actions`] without copying them.
 pub fn n_user_actions<C: SimConfig>(config: &C) -> usize {
-    let scenario = config.scenario();
-    scenario.steps.len() + if scenario.live.changes.is_empty() { 0 } else { applied_changes(config).len() }
+    config.scenario().steps.len() + applied_changes(config).len()
 }
 
 /// Strips the playhead and the current time, leaving only what determines the run.

@@ -9,7 +9,6 @@ use super::panels::{sorted_verdicts, verdict_lines};
 use super::strings;
 use crate::ui::table::{Row, table, text};
 use crate::ui::widgets::{hint, panel};
-use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::verdicts::verdicts_with;
 
@@ -45,8 +44,8 @@ fn result_cell(stats: &ClientStats, operation: &Operation, first: &ClientStats) 
 /// Renders each system's conflicting writes and how they were resolved.
 pub fn conflicts_panel(systems: &[NamedStats]) -> Html {
     let render_system = |(name, stats): &NamedStats| {
-        let sentences = stats.conflicts.iter().map(|conflict| strings::conflict(conflict, stats.operations()));
-        let mut sentences: Vec<String> = sentences.map(|text| Names::LETTERS.replace_ids(&text)).collect();
+        let sentence = |conflict| strings::conflict_with(conflict, stats.operations(), strings::named_request) + ".";
+        let mut sentences: Vec<String> = stats.conflicts.iter().map(sentence).collect();
         if sentences.is_empty() {
             sentences.push(strings::NO_CONFLICT.to_owned());
         }

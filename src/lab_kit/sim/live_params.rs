@@ -6,6 +6,8 @@
 //! set=453.9ms r=2;520ms w=3         R becomes 2 at 453.9 ms, and W becomes 3 at 520 ms
 //! ```
 
+use std::borrow::Cow;
+
 use faultline_model::tick::Tick;
 
 use super::scenario::SimConfig;
@@ -134,8 +136,9 @@ pub fn phases<C: SimConfig>(config: &C) -> Vec<(Tick, C)> {
 
 /// Returns the timed changes that take effect.
 pub fn applied_changes<C: SimConfig>(config: &C) -> Vec<&SettingChange> {
-    let mut current = config.clone();
-    config.scenario().live.changes.iter().filter(|change| apply(&mut current, change)).collect()
+    // This runs on every render, and most runs have no change to copy the configuration for.
+    let mut current = Cow::Borrowed(config);
+    config.scenario().live.changes.iter().filter(|change| apply(current.to_mut(), change)).collect()
 }
 
 /// Applies a change, unless the other settings do not allow its value. Returns whether it did.

@@ -3,7 +3,7 @@
 use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
 use faultline_model::history::{Command, Operation, Outcome, ReadValue};
-use faultline_model::ids::OpId;
+use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Step, ms};
 use faultline_model::tick::Tick;
@@ -13,6 +13,7 @@ use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
 use crate::viz::captions::with_display_names;
+use crate::viz::names::Names;
 
 pub const ACTIONS: &str = "Add a fault or request";
 pub const LEGEND: &str = "What the colours mean";
@@ -269,9 +270,20 @@ pub fn converged(stats: &ClientStats) -> &'static str {
     }
 }
 
-/// Describes a conflict and its resolution.
+/// Names a request within a sentence on the page: `Ana’s “write x=2”`. Reports use ids instead.
+pub fn named_request(operation: &Operation) -> String {
+    let client = Names::LETTERS.name(Endpoint::Client(operation.client));
+    format!("{client}’s “{}”", operation.action.describe(operation.key))
+}
+
+/// Describes a conflict and its resolution, for a report.
 pub fn conflict(conflict: &Conflict, operations: &[Operation]) -> String {
-    let name = |id: OpId| operations.get(id.0 as usize).map(Operation::to_string).unwrap_or_default();
+    conflict_with(conflict, operations, Operation::to_string)
+}
+
+/// Like [`conflict`], with the given names for the writes.
+pub fn conflict_with(conflict: &Conflict, operations: &[Operation], name: fn(&Operation) -> String) -> String {
+    let name = |id: OpId| operations.get(id.0 as usize).map(name).unwrap_or_default();
     let resolution = match conflict.resolution {
         Resolution::Diverged => "the replicas still differ".to_owned(),
         Resolution::Lost(lost_write) => format!("{} was acknowledged and is lost", name(lost_write)),

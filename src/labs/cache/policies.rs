@@ -35,10 +35,15 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
         }
     };
     let label = if is_asking { strings::ASKING.to_owned() } else { strings::hit_ratios(rules) };
-    let class = if is_narrow { "rules narrow" } else { "rules" };
+    let class = classes!("rules", is_narrow.then_some("narrow"), is_asking.then_some("unknown"));
+    let legend = match (is_asking, is_narrow) {
+        (true, _) => strings::POLICIES_LEGEND_ASKING,
+        (false, true) => strings::POLICIES_LEGEND_SHORT,
+        (false, false) => strings::POLICIES_LEGEND,
+    };
     html! {
         <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={label}>
-            <text class="head" x="10" y="22">{ if is_narrow { strings::POLICIES_LEGEND_SHORT } else { strings::POLICIES_LEGEND } }</text>
+            <text class="head" x="10" y="22">{ legend }</text>
             { for rules.iter().enumerate().map(row) }
         </svg>
     }

@@ -229,6 +229,8 @@ pub fn since_emptied(second: u32) -> u32 {
 pub const POLICIES_LEGEND: &str = "Solid: hits, served by the cache. Hollow: misses, sent to the database.";
 /// Shorter legend for narrow viewports.
 pub const POLICIES_LEGEND_SHORT: &str = "Solid: hits. Hollow: misses.";
+/// The legend until the user has made a prediction.
+pub const POLICIES_LEGEND_ASKING: &str = "Hits or misses? Not shown yet.";
 pub const POLICIES_COLUMNS: [&str; 4] = ["Policy", "Hit ratio", "By formula", "Misses per 1,000 requests"];
 pub const FORMULAS: &str = "The formulae are Che’s approximation for LRU and FIFO, and the combined \
     share of the most popular photos for LFU. They hold only while popularity is stable.";

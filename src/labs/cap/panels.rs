@@ -10,12 +10,10 @@ use super::settings::{CapConfig, Show, Side, Story, Workload};
 use super::strings;
 use super::tabs::CapTabProps;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::layout::STAGE_ID;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::strings as labels;
-use crate::platform::{browser, embed};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, dynamic_text, hint, panel, paragraph, select, status};
@@ -60,11 +58,7 @@ fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Ca
         let mut scene = session.config.finite();
         (scene.scenario.at, scene.scenario.trace) = (None, None);
         change(&mut scene);
-        session.play(scene);
-        // The button is far below the picture.
-        if !embed::is_embedded() {
-            browser::scroll_to(STAGE_ID);
-        }
+        session.play_in_view(scene);
     })
 }
 

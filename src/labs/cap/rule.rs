@@ -38,9 +38,10 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (None, None, Network::Partitioned) if verdicts.iter().any(|it| it.early_client.is_some()) => {
             ("C or A", "A request that began before the last fault does not count. The next one will.")
         }
-        (None, None, Network::Partitioned) => {
-            ("C or A", "In a [partition](term:network-partition), a cut-off server must give up one when it is asked.")
-        }
+        (None, None, Network::Partitioned) => (
+            "C or A",
+            "In a [partition](term:network-partition), a cut-off server must give up consistency or availability.",
+        ),
         (None, None, Network::Healed) => ("No harm", "No request was harmed by this partition."),
         _ if verdicts.iter().all(keeps_both) && verdicts.iter().any(|it| it.answers_alone) => {
             ("C and A", "For now. AP does not check, so a slow write can still make a read stale.")

@@ -172,10 +172,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
             let untested =
                 || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", "the last change"] });
             let unanswered = |client| {
-                [
-                    "not known until".to_owned(),
-                    format!("{} has an answer", participant_name(Participant::Client(client))),
-                ]
+                ["not known until".to_owned(), format!("{} has a reply", participant_name(Participant::Client(client)))]
             };
             return ("open", early_client.map(awaited).or(unserved_client.map(unanswered)).unwrap_or_else(untested));
         }

@@ -140,8 +140,9 @@ impl Verdict {
         let refused = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed));
         let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
         // A further fault does not excuse a request that the partition had already held up.
-        let met_fault = tested().chain(judged.iter().filter(|it| is_split && was_split(it)));
-        let unanswered = refused.or(met_fault.filter(|it| it.reply == Reply::TimedOut).find(|it| should_answer(it)));
+        let is_timeout = |it: &&Response| it.reply == Reply::TimedOut;
+        let held_up = judged.iter().filter(is_timeout).filter(|it| is_split && was_split(it));
+        let unanswered = refused.or_else(|| tested().filter(is_timeout).chain(held_up).find(|it| should_answer(it)));
         let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
         let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
         let unserved = homes.find(|(client, _)| answered().all(|it| it.client != *client)).map(|(client, _)| client);

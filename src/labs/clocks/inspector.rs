@@ -169,7 +169,7 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
         (session.can_undo && on_edit.is_some()).then(|| Callback::from(move |()| session.go(Move::Undo)))
     };
     html! {
-        <div class="sheet-row sheet-tools">
+        <div class="sheet-row sheet-tools" hidden={session.config.exam > 0}>
             { menu(0, "Process") }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
             <span class="sheet-group" hidden={is_broadcast}>{ action_button("", "+ Message", add_message) }{ menu(1, "Receiver") }</span>

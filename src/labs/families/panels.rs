@@ -25,8 +25,8 @@ pub fn comparison(props: &FamiliesTabProps) -> Html {
     let run = props.run();
     let line = |measure| {
         let sides = FAMILIES.into_iter().zip(&run.sides);
-        let value = |(family, stats)| strings::value(&props.session.config, family, stats, measure);
-        row(strings::measure(measure), sides.map(value).collect())
+        let value = |(family, stats)| strings::table_cell(&props.session.config, family, stats, measure);
+        row(strings::table_heading(measure), sides.map(value).collect())
     };
     let rows = MEASURES.into_iter().map(line).collect();
     panel("compared", strings::COMPARED, vec![table(strings::COMPARED, &columns, rows), hint(strings::COMPARED_HINT)])

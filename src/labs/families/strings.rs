@@ -129,6 +129,24 @@ pub fn measure(measure: Measure) -> &'static str {
     }
 }
 
+/// Like [`measure`], whose labels are fixed because reports use them, but in the standard terms.
+pub fn table_heading(of: Measure) -> &'static str {
+    match of {
+        Measure::Median => "Median response time",
+        Measure::Slowest => "Longest response time",
+        _ => measure(of),
+    }
+}
+
+/// Like [`value`], with rounded response times.
+pub fn table_cell(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, measure: Measure) -> String {
+    match (measure, stats.latency) {
+        (Measure::Median, Some(latency)) => wait(latency.median),
+        (Measure::Slowest, Some(latency)) => wait(latency.slowest),
+        _ => value(config, strategy, stats, measure),
+    }
+}
+
 /// Formats the value of a measure for one strategy.
 pub fn value(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, measure: Measure) -> String {
     match (measure, count(stats, measure)) {
@@ -175,9 +193,11 @@ pub fn clients(clients: Clients) -> &'static str {
 pub fn reads(config: &FamiliesConfig) -> String {
     let sum = config.w + config.r;
     let (sign, verdict) = if sum > SITES { ('>', "overlap") } else { ('≤', "may miss each other") };
+    let adding =
+        if config.r > config.w { " Adding to a cart reads it first, so that needs R replies too." } else { "" };
     format!(
         "With leaders, clients read their nearest server. Leaderless: W + R = {sum} {sign} N = {SITES}, so the \
-         [quorums {verdict}](term:quorum-overlap)."
+         [quorums {verdict}](term:quorum-overlap).{adding}"
     )
 }
 

@@ -49,9 +49,7 @@ fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
         Some(Activity::Creating { .. }) => "New pods are starting and cannot serve requests yet.",
         Some(Activity::WaitingForReady) => "The new pods never become ready, so the update has stalled.",
         Some(Activity::Restarting) => "Kubernetes is restarting pods, which cannot serve requests meanwhile.",
-        Some(Activity::BackingOff) => {
-            "The pods are in a [crash loop](term:crash-loop), waiting for their next restart."
-        }
+        Some(Activity::BackingOff) => "Pods are in a [crash loop](term:crash-loop), waiting for their next restart.",
         None => "The load exceeds the capacity of the pods.",
     };
     let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);

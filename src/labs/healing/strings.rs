@@ -23,7 +23,7 @@ pub const PODS: &str = "Desired pods (replicas)";
 pub const LIMIT: &str = "CPU limit per pod (its request is 1)";
 pub const START: &str = "Pod start-up time (s)";
 pub const GRACE: &str = "Grace period without a heartbeat (s)";
-pub const EARLY_DETECTION: &str = "Earlier detection through lucky timing (s)";
+pub const EARLY_DETECTION: &str = "Time saved by the timing of heartbeats and checks (s)";
 pub const TOLERATION: &str = "Toleration: wait before eviction (s)";
 pub const READINESS: &str = "Readiness probe";
 pub const PROBE_DATABASE: &str = "Liveness probe queries the database";
@@ -194,7 +194,7 @@ fn after(after_s: Option<u32>) -> String {
 fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static str {
     let is_healed = outcome.errors_end_after_s().is_some() && outcome.converged_after_s().is_some();
     match settings.trouble {
-        _ if !is_healed => "nobody",
+        _ if !is_healed => "nobody: it does not recover",
         Incident::Silent if fails_empty_node(settings, outcome) => "nobody had to: no pod was lost",
         Incident::Silent => "the Deployment, which made new pods",
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",

@@ -28,7 +28,7 @@ pub fn theory(settings: &Settings) -> Html {
         figure: named_bars(
             "From a node failure to new pods",
             vec![
-                row("Detection: the heartbeats stay away", detection_s(settings), ""),
+                row("Detection: no heartbeats arrive", detection_s(settings), ""),
                 row("Eviction delay: the node might return", [settings.toleration_s.into(); 2], ""),
                 row("Start-up of the new pods", [settings.start_s.into(); 2], ""),
                 row("Time to recover", replaced_s(settings), "own"),

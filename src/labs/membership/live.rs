@@ -221,6 +221,15 @@ mod tests {
     }
 
     #[test]
+    fn a_monitor_that_is_down_notices_nothing() {
+        let query = "live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&loss=30&do=500 crash r3";
+        let (config, end) = (MembershipConfig::from_query(&encode_query(query)).0, Tick(2_000_000));
+        let model = MembershipConfig::simulate(&[(Tick::ZERO, config)], end);
+        let caption = model.panels[0].narration.at(end).expect("a caption");
+        assert!(caption.starts_with("The monitor itself is down"), "{caption}");
+    }
+
+    #[test]
     fn a_false_positive_names_its_cause() {
         for (steps, cause) in [
             ("500 partition r1 | r3", "lost at the cut link"),

@@ -87,7 +87,7 @@ pub fn observe(
                 (Event::Overdue, Verdict::Alive) => {
                     (Verdict::Suspected, Some(format!("{who}’s heartbeat is overdue, so the monitor suspects {who}.")))
                 }
-                (Event::Lost, Verdict::Alive) => {
+                (Event::Lost, Verdict::Alive) if !last_transition(steps, MONITOR, at).1 => {
                     (verdict, Some(format!("One of {who}’s recent heartbeats was lost on the way.")))
                 }
                 (Event::Overdue | Event::Lost, _) => continue,
@@ -121,11 +121,21 @@ pub fn observe(
         }
         servers.push(watched);
     }
+    sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(&step.deed)?.to_owned()))));
     sort_by_time(&mut sentences, |(at, _)| *at);
     let (mut narration, mut timeout) = (TimeSeries::default(), TimeSeries::default());
     sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
     phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
+}
+
+/// Describes an action if it happens to the monitor itself.
+fn about_monitor(action: &Action) -> Option<&'static str> {
+    match action {
+        Action::Crash(MONITOR) => Some("The monitor itself is down, so it can detect nothing."),
+        Action::Restart(MONITOR) => Some("The monitor has restarted, and listens for heartbeats again."),
+        _ => None,
+    }
 }
 
 /// Returns the events that concern one server, in order.

@@ -244,8 +244,10 @@ fn describe_crash(crash: &CrashDetection) -> String {
 
 /// Describes the mean detection times in a cluster of `n` nodes, with their 95 % confidence intervals.
 pub fn large_cluster(n: u32, means: &Means) -> String {
-    let [suspected, declared, known, synchronous] =
-        means.map(|mean| format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1)));
+    let [suspected, declared, known, synchronous] = means.map(|mean| match mean.half < 0.05 {
+        true => format!("{} s", fixed(mean.value, 1)),
+        false => format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1)),
+    });
     format!(
         "Among {} servers, a crash is suspected after {suspected}, declared after {declared}, and known to all after \
          {known}. The servers pass the news on at different moments. If all did so at the same moments, all would know \
@@ -263,11 +265,15 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
         config.interval,
     );
     let healthy = match every.is_finite() {
-        true => format!("some healthy server is accused every {}", format::rough_duration(every)),
-        false => "no healthy server is accused, because no message is lost".to_owned(),
+        true => format!(
+            "with {} % of messages lost, a healthy server is suspected every {}",
+            config.loss,
+            format::rough_duration(every)
+        ),
+        false => "no healthy server is suspected, because no message is lost".to_owned(),
     };
     format!(
-        "By the formulas for {} servers: somebody asks a crashed one within {} intervals on average, and {healthy}.",
+        "By the formulas for {} servers: a crashed one is first probed after {} intervals on average, and {healthy}.",
         format_thousands(config.large_cluster_size.into()),
         fixed(rounds_until_probed(config.large_cluster_size), 2)
     )

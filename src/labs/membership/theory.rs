@@ -21,14 +21,14 @@ pub fn theory(is_narrow: bool) -> Html {
         lanes: vec!["Healthy\nserver".to_owned(), "Monitor".to_owned()],
         messages: (0..4).map(heartbeat).collect(),
         interval: [2 + DELAY, 2 + DELAY + INTERVAL * 5 / 2],
-        interval_label: "Timeout: declared dead at its end",
+        interval_label: "Timeout, then declared dead",
         interval_tone: Tone::Glow,
     };
     main_idea(Chapter {
         part: "",
         title: "Silence does not prove a crash",
         paragraphs: vec![
-            "A monitor sees only that [heartbeats](term:heartbeat) stay away. The server may have crashed, or its \
+            "A monitor sees only that no [heartbeats](term:heartbeat) arrive. The server may have crashed, or its \
              messages may be slow or lost. After a [timeout](term:time-out), the monitor has to guess."
                 .to_owned(),
             "A short timeout detects a crash sooner, but declares more healthy servers dead. Every detector trades \

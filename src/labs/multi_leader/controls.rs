@@ -27,7 +27,7 @@ pub fn more(session: &MultiLeaderSession) -> Html {
         Some(_) => {
             let session = session.clone();
             let on_open = Callback::from(move |_| {
-                session.play(MultiConfig { conflicts: session.config.conflicts, ..MultiConfig::default() });
+                session.play_in_view(MultiConfig { conflicts: session.config.conflicts, ..MultiConfig::default() });
             });
             vec![hint(strings::FINITE_ONLY), html! { <p class="actions">{ button(strings::AS_SCENARIO, on_open) }</p> }]
         }

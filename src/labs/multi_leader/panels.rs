@@ -12,15 +12,16 @@ use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph};
+use crate::viz::names::Names;
 
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let stats = &run.stats;
+    let (stats, names) = (&run.stats, Names::of(&*run.stats.experiment.recording));
     let item = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
         html! {
             <li key={at}>
-                { labels::conflict(conflict, stats.operations()) }{ ". " }
-                <code>{ strings::vectors(conflict, run).unwrap_or_default() }</code>
+                { labels::conflict_with(conflict, stats.operations(), labels::named_request) }{ ". " }
+                <code>{ names.replace_ids(&strings::vectors(conflict, run).unwrap_or_default()) }</code>
             </li>
         }
     };
@@ -30,7 +31,8 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     }];
     if config.conflicts == Conflicts::LastWriteWins {
         let lost = run.lost_writes();
-        let line = |(at, lost)| html! { <li key={at}>{ strings::lost(lost, stats.operations()) }</li> };
+        let sentence = |lost| names.replace_ids(&strings::lost(lost, stats.operations(), labels::named_request));
+        let line = |(at, lost)| html! { <li key={at}>{ sentence(lost) }</li> };
         children.push(html! { <h3>{ strings::LOST }</h3> });
         children.push(match lost.is_empty() {
             true => paragraph(strings::NOTHING_LOST),

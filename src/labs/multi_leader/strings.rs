@@ -148,11 +148,11 @@ fn comparison(a: &VersionVector, b: &VersionVector) -> String {
     format!("{a} and {b}: {}", a.compare(b))
 }
 
-/// Explains why an acknowledged write was lost.
-pub fn lost(lost: &LostWrite, operations: &[Operation]) -> String {
+/// Explains why an acknowledged write was lost. `request` names a write.
+pub fn lost(lost: &LostWrite, operations: &[Operation], request: fn(&Operation) -> String) -> String {
     let name = |write: &AcceptedWrite| {
         let operation = operations.get(write.version.op.0 as usize);
-        operation.map(|it| format!("{it}, stamped {}", write.version.stamp)).unwrap_or_default()
+        operation.map(|it| format!("{}, stamped {}", request(it), write.version.stamp)).unwrap_or_default()
     };
     let LostWrite { loser, winner } = lost;
     let mut sentence = format!("{}, gave way to {}.", name(loser), name(winner));
@@ -244,7 +244,7 @@ pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
         lines.extend(vectors(conflict, run).map(|vectors| format!("Versions: {vectors}")));
     }
     lines.push(format!("{LOST}: {}", run.losses.len()));
-    lines.extend(run.lost_writes().iter().map(|it| lost(it, stats.operations())));
+    lines.extend(run.lost_writes().iter().map(|it| lost(it, stats.operations(), Operation::to_string)));
     for at in 0..config.sites {
         let latency = |stats: &ClientStats| latencies(write_latencies(stats, config, at));
         lines.push(format!("{}, write: {}; with one leader: {}", site(at), latency(stats), latency(single)));
@@ -282,7 +282,8 @@ mod tests {
     fn lost_write_text_names_timestamps_and_clock_skew() {
         let check = |query: &str, expect: Expect| {
             let (_, run) = run(query);
-            let sentences: Vec<String> = run.lost_writes().iter().map(|it| lost(it, run.stats.operations())).collect();
+            let sentences: Vec<String> =
+                run.lost_writes().iter().map(|it| lost(it, run.stats.operations(), Operation::to_string)).collect();
             expect.assert_eq(&sentences.join("\n").replace(". ", ".\n"));
         };
         check("", expect!["c0 write x=2, stamped 201@r0, gave way to c1 write x=3, stamped 202@r2."]);

@@ -11,8 +11,10 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
         1 => cause_of_one_charge(run),
         _ => cause_of_duplicate(plan, run, &runs[0]),
     };
+    let is_put_aside = run.events.iter().any(|event| event.what == Kind::PutAside);
+    let is_skipped = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
     let elsewhere = match () {
-        () if run.n_paid > 1 && run.events.iter().any(|event| event.what == Kind::PutAside) => {
+        () if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) => {
             " Then the queue gives up, and moves it to the [dead-letter queue](term:dead-letter-queue)."
         }
         () if run.n_paid != 1 || runs.len() == 1 => "",
@@ -81,6 +83,7 @@ mod tests {
             ("order=done-pay-note", "already acknowledged"),
             ("order=note-pay-done", "the key was stored first"),
             ("work=40s", "outlasts the visibility timeout"),
+            ("order=note-pay-done&tie=pay-done&crashes=20&row=2", "moves it to the [dead-letter queue]"),
             ("work=40s", "times"),
             ("tie=pay-note", "finds its [key](term:idempotency-key) and skips the charge. Every crash point is safe"),
             ("crashes=0", "its ack makes the queue delete the message"),

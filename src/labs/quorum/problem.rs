@@ -136,7 +136,7 @@ fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
     ];
     let title = format!("R + W must exceed the total of {}", pluralise(total as usize, unit(config)));
     Some(Part::new(
-        "What is the smallest read quorum R that the rule for read-write overlap allows?",
+        "By the quorum rule, what is the smallest R for which every read overlaps every write?",
         Expected::Count { right, unit: if config.counts_replicas() { "replicas" } else { "votes" }, mistakes },
         vec![Equation::new(title, format!("R = {total} − {w} + 1"), right.to_string())],
     ))
@@ -267,7 +267,7 @@ mod tests {
     fn a_number_keeps_its_problem() {
         expect![[r#"
             Problem: A file has 6 replicas, with the votes shown. A write needs W = 7 votes. Each replica is up 90 % of the time, independently of the others.
-            Question a: What is the smallest read quorum R that the rule for read-write overlap allows?
+            Question a: By the quorum rule, what is the smallest R for which every read overlaps every write?
             Answer a: 6
             Question b: Select a minimal write quorum that does not include A.
             Answer b: B, C and D
@@ -276,7 +276,7 @@ mod tests {
             Question d: What is the probability that a write quorum is up?
             Answer d: 98.196 %
             Problem: A file has 7 replicas. A write needs W = 4 replicas. Each replica is up 95 % of the time, independently of the others.
-            Question a: What is the smallest read quorum R that the rule for read-write overlap allows?
+            Question a: By the quorum rule, what is the smallest R for which every read overlaps every write?
             Answer a: 4
             Question b: Select a minimal write quorum.
             Answer b: A, B, C and D

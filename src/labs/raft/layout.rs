@@ -65,6 +65,8 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
     let extra = if is_narrow && n_clients > 2 { CLIENT_ROW } else { 0.0 };
     let (x, radius_x, top, bottom, size) = match is_narrow {
         true if n_servers > 5 => (195.0, 156.0, 52.0 + extra, 220.0 + extra, (56.0, 45.0)),
+        // The two upper servers stay below the clients' names.
+        true if n_servers == 5 => (195.0, 150.0, 46.0 + extra, 174.0 + extra, (56.0, 45.0)),
         true => (195.0, 150.0, 38.0 + extra, 166.0 + extra, (56.0, 45.0)),
         false if n_servers > 5 => (236.0, 172.0, 104.0, 334.0, (72.0, 58.0)),
         false => (236.0, 172.0, 122.0, 334.0, (72.0, 58.0)),

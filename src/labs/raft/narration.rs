@@ -41,7 +41,7 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
             EventKind::Noted { replica, note } => match trace.notes[note as usize] {
                 Note::Commits { index, n_holders, .. } => new_leader.take_if(|leader| *leader == replica).map(|_| {
                     let leader = name(replica);
-                    format!("Entry {index} is on {n_holders} of {n} servers, so {leader} advances its [commit index](term:commit-index) to {index}.")
+                    format!("{leader} knows that {n_holders} of {n} servers have entry {index}, so it advances its [commit index](term:commit-index).")
                 }),
                 ref note => describe_note(note, replica, at, history),
             },

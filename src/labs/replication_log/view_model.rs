@@ -159,7 +159,14 @@ fn verdict(run: &Replication) -> [String; 2] {
 
 impl Server {
     fn leader(config: &LogConfig, last: Option<&Entry>) -> Server {
-        let status = last.map(|entry| format!("ran it at {}", time_of_day(entry.leader.at)));
+        let status = last.map(|entry| {
+            // B's lag counts from the commit, which in a transaction comes after the statement.
+            let follower_at = entry.follower.as_ref().filter(|_| config.lag_s > 0).map(|applied| applied.at);
+            match follower_at.map(|at| at - i32::from(config.lag_s) * 1_000).filter(|at| *at > entry.leader.at) {
+                Some(at) => format!("committed at {}", time_of_day(at)),
+                None => format!("ran it at {}", time_of_day(entry.leader.at)),
+            }
+        });
         Server {
             role: role("leader", config.is_upgraded.then_some(STORAGE_VERSION)),
             status: (status.unwrap_or_else(|| "waiting".to_owned()), Mark::Plain),
@@ -178,6 +185,7 @@ impl Server {
             false => "copied it at",
         };
         let status = match (last.filter(|_| !is_asking), applied) {
+            (Some(last), Some(_)) if last.records.is_empty() => ("had nothing to copy".to_owned(), Mark::Plain),
             (_, Some(applied)) => (format!("{prefix} {}", time_of_day(applied.at)), Mark::Plain),
             (Some(Entry { follower: None, .. }), None) => {
                 (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong)
@@ -407,7 +415,14 @@ mod tests {
     #[test]
     fn b_is_not_waiting_if_the_last_statement_logged_nothing() {
         let picture = picture("log=row&lag=3s&script=insert author=ana;delete where author=ben", Concealed::Nothing);
-        assert_eq!(picture.servers[1].status.0, "copied it at 12:00:04");
+        assert_eq!(picture.servers[1].status.0, "had nothing to copy");
+    }
+
+    #[test]
+    fn the_two_headers_are_one_lag_apart_in_a_transaction_too() {
+        let script = "T1: update likes=1;T2: insert author=ben;commit T2;commit T1";
+        let [a, b] = picture(&format!("lag=3s&script={script}"), Concealed::Nothing).servers.map(|it| it.status.0);
+        assert_eq!([a, b], ["committed at 12:00:04", "reran it at 12:00:07"]);
     }
 
     #[test]

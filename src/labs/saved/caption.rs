@@ -8,7 +8,11 @@ use super::{payment, strings};
 
 /// Describes the power cut without giving away what it does.
 pub fn question(snapshot: &Snapshot) -> String {
-    format!("The power fails after “{}”, and memory is wiped.", strings::step(snapshot.plan.steps[snapshot.at]))
+    let step = match snapshot.plan.steps[snapshot.at] {
+        Step::Tell => "the acknowledgement (“Saved”)".to_owned(),
+        step => format!("“{}”", strings::step(step)),
+    };
+    format!("The power fails after {step}, and memory is wiped.")
 }
 
 /// Explains the picture in a sentence or two, which may link to the glossary and have bold text.
@@ -79,6 +83,8 @@ fn cause(snapshot: &Snapshot) -> &'static str {
         "the log was cleared before the pages were on disk"
     } else if snapshot.result() == RecoveryResult::Lost {
         "Ana heard “Saved” before it was on disk"
+    } else if !is_logged && snapshot.plan.steps.contains(&Step::Log) {
+        "the log had not been written yet"
     } else if !is_logged {
         "there is no log to recover from"
     } else {

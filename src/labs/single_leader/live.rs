@@ -126,8 +126,8 @@ impl LiveLab for LeaderConfig {
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let sentence = match value {
             "0" => "Replication is now asynchronous: the leader acknowledges each write at once.".to_owned(),
-            "1" => "The leader now waits for one follower before it acknowledges a write.".to_owned(),
-            n => format!("The leader now waits for {n} followers before it acknowledges a write."),
+            "1" => "From now on, a leader waits for one follower before it acknowledges a write.".to_owned(),
+            n => format!("From now on, a leader waits for {n} followers before it acknowledges a write."),
         };
         (sentence, format!("Wait for {value}"))
     }

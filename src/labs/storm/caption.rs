@@ -18,13 +18,16 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
     let [load, capacity] = [settings.asked_per_s, settings.capacity_per_s].map(|rate| format_thousands(rate.into()));
     let has_recovered = matches!(outcome.recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     match server_state(settings, outcome, at) {
-        _ if at >= settings.end && settings.trouble_at >= settings.end => {
+        _ if at >= settings.end && !settings.reaches_incident() => {
             "The run ends before the incident starts. Under Settings, start it earlier or lengthen the run.".to_owned()
         }
         ServerState::Impaired(Incident::Stopped) if at < settings.trouble_at + settings.timeout => {
             "The server has just stopped. New requests wait in its queue.".to_owned()
         }
         ServerState::Impaired(incident) => during(settings, incident),
+        _ if at >= settings.end && settings.incident_end() >= settings.end => {
+            format!("The incident lasts until the run ends. {}", during(settings, settings.trouble))
+        }
         ServerState::Wasting => wasting(settings, outcome),
         ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
             format!(
@@ -132,6 +135,7 @@ mod tests {
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&order=newest", "newest requests first"),
             ("run=60s&from=60s", "ends before the incident starts"),
+            ("load=2&random=off&trouble=down&for=60s&from=0s&run=60s", "lasts until the run ends"),
             ("run=60s&at=20.2s", "has just stopped"),
             ("run=60s&queue=1", "even while the server is healthy"),
             ("run=60s&pause=jitter", "Back-off only delays"),

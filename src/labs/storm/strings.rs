@@ -304,7 +304,7 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
     let rest = measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
-    let has_incident = settings.trouble_at < settings.end;
+    let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
     std::iter::once(["Recovered".to_owned(), recovered]).chain(rest).collect()
 }
@@ -342,7 +342,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 /// Formats the closed-form recovery time.
 pub fn closed_form(settings: &Settings) -> String {
     match storm::closed_form(settings) {
-        _ if settings.trouble_at >= settings.end => NO_INCIDENT.to_owned(),
+        _ if !settings.reaches_incident() => NO_INCIDENT.to_owned(),
         None => NO_FORMULA.to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
         Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),

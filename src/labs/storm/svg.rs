@@ -150,7 +150,7 @@ impl StormRenderer {
         let title = if is_tall { "" } else { strings::PER_SECOND };
         html! {
             <g class="over-time">
-                { text("start soft", [left, top - 16], size, title) }
+                { text("start soft", [left + 60, top - 12], size, title) }
                 <path class="asked" d={format!("M{left} {demand_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }

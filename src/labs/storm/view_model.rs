@@ -269,7 +269,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
         answered: format!("M{}", line(&answered)),
         levels,
         times: time_ticks(settings, layout),
-        incident: (settings.trouble_for > Tick::ZERO && settings.trouble_at < settings.end).then(|| {
+        incident: (settings.trouble_for > Tick::ZERO && settings.reaches_incident()).then(|| {
             [x(settings.trouble_at), x(settings.incident_end().min(settings.end)).max(x(settings.trouble_at) + 2)]
         }),
         breaker_open: breaker_open_intervals(settings, outcome).into_iter().map(|span| span.map(x)).collect(),

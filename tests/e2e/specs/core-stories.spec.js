@@ -31,7 +31,7 @@ const STORIES = {
     await story.follow("Fix it");
     await expectStep(4, "Fix it with one slider.");
     await sliderOf("w").press("ArrowRight");
-    await expectStep(4, "Her write times out. Try a different slider.");
+    await expectStep(4, "Her write times out. Try another slider.");
     await expect(story.showMe).toBeVisible();
     await sliderOf("n").press("ArrowRight");
     await expectStep(4, "More replicas don’t help");

@@ -15,7 +15,7 @@ test("the script drives the comparison, and the share of writes drives the throu
   await enter(lab.script, "0 write c0 x=1\n300 write c0 x=2\n300 write c2 x=3");
   const conflicts = lab.region("Results").getByRole("row", { name: /Conflicting writes/ });
   await expect(conflicts.getByRole("cell")).toHaveText(["0", "1", "1"]);
-  await expect(lab.region("Conflicting writes")).toContainText("Ana write x=2 and Cleo write x=3");
+  await expect(lab.region("Conflicting writes")).toContainText("Ana’s “write x=2” and Cleo’s “write x=3”");
 });
 
 test("a column runs its case and keeps its scores, and a server can be left out", async ({ page }) => {

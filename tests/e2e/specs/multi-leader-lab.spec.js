@@ -8,8 +8,8 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
   const lab = await openLabWithAllTabs(page, "multi_leader");
   const select = (name) => page.getByRole("combobox", { name, exact: true });
   const conflicts = lab.region("Conflicts");
-  await expect(conflicts).toContainText("[r0:2] and [r0:1 r2:1]: concurrent");
-  await expect(conflicts).toContainText("c0 write x=2, stamped 201@r0, gave way to c1 write x=3, stamped 202@r2.");
+  await expect(conflicts).toContainText("[A:2] and [A:1 C:1]: concurrent");
+  await expect(conflicts).toContainText("Ana’s “write x=2”, stamped 201@A, gave way to Ben’s “write x=3”, stamped 202@C.");
   await select("Conflict resolution").selectOption("siblings");
   await expect(conflicts).toContainText("both are kept as siblings");
   await expect(conflicts).not.toContainText("gave way");

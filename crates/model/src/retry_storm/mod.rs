@@ -141,6 +141,11 @@ impl Settings {
         seed: 1,
     };
 
+    /// Returns whether the incident begins before the run ends.
+    pub fn reaches_incident(&self) -> bool {
+        self.trouble_at < self.end
+    }
+
     /// Returns the time at which the incident ends.
     pub fn incident_end(&self) -> Tick {
         self.trouble_at + self.trouble_for

@@ -271,7 +271,7 @@ pub fn outcome(result: &SchemeResult, at: usize) -> String {
             let (moved, all) = (nonzero_percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
             format!("{}: {moved} of {all} keys move.", describe_change(stage.change))
         }
-        (None, Err(error)) => format!("{} cannot do this: {error}.", scheme(result.kind)),
+        (None, Err(error)) => format!("{} cannot do this ({error}).", scheme(result.kind)),
         (None, Ok(_)) => NOTHING_CHANGES.to_owned(),
     }
 }

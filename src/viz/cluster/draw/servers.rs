@@ -24,6 +24,8 @@ pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout:
     let (x, y) = rect.centre;
     let (radius, [write_at, read_at]) = match layout.is_narrow {
         true if layout.is_across => (11.0, [(rect.left() - 5.0, y), (rect.right() + 7.0, y)]),
+        // The label of an overlap takes the lower edge.
+        true if has_confirmed && has_answered => (11.0, [(x - 13.0, rect.top() - 3.0), (x + 13.0, rect.top() - 3.0)]),
         true => (11.0, [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)]),
         false => (14.0, [(rect.left(), y), (rect.right(), y)]),
     };

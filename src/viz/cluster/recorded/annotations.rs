@@ -41,6 +41,8 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
     let newest = |among: &[Vec<Option<(&str, Tick)>>], key: &str| {
         among.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
     };
+    // A term number means nothing until there is a second one.
+    let has_elections = cluster.index.leaderships().iter().any(|it| it.term > 1 && it.from <= at);
     let describe = |(server, replica): (usize, &ReplicaState)| {
         // A server that holds the newest value is up to date, even if it also holds an older sibling.
         let value = |(Holding { line, is_hint }, age): (&Holding, &Option<(&str, Tick)>)| {
@@ -53,7 +55,10 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
         };
         let values = holdings.get(server).map(|lines| lines.iter().zip(&ages[server]).map(value).collect());
         let is_spare = cluster.first_spare.is_some_and(|first| server >= usize::from(first));
-        let role = replica.term.map(strings::leader).or(is_spare.then(|| "spare".to_owned()));
+        let role = replica
+            .term
+            .map(|term| strings::leader(if has_elections { term } else { 0 }))
+            .or(is_spare.then(|| "spare".to_owned()));
         let notes: Vec<String> = role.into_iter().chain(strings::fault_labels(replica)).collect();
         ServerText {
             note: if replica.is_up { notes.join(" · ") } else { String::new() },

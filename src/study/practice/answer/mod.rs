@@ -190,7 +190,7 @@ fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
             ("", _) if after.is_empty() && before == Tick::HOUR => Tick::MINUTE,
             ("", _) if after.is_empty() && before == Tick::MINUTE => Tick::SECOND,
             ("", _) if after.is_empty() => {
-                let sentence = "A time needs its unit: write 43m 50s, 43:50 or 0.73 h";
+                let sentence = "A time needs its unit: d, h, min or s";
                 return Err(AnswerError::Message(sentence.to_owned()));
             }
             (name, _) => unit_length(name).ok_or(AnswerError::Invalid)?,
@@ -403,7 +403,7 @@ mod tests {
         check("", Unit::Count, "Nothing is written yet");
         check("-3", Unit::Count, "A number below zero cannot be the answer");
         check("soon", Unit::Duration, "“soon” cannot be read here: write a time with its units: d, h, min or s");
-        check("43", Unit::Duration, "A time needs its unit: write 43m 50s, 43:50 or 0.73 h");
+        check("43", Unit::Duration, "A time needs its unit: d, h, min or s");
         check("1,000", Unit::Count, "“1,000” can be 1 and a fraction, or 1000: write 1.000 or 1000");
         check("120 %", Unit::Percent, "“120 %” is more than the whole: a share is at most 100 %, or 1");
         check(

@@ -168,7 +168,7 @@ mod tests {
             ),
             (
                 "errors=10m 100%25; 20m 0%25",
-                "last 6 hours fired too. The alert reset 29.8 min after the errors, once they had left that rule’s short window (30",
+                "last 6 hours fired too. The alert reset 29.8 min after the errors, once they had left that rule’s short window (30 minutes)",
             ),
         ] {
             let config = AlarmConfig::from_query(query).0;

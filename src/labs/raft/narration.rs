@@ -174,22 +174,24 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
         );
     }
     let returned = operation.returned.unwrap_or_default();
+    let was_down = |server: u8, from: Tick| {
+        let changes = history.servers[usize::from(server)].times().filter(|at| (from..=returned).contains(at));
+        changes.chain([from]).any(|at| history.state(server, at).is_some_and(|state| state.status == Status::Down))
+    };
     let Some(entry) = history.appended.get(&operation.id).filter(|entry| entry.at <= returned) else {
+        let server = name(operation.replica);
         let cause = match operation.received {
-            None => format!("it never reached {}, which is down or cut off", name(operation.replica)),
-            Some(_) => format!("{} could not pass it to a leader in time", name(operation.replica)),
+            None if was_down(operation.replica, operation.invoked) => format!("it went to {server}, which had crashed"),
+            None => format!("the network did not deliver it to {server} in time"),
+            Some(_) => format!("{server} could not pass it to a leader in time"),
         };
         return format!("{request} timed out: {cause}.");
     };
     let (leader, index, n) = (name(entry.leader), entry.index, history.n_servers());
     let later = &history.commits[history.commits.partition_point(|commit| commit.at < entry.at)..];
     let mut in_time = later.iter().take_while(|commit| commit.at <= returned);
-    let is_down = |at: Tick| history.state(entry.leader, at).is_some_and(|state| state.status == Status::Down);
-    let has_crashed = || {
-        history.servers[usize::from(entry.leader)].times().filter(|at| (entry.at..=returned).contains(at)).any(is_down)
-    };
     match (result.status, in_time.find(|commit| commit.leader == entry.leader && commit.index >= index)) {
-        (OpStatus::Failed, None) if has_crashed() => {
+        (OpStatus::Failed, None) if was_down(entry.leader, entry.at) => {
             format!(
                 "{request} timed out: {leader} appended it as entry {index}, but crashed before it could commit it."
             )
@@ -234,6 +236,17 @@ mod tests {
         let config: RaftConfig = scene::parse(query);
         let report = live_report(&config).expect("the run is live");
         assert!(report.contains("but crashed before it could commit it") && !report.contains("without a"), "{report}");
+    }
+
+    #[test]
+    fn a_timeout_names_its_own_cause_even_after_the_repair() {
+        let report = |steps: &str| {
+            live_report(&scene::parse::<RaftConfig>(&format!("live=600ms&do={steps}"))).expect("the run is live")
+        };
+        let crashed = report("100 crash r0;100 crash r1;100 crash r2;300 restart r0");
+        assert!(crashed.contains("which had crashed") && !crashed.contains("the network did not"), "{crashed}");
+        let cut_off = report("100 partition c0 c1 | r0 r1 r2 r3 r4;300 heal");
+        assert!(cut_off.contains("the network did not deliver") && !cut_off.contains("had crashed"), "{cut_off}");
     }
 
     #[test]

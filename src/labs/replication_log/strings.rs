@@ -55,8 +55,8 @@ pub fn log_format(format: LogFormat) -> &'static str {
 pub fn format_button(format: LogFormat) -> &'static str {
     match format {
         LogFormat::Statement => "Statements",
-        LogFormat::Values => "With A’s values",
-        LogFormat::ValuesAndIds => "With ids too",
+        LogFormat::Values => "SQL + values",
+        LogFormat::ValuesAndIds => "SQL + values + ids",
         LogFormat::Row => "Rows",
         LogFormat::WriteAhead => "Write-ahead log (WAL)",
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::scripts::Write;
 use super::text_fit::{self, FittedText, fit};
-use super::view_model::{Effect, Line, LogPicture, Mark, N_SLOTS, Note, Server};
+use super::view_model::{Effect, Line, LogPicture, Mark, N_SLOTS, Note, RowState, Server};
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};
@@ -186,7 +186,7 @@ impl Geometry {
         let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { 11 } else { 23 }, width - 10);
         let content = match effect {
             Effect::Message(message, mark) => text(text_class(*mark), [left + width / 2, y + 5], 14, message.clone()),
-            Effect::Row { cells, is_deleted, note } => {
+            Effect::Row { cells, state, note } => {
                 let note = note.as_ref().filter(|note| note.is_essential || !self.is_narrow);
                 let y = if note.is_some() && !self.is_narrow { y - 7 } else { y };
                 let cell = |((value, mark), x): (&(String, Mark), i32)| cell([x, y], value, *mark);
@@ -194,7 +194,7 @@ impl Geometry {
                     <>
                         { for cells.iter().zip(self.columns(side)).map(cell) }
                         { note.map(|note| self.note(side, y, cells, note)).unwrap_or_default() }
-                        if *is_deleted {
+                        if *state != RowState::Current {
                             { stroke("thin", format!("M{} {y}h{}", left + 5, width - 10), Tone::Ink) }
                         }
                     </>
@@ -230,7 +230,7 @@ impl Geometry {
     }
 
     fn ana(&self, request: Option<&[String; 2]>) -> Html {
-        let width = if self.is_narrow { 228 } else { 390 };
+        let width = if self.is_narrow { 228 } else { 376 };
         let x = 66 + width / 2;
         let bubble = |request: &[String; 2]| {
             let whole = request.join(" ");
@@ -260,7 +260,7 @@ impl Geometry {
             <>
                 { person(1, self.size[0] - 28, expression) }
                 if !self.is_narrow {
-                    { speech_bubble([545, 28], [154, 38], SpeakerSide::Right, expression, 13, verdict) }
+                    { speech_bubble([537, 28], [170, 38], SpeakerSide::Right, expression, 13, verdict) }
                 }
             </>
         }

@@ -81,8 +81,17 @@ pub struct Line {
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Effect {
-    Row { cells: [(String, Mark); 4], is_deleted: bool, note: Option<Note> },
+    Row { cells: [(String, Mark); 4], state: RowState, note: Option<Note> },
     Message(String, Mark),
+}
+
+/// Whether a row is still in its table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RowState {
+    Current,
+    /// A later line of the picture updates or deletes it.
+    Replaced,
+    Deleted,
 }
 
 /// A remark below a row.
@@ -112,10 +121,15 @@ impl LogPicture {
         let shown = shown_entries(run);
         let (last, is_asking) = (run.entries[shown.clone()].last(), concealed != Concealed::Nothing);
         let hides_entries = concealed == Concealed::AllEntries && !config.format.has_statements();
+        let is_hidden = |index: usize| concealed == Concealed::AllEntries || is_asking && index + 1 == shown.end;
         let line = |index: usize| {
-            let line = Line::new(config.format, run, &run.entries[index]);
-            let is_hidden = concealed == Concealed::AllEntries || is_asking && index + 1 == shown.end;
-            if is_hidden { line.concealed(hides_entries) } else { line }
+            let mut line = Line::new(config.format, run, &run.entries[index]);
+            let later = || index + 1..shown.end;
+            let [leader, follower] = compared_changes(&run.entries[index]);
+            line.effects[0].strike_out(leader, later().map(|later| &run.entries[later].leader));
+            let revealed = later().filter(|later| !is_hidden(*later));
+            line.effects[1].strike_out(follower, revealed.filter_map(|later| run.entries[later].follower.as_ref()));
+            if is_hidden(index) { line.concealed(hides_entries) } else { line }
         };
         let title = match run.entries.len() {
             n if n > N_SLOTS => format!("Log: {} to {} of {n}", shown.start + 1, shown.end),
@@ -149,9 +163,9 @@ fn verdict(run: &Replication) -> [String; 2] {
     let outcome = &run.outcome;
     let on_c = match &outcome.followers[..] {
         _ if outcome.is_unreadable => return ["B cannot read the log".to_owned(), String::new()],
-        [b, c] if b == c => "Follower C matches B",
-        [_, c] if *c == outcome.leader => "Follower C matches A",
-        [_, _] => "C differs from A and B",
+        [b, c] if b == c => "C (not shown) matches B",
+        [_, c] if *c == outcome.leader => "C (not shown) matches A",
+        [_, _] => "C (not shown) differs",
         _ => "",
     };
     [strings::verdict(n_differing_rows(outcome, 1)), on_c.to_owned()]
@@ -159,13 +173,10 @@ fn verdict(run: &Replication) -> [String; 2] {
 
 impl Server {
     fn leader(config: &LogConfig, last: Option<&Entry>) -> Server {
+        // B's lag counts from the commit, which in a transaction comes after the statement.
         let status = last.map(|entry| {
-            // B's lag counts from the commit, which in a transaction comes after the statement.
-            let follower_at = entry.follower.as_ref().filter(|_| config.lag_s > 0).map(|applied| applied.at);
-            match follower_at.map(|at| at - i32::from(config.lag_s) * 1_000).filter(|at| *at > entry.leader.at) {
-                Some(at) => format!("committed at {}", time_of_day(at)),
-                None => format!("ran it at {}", time_of_day(entry.leader.at)),
-            }
+            let verb = if entry.committed_at > entry.leader.at { "committed" } else { "ran it" };
+            format!("{verb} at {}", time_of_day(entry.committed_at))
         });
         Server {
             role: role("leader", config.is_upgraded.then_some(STORAGE_VERSION)),
@@ -326,7 +337,10 @@ fn row_effect(entry: &Entry, change: Change, leaders: Option<Option<Change>>, no
         };
         (cell_text(&row, column), mark)
     };
-    Effect::Row { cells: Column::ALL.map(cell), is_deleted: change.after.is_none(), note }
+    let state = if change.after.is_some() { RowState::Current } else { RowState::Deleted };
+    let verb = if change.after.is_some() { "updated" } else { "deleted" };
+    let deed = change.before.map(|_| Note { text: verb.to_owned(), mark: Mark::Plain, is_essential: false });
+    Effect::Row { cells: Column::ALL.map(cell), state, note: note.or(deed) }
 }
 
 fn more_rows(run: &Replication, applied: &Applied) -> Option<Note> {
@@ -349,6 +363,15 @@ fn origin(owner: &str, names: impl Iterator<Item = &'static str>, mark: Mark) ->
 }
 
 impl Effect {
+    /// Marks the row that `change` has left as replaced if one of the `later` statements changes it again.
+    fn strike_out<'a>(&mut self, change: Option<Change>, later: impl Iterator<Item = &'a Applied>) {
+        if let (Effect::Row { state: state @ RowState::Current, .. }, Some(change)) = (self, change)
+            && later.flat_map(|applied| &applied.changes).any(|other| other.id == change.id)
+        {
+            *state = RowState::Replaced;
+        }
+    }
+
     pub fn note(&self) -> Option<&Note> {
         if let Effect::Row { note, .. } = self { note.as_ref() } else { None }
     }
@@ -356,12 +379,17 @@ impl Effect {
     fn description(&self) -> String {
         match self {
             Effect::Message(text, _) => text.clone(),
-            Effect::Row { cells, is_deleted, note } => {
+            Effect::Row { cells, state, note } => {
                 let cell = |(column, (text, mark)): (&Column, &(String, Mark))| {
                     format!("{} {text}{}", column.name(), if *mark == Mark::Wrong { " (differs)" } else { "" })
                 };
-                let deleted = is_deleted.then(|| "deleted".to_owned());
-                let more = deleted.into_iter().chain(note.as_ref().map(|note| note.text.clone()));
+                let state = match state {
+                    RowState::Current => None,
+                    RowState::Replaced => Some("changed later"),
+                    RowState::Deleted => Some("deleted"),
+                };
+                let note = note.as_ref().map(|note| note.text.as_str()).filter(|note| Some(*note) != state);
+                let more = state.into_iter().chain(note).map(str::to_owned);
                 Column::ALL.iter().zip(cells).map(cell).chain(more).collect::<Vec<_>>().join(", ")
             }
         }
@@ -410,6 +438,18 @@ mod tests {
     fn a_row_with_another_id_counts_once() {
         let picture = picture("script=T1: insert author=ana;rollback T1;insert author=ben", Concealed::Nothing);
         assert_eq!(picture.verdict[0], "1 row differs on B");
+    }
+
+    #[test]
+    fn a_row_that_is_updated_is_struck_out_on_each_server_unless_that_is_the_question() {
+        let script = "T1: insert author=ana;T2: insert author=ben;commit T2;commit T1;update likes=1 where id=1";
+        let struck = |concealed, side: usize| -> Vec<bool> {
+            let is_struck = |line: &Line| matches!(line.effects[side], Effect::Row { state: RowState::Replaced, .. });
+            picture(&format!("log=values&script={script}"), concealed).lines.iter().map(is_struck).collect()
+        };
+        assert_eq!(struck(Concealed::Nothing, 0), [false, true, false]);
+        assert_eq!(struck(Concealed::Nothing, 1), [true, false, false]);
+        assert_eq!(struck(Concealed::LastEntry, 1), [false; 3]);
     }
 
     #[test]

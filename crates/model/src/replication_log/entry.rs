@@ -23,6 +23,8 @@ pub struct Entry {
     /// Its size in the log.
     pub n_bytes: u64,
     pub leader: Applied,
+    /// The leader's clock at the commit, in milliseconds. In a transaction, that is later than the statement ran.
+    pub committed_at: i32,
     /// `None` if the follower cannot read the log.
     pub follower: Option<Applied>,
 }
@@ -52,6 +54,7 @@ pub(super) fn entries(execution: &Execution, kind: LogKind, log: &[Logged], foll
         records: logged.lines.iter().map(|line| line.text.clone()).collect(),
         n_bytes: logged.n_bytes,
         leader: Applied { at: clock(executed.line), changes: executed.changes.clone() },
+        committed_at: transaction.at,
         follower: follower.get(index).cloned(),
     });
     entries.collect()

@@ -102,7 +102,7 @@ pub fn use_queue_page<C: Config, R: 'static>(
 impl<C: Config, R> QueuePage<C, R> {
     /// Returns whether the picture must show no requests. A story's question builds on the run so far, so it keeps them.
     pub fn hides_requests(&self) -> bool {
-        self.layout.is_asking() && !self.layout.mode.is_story()
+        self.layout.mode.is_asking_alone()
     }
 
     /// Renders the page while the first run is being computed.

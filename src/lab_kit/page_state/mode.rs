@@ -174,6 +174,11 @@ impl Mode {
         self.exercise().is_some_and(|(exercise, phase)| exercise.is_question() && phase == Phase::Open)
     }
 
+    /// Returns whether a question is open outside the story. Unlike a story's, it does not build on the run so far.
+    pub fn is_asking_alone(&self) -> bool {
+        self.is_asking() && !self.is_story()
+    }
+
     /// Returns the goal that the student is working on.
     pub fn goal(&self) -> Option<&Exercise> {
         self.exercise().map(|(exercise, _)| exercise).filter(|exercise| exercise.is_goal())

@@ -7,8 +7,7 @@ use super::run::AlertMetrics;
 use super::strings::window_name;
 use super::windows::{charted_rule, mean_ppm};
 use crate::lab_kit::prometheus_rules::long_window;
-use crate::ui::format::{exact_percent, short_duration};
-use crate::ui::format::{fixed_against, format_thousands, nonzero_percent, rounded};
+use crate::ui::format::{exact_percent, fixed_against, format_thousands, pluralise, rounded, short_duration};
 
 /// With fewer failures, the time of a page depends more on chance than on the burn rate.
 const N_FAILURES_FEW: u64 = 10;
@@ -37,16 +36,22 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         };
     }
     let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
-    match detection {
-        Some(after) if n_failed_in_window(outcome, from + after) < N_FAILURES_FEW => format!(
-            "{burn}. With so little traffic, {} Ana, and chance decides when: here after {}.",
-            match n_failed_in_window(outcome, from + after) {
+    match detection.map(|after| (short_duration(after), n_failed_in_window(outcome, from + after))) {
+        Some((after, n_failed)) if n_failed < N_FAILURES_FEW => {
+            let failures = match n_failed {
                 1 => "a single failed request pages".to_owned(),
                 n => format!("just {n} failed requests page"),
-            },
-            short_duration(after)
-        ),
-        Some(after) => format!("{burn}, so Ana is paged after {}.", short_duration(after)),
+            };
+            let chance =
+                format!("With so little traffic, {failures} Ana, and chance decides when: here after {after}.");
+            match metrics.pages.iter().filter(|[start, _]| *start < from).count() {
+                0 if is_constant(settings) => format!("{burn}. {chance}"),
+                0 => chance,
+                n => format!("{chance} Before this incident, she had {}.", pluralise(n, "false alarm")),
+            }
+        }
+        Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
+        Some((after, _)) => format!("Ana is paged after {after}. At that moment, a{}.", &burn[1..]),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
         None if outcome.counts.n_failed(at) == 0 => {
             "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()
@@ -93,7 +98,7 @@ fn explain_burn(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String
     let (subject, ppm) = match rule.filter(|_| !is_constant(settings)) {
         Some(rule) => {
             let mean = mean_ppm(outcome, at, rule.long);
-            (format!("A mean error rate of {} over {}", nonzero_percent(mean, 2), long_window(rule.long)), mean)
+            (format!("A mean error rate of {} over {}", exact_percent(mean), long_window(rule.long)), mean)
         }
         None => (format!("An error rate of {}", exact_percent(peak_ppm(settings, at))), peak_ppm(settings, at)),
     };
@@ -144,7 +149,7 @@ mod tests {
             config.run.n_failed_min = n_failed_min;
             let outcome = outcome(&config.run);
             let text = caption(&config.run, &outcome, &metrics(&config.run, &outcome), config.run.end);
-            assert!(text.contains(expected), "{text}");
+            assert!(text.contains(expected) && !text.contains("burn rate"), "{text}");
         }
     }
 
@@ -158,7 +163,7 @@ mod tests {
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),
             (
                 "errors=10m 0.2%25; 20m 0.5%25; 30m 1%25; 40m 2%25; 50m 5%25; 1h 10%25; 1h10m 20%25",
-                "error rate of 1.44 % over an hour is a [burn rate](term:burn-rate) of 14.4",
+                "At that moment, a mean error rate of 1.442 % over an hour is a [burn rate](term:burn-rate) of 14.42",
             ),
             ("load=10", "a single failed request pages Ana"),
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),

@@ -183,7 +183,7 @@ fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
     let segments = segments.filter(|segments| {
         segments.len() <= SEGMENTS_MAX && segments.windows(2).all(|pair| pair[0].from < pair[1].from)
     });
-    let example = "expected rising times, each with the error rate from then on (0 to 100%), such as";
+    let example = "expected times in rising order, each followed by an error rate of at most 100%, such as";
     segments.map(dedup_segments).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", truncate(text)))
 }
 
@@ -233,7 +233,7 @@ mod tests {
             "errors=20m 5%; 10m 1%&load=0&objective=98&least=0&run=1y",
             expect![[r#"
 
-                errors: expected rising times, each with the error rate from then on (0 to 100%), such as `10m 100%; 20m 0%`, not `20m 5%; 10m 1%`; used 10m 100% instead
+                errors: expected times in rising order, each followed by an error rate of at most 100%, such as `10m 100%; 20m 0%`, not `20m 5%; 10m 1%`; used 10m 100% instead
                 load: expected a whole number from 1 to 1000000, not `0`; used 100000 instead
                 objective: expected 99, 99.5, 99.9, 99.95, 99.99, not `98`; used 99.9 instead
                 least: expected a number from 1 to 10, not `0`; used 1 instead

@@ -114,7 +114,10 @@ pub fn rule_condition(rule: &AlertRule) -> String {
 
 /// Says how much of the error budget a rule's long window holds, and what the rule does about it.
 pub fn rule_state(rule: &AlertRule, used_permille: u64, is_firing: bool, held_back: Option<HeldBack>) -> String {
-    let used = percent_from_permille(used_permille, 1);
+    let used = match used_permille {
+        0..10_000 => percent_from_permille(used_permille, 1),
+        _ => format!("{}\u{a0}%", format_thousands(used_permille / 10)),
+    };
     match held_back {
         Some(HeldBack::ByShortWindow) => format!("{used} used; last {} are fine", window_name(rule.short)),
         Some(HeldBack::ByFewFailures) => format!("{used} used; too few failures"),
@@ -156,7 +159,7 @@ pub fn budget_left(permille: u32) -> String {
 
 /// Formats the monthly error budget as a number of requests.
 pub fn budget(settings: &Settings) -> String {
-    format!("{} requests", format_thousands(settings.budget_millionths() / 1_000_000))
+    format!("{} failures", format_thousands(settings.budget_millionths() / 1_000_000))
 }
 
 /// Returns the chart label for the first page.

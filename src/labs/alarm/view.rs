@@ -43,7 +43,7 @@ pub fn AlarmLab() -> Html {
     let tabs = use_lazy_idle(&LAZY_TABS);
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
-    let is_predicting = page.layout.is_asking() && !session.mode().is_story();
+    let is_predicting = session.mode().is_asking_alone();
     let visualisation =
         prepared.renderer.render(playhead.at, Some(playhead), is_predicting, |layout| curve_editor(&session, layout));
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);

@@ -30,9 +30,8 @@ pub struct Reveal {
 
 impl Reveal {
     pub fn new(mode: &Mode) -> Reveal {
-        let is_known = |kind: FaultKind| {
-            !(mode.has_view(&format!("untried-{}", kind.name())) || mode.is_asking() && !mode.is_story())
-        };
+        let is_known =
+            |kind: FaultKind| !(mode.has_view(&format!("untried-{}", kind.name())) || mode.is_asking_alone());
         Reveal {
             survival: FaultKind::ALL.map(is_known),
             has_consistency: !mode.has_view("no-consistency"),

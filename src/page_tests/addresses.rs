@@ -138,6 +138,22 @@ fn locked_settings_survive_every_move() {
     assert!(moved.screen() == state.screen());
 }
 
+#[test]
+fn an_embed_keeps_its_story_across_a_reload_and_one_of_settings_has_none() {
+    let embedded = |query: &str| Commit::new(query, HostOptions { is_embedded: true, ..HostOptions::default() });
+    for pressed in [Move::Play, Move::ListChallenges] {
+        assert!(embedded(&press(&embedded(""), pressed).to_query()).offers_story);
+    }
+    let own = set(&embedded("silence=ask"), "keeper", "majority");
+    assert!(!embedded(&own.to_query()).offers_story);
+}
+
+#[test]
+fn a_link_to_a_solution_needs_no_settings() {
+    let shown = press(&open::<commit::Spec>("challenge=wait-less"), Move::ShowSolution);
+    assert!(open("challenge=wait-less&help=solution").screen() == shown.screen());
+}
+
 fn quorum_with_lock(key: &str, query: &str) -> PageState<quorum::Spec> {
     let host = HostOptions {
         is_embedded: true,

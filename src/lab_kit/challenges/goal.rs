@@ -17,6 +17,7 @@ pub const HINT: &str = "Give me a hint";
 pub const SHOW: &str = "Show me";
 const SHOWN: &str = "One way to do it";
 const RESTART: &str = "Restart challenge";
+const RESUME: &str = "This is set up for you: resume the run to watch it.";
 const TRY: &str = "Try it myself";
 
 /// A goal, and how far the student is with it.
@@ -39,7 +40,14 @@ impl GoalView<'_> {
     /// Renders the goal, followed by `controls`.
     pub fn view(&self, controls: Html) -> Html {
         let GoalView { layout, goal, help, is_reached, .. } = *self;
-        let hint = if help == Help::None || is_reached { "" } else { goal.hint.as_str() };
+        // A live solution schedules its faults, so a paused run shows nothing of it.
+        let is_paused = layout.playhead().is_some_and(|playhead| playhead.is_open_ended() && !playhead.is_playing);
+        let hint = match help {
+            _ if is_reached => String::new(),
+            Help::None => String::new(),
+            Help::Solution if is_paused => format!("{} {RESUME}", goal.hint),
+            Help::Hint | Help::Solution => goal.hint.clone(),
+        };
         html! {
             <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
                 { heading(layout, goal) }
@@ -47,7 +55,7 @@ impl GoalView<'_> {
                 { checks(self.judgement, self.is_pending) }
                 { pips(self.judgement, is_reached) }
                 <div class="words" aria-live="polite">
-                    <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(hint) }</p>
+                    <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(&hint) }</p>
                     <div>{ for is_reached.then(|| self.takeaway()) }</div>
                 </div>
                 <div class="moves">{ for self.buttons() }</div>

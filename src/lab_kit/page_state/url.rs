@@ -79,8 +79,9 @@ impl<C: Config> PageState<C> {
         let has_time = query::value_of(&scene_query, "at").is_some() || query::is_live(&scene_query);
         let waits = host.replaces_story && named.is_none() && !has_time;
         let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
-        let names_exercise = matches!(named, Some(Target::Step(_) | Target::Challenge(_)));
-        let is_wanted = !host.is_embedded || given.is_none() || names_exercise || host.own_story.is_some();
+        // An embed of settings alone shows just that scene.
+        let names_mode = named.as_ref().is_some_and(|named| !matches!(named, Target::OwnQuestion(_)));
+        let is_wanted = !host.is_embedded || given.is_none() || names_mode || host.own_story.is_some();
         let offers_story = is_wanted && !host.replaces_story && !host.is_editing;
         let play_start = match &given {
             Some(given) if host.is_embedded && named.is_none() => given.clone(),
@@ -138,8 +139,11 @@ impl<C: Config> PageState<C> {
                     true => scene::live_until(given).is_some() == scene::live_until(&own.scene).is_some(),
                     false => scene::is_same(given, &own.scene),
                 };
-                let scene = given.filter(applies).unwrap_or_else(|| own.scene.clone());
-                with_phase(Screen { scene, ..own }, params)
+                let given = given.filter(applies);
+                let own = with_phase(own, params);
+                let is_shown = matches!(own.mode.exercise(), Some((_, Phase::Attempt { help: Help::Solution, .. })));
+                let solution = || exercise.solution.as_deref().filter(|_| is_shown).map(scene::parse);
+                Screen { scene: given.or_else(solution).unwrap_or(own.scene), mode: own.mode }
             }
             Target::Step(index) => {
                 let own = story.get(index).filter(|step| !step.outcomes.is_empty());
@@ -192,7 +196,7 @@ impl<C: Config> PageState<C> {
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
     }
 
-    /// Returns the part of the query that names the mode, to which a link adds its scene. Empty in Play.
+    /// Returns the part of the query that names the mode, to which a link adds its scene. Usually empty in Play.
     pub fn mode_query(&self) -> String {
         query::write(&self.mode_pairs())
     }
@@ -201,8 +205,10 @@ impl<C: Config> PageState<C> {
         let (key, name) = match self.mode() {
             Mode::Story { index, .. } => ("step", (index + 1).to_string()),
             Mode::Summary => ("step", SUMMARY.to_owned()),
-            // Settings alone open Play, unless the host has asked for a preset.
-            Mode::Play if self.host.preset.is_none() => return Vec::new(),
+            // Settings alone open Play, unless the host has asked for a preset. In an embed, they also drop the story.
+            Mode::Play if self.host.preset.is_none() && !(self.host.is_embedded && self.offers_story) => {
+                return Vec::new();
+            }
             Mode::ChallengeList => ("mode", "challenges".to_owned()),
             Mode::Challenge { exercise, .. } if self.mode().own_prompt().is_none() => {
                 ("challenge", exercise.id.clone())

@@ -15,7 +15,7 @@ use crate::platform::route::Route;
 use crate::study::exam::class_results::{ClassResults, Mistake, Source, Submission, parse_results};
 use crate::ui::evidence_link::run_link;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
-use crate::ui::table::{Row, head, row, table, text};
+use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{button, client_only, hint};
 
 /// Maximum size of a file, in bytes. A report takes a few thousand, but an email may carry photos.
@@ -149,7 +149,9 @@ fn classes_sentence(has_text: bool, classes: &[ClassResults]) -> String {
     match (has_text, n, classes.len()) {
         (false, ..) => String::new(),
         (true, 0, _) => {
-            "There is no report in this text. A report begins with “Faultline: 6 of 8 right in 9 min”.".to_owned()
+            "There is no report in this text. A report begins with a line such as “Faultline: 6 of 8 right in 9 min”, \
+             and must keep its line breaks."
+                .to_owned()
         }
         (true, 1, _) => "1 report.".to_owned(),
         (true, n, 1) => format!("{n} reports."),
@@ -162,7 +164,10 @@ fn class_view(class: &ClassResults) -> Html {
     let mistakes = class.mistakes();
     let questions = class.questions();
     let question_rows = questions.iter().enumerate().map(|(at, (question, n_right))| {
-        row(format!("{}. {question}", at + 1), vec![format!("{n_right}\u{a0}of\u{a0}{n}")])
+        let share = html! {
+            <><meter aria-hidden="true" max={n.to_string()} value={n_right.to_string()} />{ format!(" {n_right} of {n}") }</>
+        };
+        Row { class: "question", name: text(format!("{}. {question}", at + 1)), cells: vec![share] }
     });
     let csv = class.csv();
     let on_save = Callback::from(move |_: MouseEvent| {
@@ -197,6 +202,7 @@ fn mistake_view(mistake: &Mistake, n: usize) -> Html {
         <li>
             <strong>{ heading }</strong>
             <p>{ answer.question.clone() }</p>
+            <p hidden={answer.misconception.is_empty()}>{ format!("Their answer: {}", answer.given) }</p>
             <p>{ format!("Right answer: {}", answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }
         </li>
@@ -209,11 +215,14 @@ fn student_columns(n_questions: usize) -> Vec<Html> {
 }
 
 fn student_row(submission: &Submission) -> Row {
-    let marks = submission.answers.iter().map(|answer| match (answer.is_right, answer.given.is_empty()) {
-        (true, _) => "✓ right",
-        (false, false) => "✗ wrong",
-        (false, true) => "– none",
+    let marks = submission.answers.iter().map(|answer| {
+        let (class, mark) = match (answer.is_right, answer.given.is_empty()) {
+            (true, _) => ("right", "✓ right"),
+            (false, false) => ("wrong", "✗ wrong"),
+            (false, true) => ("", "– none"),
+        };
+        html! { <span {class}>{ mark }</span> }
     });
-    let totals = [format!("{} of {}", submission.n_right, submission.n), submission.time.clone()];
-    row(submission.name.clone(), totals.into_iter().chain(marks.map(str::to_owned)).collect())
+    let totals = [format!("{} of {}", submission.n_right, submission.n), submission.time.clone()].map(text);
+    Row { class: "", name: text(submission.name.clone()), cells: totals.into_iter().chain(marks).collect() }
 }

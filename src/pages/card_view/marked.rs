@@ -107,7 +107,7 @@ fn correction(wrong: &Distractor) -> Html {
                 <p hidden={note.because.is_empty()}>
                     <b hidden={note.misconception.is_empty()}>{ "In fact: " }</b>{ rich_text(&displayed(note.because, None)) }
                 </p>
-                { run_link(wrong.refuted.as_ref(), "See it in the lab") }
+                { run_link(wrong.refuted.as_ref(), "See a counterexample in the lab") }
             </details>
         }
     });

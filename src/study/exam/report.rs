@@ -100,8 +100,8 @@ impl<'a> Report<'a> {
             if let Some(note) = grade.distractor.and_then(feedback_for).filter(|note| !note.misconception.is_empty()) {
                 text += &format!("   belief: {}\n", note.misconception);
             }
-            let refuted = grade.distractor.and_then(|wrong| wrong.refuted.clone());
-            if let Some(run) = refuted.or_else(|| item.evidence()).filter(|_| !grade.is_right) {
+            // Not the counterexample to a wrong choice, which may have other numbers than the question.
+            if let Some(run) = item.evidence().filter(|_| !grade.is_right) {
                 text += &format!("   run: {} {}\n", run.lab, run.scenario);
             }
         }
@@ -169,6 +169,19 @@ mod tests {
             assert_eq!((count("(right)"), count("(not right)"), count("   right: ")), (2, 4, 4));
             assert_eq!((count("   answered: nothing"), usize::from(count("   belief: ") > 1)), (3, 0));
         });
+    }
+
+    #[test]
+    fn a_mistake_links_to_the_run_of_its_own_question() {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        let query = "seed=205209&n=5&topics=reliability,quorums&edition=2";
+        let (config, _) = ExamConfig::from_query(query, &all_topics);
+        let questions = QuestionSet::new(&config);
+        assert_eq!(questions.items[0].card.id, "common-cause-pair");
+        let mut attempt = Attempt::begin(&questions, config.to_query(), 0);
+        attempt.answers[0].response = Some(Response::Choice(1));
+        let text = Report::new(&config, &questions, &attempt).text("");
+        assert!(text.contains("   run: availability d=a 99.9% | b 99.9%&beta=5\n"), "{text}");
     }
 
     #[test]

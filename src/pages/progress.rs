@@ -14,7 +14,8 @@ use crate::platform::course_path::in_course_order;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
-use crate::platform::route::Route;
+use crate::platform::query;
+use crate::platform::route::{CHOSEN_KEY, Route};
 use crate::study::backup::{self, Restored};
 use crate::study::decks::{DecksHandle, use_decks};
 use crate::study::progress::activity::{is_in_backup, use_activity};
@@ -143,8 +144,12 @@ fn history_and_forecast(progress: &Progress, at: Option<(&Schedule, LocalTime)>)
 fn misconceptions(progress: &Progress) -> Html {
     let cards = content::published_topics().flat_map(|topic| content::card_ids(topic.id));
     let answers = cards.filter_map(|card| progress.latest(card));
-    let wrong: Vec<&str> = answers.filter_map(|answer| answer.misconception.as_deref()).collect();
-    let count = |misconception: &ListEntry| wrong.iter().filter(|id| **id == misconception.id).count();
+    let wrong: Vec<(&str, &str)> =
+        answers.filter_map(|answer| Some((answer.misconception.as_deref()?, answer.card.as_str()))).collect();
+    let cards_with = |misconception: &ListEntry| -> Vec<&str> {
+        wrong.iter().filter(|(id, _)| *id == misconception.id).map(|(_, card)| *card).collect()
+    };
+    let count = |misconception: &ListEntry| cards_with(misconception).len();
     let mut ranked: Vec<(usize, &'static ListEntry)> = Vec::new();
     for misconception in content::misconception_names().iter().filter(|misconception| count(misconception) > 0) {
         let position = ranked.partition_point(|(before, _)| *before >= count(misconception));
@@ -153,8 +158,14 @@ fn misconceptions(progress: &Progress) -> Html {
     html! {
         <section hidden={ranked.is_empty()}>
             <h2>{ "Misconceptions to review" }</h2>
+            <p>{ "These statements are false. The cards that you missed because of them explain why." }</p>
             <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
-                <li key={misconception.id.clone()}>{ format!("“{}” (behind {})", misconception.text, pluralise(count, "wrong answer")) }</li>
+                <li key={misconception.id.clone()}>
+                    { format!("“{}”: ", misconception.text) }
+                    <Link to={Route::Cards} query={query::write(&[(CHOSEN_KEY, cards_with(misconception).join(","))])}>
+                        { format!("try {} again", pluralise(count, "card")) }
+                    </Link>
+                </li>
             }) }</ul>
         </section>
     }

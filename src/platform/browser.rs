@@ -252,7 +252,9 @@ pub fn focus_after_render(selector: String, focus: fn(&str)) {
 /// such as `<main>`, which does not count.
 pub fn focus_if_idle(selector: &str) {
     let active = document().and_then(|document| document.active_element());
-    if active.is_none_or(|element| matches!(element.tag_name().as_str(), "BODY" | "MAIN" | "H1")) {
+    // A script can take the focus even in an inert frame, such as the preview of a slide.
+    let is_inert = window().and_then(|window| window.frame_element().ok()?).is_some_and(|it| it.has_attribute("inert"));
+    if !is_inert && active.is_none_or(|element| matches!(element.tag_name().as_str(), "BODY" | "MAIN" | "H1")) {
         focus(selector);
     }
 }

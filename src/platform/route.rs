@@ -17,6 +17,8 @@ pub const PILLARS_QUERY: &str = "show=pillars";
 pub const ROUND_KEY: &str = "round";
 /// The query key that limits a page of cards to those with the given ids.
 pub const CHOSEN_KEY: &str = "cards";
+/// The query of the Quiz page after a teacher's link has chosen its topics.
+pub const FROM_TEACHER: &str = "from=teacher";
 
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]

@@ -218,7 +218,7 @@ impl List {
         };
         html! {
             <details class="all-cards">
-                <summary>{ if self.entries.len() == 1 { "The question".to_owned() } else { format!("All {} questions", self.entries.len()) } }</summary>
+                <summary>{ match self.entries.len() { 1 => "The question".to_owned(), 2 => "Both questions".to_owned(), n => format!("All {n} questions") } }</summary>
                 <ol>{ for self.entries.iter().zip(self.masteries(progress)).enumerate().map(row) }</ol>
             </details>
         }

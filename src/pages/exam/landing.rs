@@ -22,6 +22,9 @@ pub fn landing_page(
     let topics: Vec<&str> = in_course_order(&setup.config.topics).iter().map(|topic| topic.title).collect();
     let has_own_numbers =
         setup.config.has_own_numbers && setup.questions.as_ref().as_ref().is_some_and(QuestionSet::has_calculations);
+    let is_short = n.is_some_and(|n| (1..setup.config.n.into()).contains(&n));
+    let shortage =
+        if is_short { " There are no more questions on this, so the exam is shorter than planned." } else { "" };
     let begin = html! {
         <p>
             <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
@@ -42,7 +45,7 @@ pub fn landing_page(
                     },
                 }
             }
-            <p>{ dynamic_text(topics_sentence(&topics)) }</p>
+            <p>{ dynamic_text(topics_sentence(&topics) + shortage) }</p>
             { client_only(|| begin) }
             <ul class="prose">
                 <li>{ "The clock starts when you press Begin, and keeps running if you close the page." }</li>

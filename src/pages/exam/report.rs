@@ -134,7 +134,7 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                 </label>
                 <p class="transfer">
                     <button type="button" onclick={on_copy}>{ "Copy the report" }</button>
-                    <button type="button" onclick={on_copy_link}>{ "Copy the link" }</button>
+                    <button type="button" onclick={on_copy_link} hidden={config.has_own_deck()}>{ "Copy the link" }</button>
                     <button type="button" onclick={on_print}>{ "Print" }</button>
                     <button type="button" class="plain" onclick={on_leave}>{ "Delete this result" }</button>
                 </p>

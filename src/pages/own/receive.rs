@@ -9,7 +9,7 @@ use crate::pages::own_course::links::{EXAM_DATE, UP_TO};
 use crate::pages::study_settings::update_settings;
 use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
+use crate::platform::route::{FROM_TEACHER, Route};
 use crate::platform::{attachment, browser};
 use crate::study::decks::{DeckCollection, DecksHandle, UserDeck, use_decks};
 use crate::study::own::course::Course;
@@ -51,6 +51,7 @@ pub fn Receive() -> Html {
                 Route::Cards if query.is_empty() && received.decks.len() == 1 => {
                     site.replace_query.emit(query::write(&[(attachment::DECK, received.decks[0].id.clone())]));
                 }
+                Route::Quiz if received.course.is_some() => site.replace_query.emit(FROM_TEACHER.to_owned()),
                 Route::Quiz => site.replace_query.emit(String::new()),
                 _ => site.replace_query.emit(query),
             }

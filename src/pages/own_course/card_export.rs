@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::card_picker::CardPicker;
-use super::items::{self, Contents};
+use super::items::Contents;
 use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
@@ -72,13 +72,12 @@ pub struct CardExportProps {
 pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
     let site = use_site();
     let decks = use_decks();
-    let ids: Vec<String> = contents.entries.iter().filter_map(items::Entry::topic_id).collect();
     let mut all_topics = decks.all_topics();
-    all_topics.sort_by_key(|topic| ids.iter().position(|id| id == topic.id).unwrap_or(usize::MAX));
-    let of_course: Vec<&'static Topic> =
-        all_topics.iter().copied().filter(|it| ids.iter().any(|id| id == it.id)).collect();
+    let of_course = contents.topics_among(&all_topics);
+    all_topics.sort_by_key(|topic| of_course.iter().position(|own| own == topic).unwrap_or(usize::MAX));
     let (mut selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
-    let follows_course = !of_course.is_empty() && !QueryParams::parse(&site.location.query).has("topics");
+    let has_topics = !of_course.is_empty();
+    let follows_course = has_topics && !QueryParams::parse(&site.location.query).has("topics");
     if follows_course {
         selection.topics.clone_from(&of_course);
     }
@@ -95,7 +94,7 @@ pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
             let before = latest.borrow().clone();
             change(&mut latest.borrow_mut());
             let query = latest.borrow().to_query();
-            let is_whole_course = !of_course.is_empty() && latest.borrow().topics == of_course;
+            let is_whole_course = has_topics && latest.borrow().topics == of_course;
             let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
             if query.len() > QUERY_MAX {
                 latest.replace(before);
@@ -127,9 +126,9 @@ pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
     html! {
         <div class="card-export">
             { query_warnings(&warnings) }
-            <p class="hint" hidden={follows_course || titles.is_empty() && ids.is_empty()}>
+            <p class="hint" hidden={follows_course || titles.is_empty() && !has_topics}>
                 <span hidden={titles.is_empty()}>{ dynamic_text(format!("These cards are from {from}. ")) }</span>
-                <button type="button" class="plain" hidden={ids.is_empty()} onclick={on_follow}>{ "Use your course’s cards" }</button>
+                <button type="button" class="plain" hidden={!has_topics} onclick={on_follow}>{ "Use your course’s cards" }</button>
             </p>
             { select("Format", formats, &output.to_string(), on_format) }
             { hint(OUTPUTS[*output].help) }

@@ -128,11 +128,10 @@ fn QuizForm(QuizFormProps { contents, query }: &QuizFormProps) -> Html {
 /// Counts the course's questions that an exam with `config` could ask, once all their cards have loaded.
 #[hook]
 fn use_n_available(contents: &Contents, config: &ExamConfig) -> Option<usize> {
-    let ids: Vec<String> = contents.entries.iter().filter_map(Entry::topic_id).collect();
-    let mut topics = use_decks().all_topics();
-    topics.retain(|topic| ids.iter().any(|id| id == topic.id));
+    let topics = contents.topics_among(&use_decks().all_topics());
+    let n_wanted = contents.entries.iter().filter_map(Entry::topic_id).count();
     let bundles: Vec<TextBundle> = topics.iter().copied().map(TextBundle::Cards).collect();
-    let is_known = topics.len() == ids.len() && bundles.iter().all(|bundle| bundle.is_loaded());
+    let is_known = topics.len() == n_wanted && bundles.iter().all(|bundle| bundle.is_loaded());
     use_text_bundles(bundles);
     is_known.then(|| QuestionSet::n_eligible(&ExamConfig { topics, edition: CARD_EDITION, ..config.clone() }))
 }

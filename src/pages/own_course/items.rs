@@ -142,4 +142,10 @@ impl Contents {
             .filter_map(|entry| if let Entry::Topic(topic) = entry { Some(*topic) } else { None })
             .collect()
     }
+
+    /// Returns those of `all` that are the course's topics or decks, in the course's order.
+    pub fn topics_among(&self, all: &[&'static Topic]) -> Vec<&'static Topic> {
+        let ids = self.entries.iter().filter_map(Entry::topic_id);
+        ids.filter_map(|id| all.iter().copied().find(|topic| topic.id == id)).collect()
+    }
 }

@@ -13,8 +13,8 @@ use super::study_settings::select_topics;
 use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
 use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::route::{FROM_TEACHER, Route};
 use crate::study::progress::{CardCounts, Progress, use_progress};
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
@@ -47,6 +47,7 @@ pub fn QuizPage() -> Html {
         1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
         n => format!("New cards, problems and exams use the {n} topics ticked here."),
     };
+    let is_from_teacher = use_site().location.query == FROM_TEACHER && scope.is_loaded;
     let detail = |topic| cards_link(&handle.progress, topic);
     let mut ticked = scope.clone();
     ticked.active.clone_from(&selected);
@@ -62,6 +63,7 @@ pub fn QuizPage() -> Html {
                     { dynamic_text(format!("{}: change", pluralise(selected.len(), "topic"))) }
                 </button>
             </header>
+            <p role="status" hidden={!is_from_teacher}>{ "Your teacher’s link has chosen the topics. You can change them below." }</p>
             <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
             <section id="topics">
                 { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &detail, on_change }.view() }

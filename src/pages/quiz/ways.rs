@@ -80,7 +80,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let progress = use_progress().progress;
     let (chosen_cards, chosen_problems, chosen_exam) =
         (use_state(String::new), use_state(String::new), use_state(String::new));
-    let unfinished = use_state(unfinished_exam);
+    let latest = use_state(latest_exam);
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
     let way = |art: Html, title: &'static str, offer: &Offer, menu: Html| {
         let class = if title == "Cards" { "button primary" } else { "button" };
@@ -106,7 +106,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
     let problems = problem_offers(scope, seed);
     let (problem_offer, problem_menu) = menu("Which problems", &problems, &chosen_problems);
-    let exams = exam_offers(scope, seed, (*unfinished).clone());
+    let exams = exam_offers(scope, seed, (*latest).clone());
     let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
     html! {
         <div class="ways">
@@ -143,16 +143,20 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
     [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).collect()
 }
 
-/// Returns the query of the exam that has been begun and not handed in, if any.
-fn unfinished_exam() -> Option<String> {
+/// Returns the query of the latest exam, and whether it has been handed in.
+fn latest_exam() -> Option<(String, bool)> {
     let mut tab = browser::IS_BROWSER.then(AttemptTab::default)?;
     tab.refresh(&LocalStorage);
-    tab.attempt.filter(|attempt| attempt.submitted_at.is_none()).map(|attempt| attempt.query)
+    tab.attempt.map(|attempt| (attempt.query, attempt.submitted_at.is_some()))
 }
 
-/// Lists the unfinished exam, and a new one of each length. Prerendering has no `seed`.
-fn exam_offers(scope: &StudyScope, seed: Option<u64>, unfinished: Option<String>) -> Vec<Offer> {
-    let unfinished = unfinished.map(|query| {
+/// Lists the unfinished exam, a new one of each length, and the last result. Prerendering has no `seed`.
+fn exam_offers(scope: &StudyScope, seed: Option<u64>, latest: Option<(String, bool)>) -> Vec<Offer> {
+    let result = latest.clone().filter(|(_, is_handed_in)| *is_handed_in).map(|(query, _)| {
+        let about = "Review your last exam, or copy its report for your teacher.";
+        Offer { verb: "Open", needs_topics: false, ..Offer::new("Last result".to_owned(), about, Route::Exam, query) }
+    });
+    let unfinished = latest.filter(|(_, is_handed_in)| !is_handed_in).map(|(query, _)| {
         let offer = Offer::new(
             "Unfinished exam".to_owned(),
             "You have begun an exam and not handed it in.",
@@ -168,7 +172,7 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, unfinished: Option<String>
         let about = "Against the clock, and marked only when you hand in.";
         Offer::new(format!("{n} questions, {minutes} min"), about, Route::Exam, query)
     };
-    unfinished.into_iter().chain(EXAMS.map(new)).collect()
+    unfinished.into_iter().chain(EXAMS.map(new)).chain(result).collect()
 }
 
 /// Lists the sets of cards, the most urgent first. Until `now` is known, they are those of a first visit.

@@ -142,7 +142,12 @@ fn lab_choice(config: &EmbedConfig, change: &Change) -> Html {
             *config = EmbedConfig { theme, is_motion_off, allows_storage, platform, ..EmbedConfig::for_lab(lab) };
         });
     });
-    select("What to embed", cards.into_iter().chain(labs).collect(), config.lab().map_or("", |lab| lab.id), on_select)
+    html! {
+        <>
+            { select("What to embed", cards.into_iter().chain(labs).collect(), config.lab().map_or("", |lab| lab.id), on_select) }
+            <p class="hint">{ "To embed cards, choose them under Quiz in " }<Link to={Route::OwnCourse}>{ "Your course" }</Link>{ "." }</p>
+        </>
+    }
 }
 
 fn options(config: &EmbedConfig, change: &Change) -> Html {

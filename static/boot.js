@@ -197,10 +197,17 @@ function retryStyleSheets() {
       return false;
     }
   };
-  for (const link of document.querySelectorAll('link[rel=stylesheet][href*="/looks-"]')) {
+  const untried = 'link[rel=stylesheet][href*="/looks-"]:not([data-retried])';
+  const retry = (link) => {
+    link.dataset.retried = "";
+    link.after(link.cloneNode());
+  };
+  for (const link of document.querySelectorAll(untried)) {
     // The rules of a sheet from another origin cannot be read.
-    if (link.href.startsWith(`${self.origin}/`) && !hasRules(link)) link.after(link.cloneNode());
+    if (link.href.startsWith(`${self.origin}/`) && !hasRules(link)) retry(link);
   }
+  // Those that the app adds later.
+  document.addEventListener("error", ({ target }) => target.matches?.(untried) && retry(target), true);
 }
 
 /** Has the site kept for times without a network; not in other people's pages. */

@@ -187,7 +187,7 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     // The list of challenges may be longer than the screen.
     use_effect_with(is_challenge, move |is_challenge| {
         if *is_challenge && has_moved {
-            browser::scroll_up_to(".bench");
+            reveal_picture();
         }
     });
     use_effect_with(n_cues, move |_| match () {
@@ -347,6 +347,11 @@ fn settings_to_change(goal: &Exercise) -> Vec<String> {
     let is_changed = |pair: &&str| ![start, solution].iter().all(|query| query.split('&').any(|other| other == *pair));
     let changed = start.split('&').chain(solution.split('&')).filter(is_changed);
     changed.filter_map(|pair| Some(pair.split_once('=')?.0.to_owned())).collect()
+}
+
+/// Scrolls back up to the picture, if it is above the screen.
+pub fn reveal_picture() {
+    browser::scroll_up_to(".bench");
 }
 
 /// Renders the link to the step of the course that follows a lab.

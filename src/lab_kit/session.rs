@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
 use super::guest::Guest;
-use super::layout::STAGE_ID;
+use super::layout::reveal_picture;
 use super::page_state::{Action, Cause, HostOptions, Mode, Move, PageState, scene};
 use super::setting::Config;
+use crate::platform::embed;
 use crate::platform::navigation::use_site;
-use crate::platform::{browser, embed};
 use crate::study::progress::activity::{self, Kind};
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
@@ -161,9 +161,7 @@ impl<C: Config> Session<C> {
     /// Like [`Self::play`], for a button far below the picture. An embed's host page stays where it is.
     pub fn play_in_view(&self, scene: C) {
         self.play(scene);
-        if !embed::is_embedded() {
-            browser::scroll_to(STAGE_ID);
-        }
+        reveal_picture();
     }
 
     /// Modifies the scene and clears the URL's trace fingerprint. A change within a gesture (a drag) joins the current

@@ -552,10 +552,14 @@ pub fn year_tally(system: Option<&OutageTimeline>) -> String {
 /// Gives the time to repair, on which the number of outages depends, if all components share the default one.
 pub fn repair_note(config: &AvailabilityConfig) -> String {
     // A component that is never up is never repaired either.
-    let has_own = |name: &Name| {
+    let ignores_default = |name: &Name| {
         config.diagram.spec(name).is_some_and(|spec| spec.mttr().is_some() || Probability::from_spec(spec).up == 0.0)
     };
-    if config.diagram.names().iter().any(has_own) { String::new() } else { format!(" (MTTR\u{a0}{})", config.mttr) }
+    if config.diagram.names().iter().any(ignores_default) {
+        String::new()
+    } else {
+        format!(" (MTTR\u{a0}{})", config.mttr)
+    }
 }
 
 // --- Redundancy prompts

@@ -26,6 +26,9 @@ fn cause(setup: &Setup) -> &'static str {
             "Server 1 fails instantly, so it always looks idle and attracts extra requests."
         }
         Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
+        Random if setup.busy_percent < 30 => {
+            "Random assignment ignores load, but most servers are idle, so few requests wait."
+        }
         Random => "Random assignment ignores load, so some queues grow while other servers are idle.",
         Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
         Weighted if is_slow => "Weighted round robin gives the slow server fewer turns, in line with its speed.",

@@ -7,7 +7,9 @@ use yew::prelude::*;
 use super::strings;
 
 const CELL: i32 = 36;
-const LEFT: i32 = 14;
+const MARGIN: i32 = 14;
+/// The left edge of the first column, after the names of the rows.
+const LEFT: i32 = 72;
 const TOP: i32 = 34;
 /// Gap between a request and the cache contents, and between rows of requests.
 const GAP: i32 = 12;
@@ -15,11 +17,11 @@ const GAP: i32 = 12;
 /// Renders how a policy handles a sequence of requests. `names` labels the keys. If `is_asking`, only the requests
 /// are drawn.
 pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narrow: bool, is_asking: bool) -> Html {
-    let per_row = if is_narrow { 9 } else { steps.len().clamp(16, 24) };
+    let per_row = if is_narrow { 8 } else { steps.len().clamp(15, 24) };
     let n_slots = steps.first().map_or(1, |steps| steps.places.len()) as i32;
     let band = CELL * (n_slots + 1) + GAP + 26;
     let n_bands = steps.len().div_ceil(per_row) as i32;
-    let (width, height) = (2 * LEFT + CELL * per_row as i32, TOP + n_bands * band);
+    let (width, height) = (LEFT + MARGIN + CELL * per_row as i32, TOP + n_bands * band);
     let name = |key: u32| names.get(key as usize).copied().unwrap_or_default().to_owned();
     let column = |(at, access): (usize, &CacheStep)| {
         let (x, y) = (LEFT + CELL * (at % per_row) as i32, TOP + band * (at / per_row) as i32);
@@ -43,11 +45,19 @@ pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narr
             </g>
         }
     };
+    let row_names = |nth: i32| {
+        let name = |(name, top): (&'static str, i32)| {
+            html! { <text class="head row-name" x={MARGIN.to_string()} y={(top + CELL / 2 + 3).to_string()}>{ name }</text> }
+        };
+        let top = TOP + band * nth;
+        html! { <g key={nth}>{ for strings::STEP_ROWS.into_iter().zip([top, top + CELL + GAP]).map(name) }</g> }
+    };
     let heading = if is_asking { strings::REQUESTS_ONLY.to_owned() } else { strings::steps(rule, steps) };
     html! {
         <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={heading.clone()}>
-            <text class="head" x={LEFT.to_string()} y="20">{ heading }</text>
-            { for steps.iter().enumerate().map(column) }
+            <text class="head" x={MARGIN.to_string()} y="20">{ heading }</text>
+            <g>{ for (0..n_bands).map(row_names) }</g>
+            <g>{ for steps.iter().enumerate().map(column) }</g>
         </svg>
     }
 }

@@ -194,6 +194,11 @@ pub fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     )
 }
 
+/// Gives the warm cache's hit ratio, and the database load that it leaves.
+pub fn warm_hits(config: &CacheConfig, run: &ColdStartOutcome) -> String {
+    format!("The hit ratio is {}. {}", format::percent_from_ppm(run.warm_ppm, 1), warm_load(config, run))
+}
+
 /// Says that the traffic is derived from the hit ratio.
 pub fn traffic_follows(config: &CacheConfig) -> String {
     format!("Here the traffic changes with the cache size, to keep the database {}\u{a0}% busy.", config.busy)
@@ -272,6 +277,8 @@ pub const SIZES_HINT: &str = "The vertical line marks your cache size. The optim
 // --- Step-through view
 
 pub const HIT: &str = "hit";
+/// The names of the row of requests, and of the rows below it.
+pub const STEP_ROWS: [&str; 2] = ["request", "cache"];
 
 /// Summarises a policy's hits on the typed requests.
 pub fn steps(rule: EvictionPolicy, accesses: &[CacheStep]) -> String {

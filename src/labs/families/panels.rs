@@ -8,9 +8,9 @@ use super::strings;
 use super::tabs::FamiliesTabProps;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::sim::live_params::initial_config;
+use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::platform::{browser, embed};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table, text};
 use crate::ui::widgets::{button, hint, panel, paragraph, status};
@@ -87,11 +87,7 @@ pub fn settings(props: &FamiliesTabProps) -> Html {
     let keys = ["between", "lat", "failover", "seed", "clients"];
     let session = props.session.clone();
     let on_start = Callback::from(move |_| {
-        session.play(initial_config());
-        // Scrolling in an embed would move the host's page.
-        if !embed::is_embedded() {
-            browser::scroll_up_to(".bench");
-        }
+        session.play_in_view(initial_config());
     });
     let start = button(strings::START_LIVE, on_start);
     // An embed's locks would bend the live run's own settings.

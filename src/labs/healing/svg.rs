@@ -179,7 +179,11 @@ impl HealingRenderer {
     }
 
     fn lines(&self, size: i32) -> Html {
-        let Curves { answered_area, answered, missing, bars, notes, .. } = &self.curves;
+        let Curves { answered_area, answered, missing, bars, notes, harmless, .. } = &self.curves;
+        let [_, _, top, bottom] = self.layout.chart;
+        let incident = |(name, x): (&'static str, i32)| {
+            html! { <><path class="axis" d={format!("M{x} {top}V{bottom}")} />{ text("start", [x + 8, (top + bottom) / 2], size, name) }</> }
+        };
         let [y, height] = self.layout.bars;
         let bar = |(at, (activity, x, width, label)): (usize, &(Activity, i32, i32, String))| {
             let class = match activity {
@@ -205,6 +209,7 @@ impl HealingRenderer {
                 <path class="level" d={answered.clone()} />
                 { for bars.iter().enumerate().map(bar) }
                 { for notes.iter().enumerate().map(note) }
+                <g>{ for harmless.map(incident) }</g>
             </>
         }
     }

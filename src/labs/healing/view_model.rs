@@ -1,7 +1,9 @@
 //! Pure view model of the self-healing lab: the layout, and the chart of answered requests with what Kubernetes is
 //! doing at each time.
 
-use faultline_model::kubernetes::{EventKind, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version};
+use faultline_model::kubernetes::{
+    EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version,
+};
 
 use super::strings;
 
@@ -66,6 +68,8 @@ pub struct Curves {
     pub bars: Vec<(Activity, i32, i32, String)>,
     /// Labels inside the chart, with their positions.
     pub notes: Vec<(String, [i32; 2])>,
+    /// The name of an incident that leaves no other trace in the chart, and the x at which it begins.
+    pub harmless: Option<(&'static str, i32)>,
     /// Time-axis ticks as (label, x).
     pub times: Vec<(String, i32)>,
 }
@@ -91,12 +95,14 @@ pub fn curves(settings: &Settings, outcome: &KubernetesOutcome, layout: &Layout)
             notes.push((note, [(from_x + to_x) / 2, y]));
         }
     }
+    let is_harmless = outcome.moments.iter().all(|snapshot| snapshot.failed == 0);
     Curves {
         answered_area: format!("{answered}V{bottom}H{left}z"),
         answered,
         missing,
         bars: bars(settings, outcome, x, char_width),
         notes,
+        harmless: is_harmless.then(|| (strings::incident(settings.trouble), x(INCIDENT_S as usize))),
         times: time_ticks(settings, layout),
     }
 }

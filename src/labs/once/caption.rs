@@ -27,7 +27,10 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
 fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
     let has = |kind| run.events.iter().any(|event| event.what == kind);
     let has_first = |kind| run.events.iter().any(|event| event.server == 0 && event.what == kind);
-    if has(Kind::PutAside) {
+    if has(Kind::PutAside) && has(Kind::Known { is_error: false }) {
+        "later consumers find the key and skip the charge. None of them sends an ack in time, so the message ends up \
+         in the [dead-letter queue](term:dead-letter-queue)"
+    } else if has(Kind::PutAside) {
         "no ack arrives in time, so the message ends up in the [dead-letter queue](term:dead-letter-queue)"
     } else if has(Kind::Undone) {
         "two consumers have the message at once, and the slower one gives way"
@@ -93,6 +96,7 @@ mod tests {
             ("tie=pay-note&wait=25h", "has expired"),
             ("tie=pay-note&error=kept", "the error was stored"),
             ("tie=pay-note&crashes=20&row=1", "dead-letter queue"),
+            ("tie=pay-note&crashes=20", "find the key and skip the charge"),
         ] {
             let row = if query.contains("row=") { "" } else { "&row=2" };
             let (config, _) = OnceConfig::from_query(&format!("{query}{row}"));

@@ -33,7 +33,10 @@ fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &
     };
     let (label, is_met) = match name {
         "data" => (strings::goal_source(value), choice_name(config.source, SOURCES) == value),
-        "access" => (strings::goal_access(value), choice_name(config.access, ACCESSES) == value),
+        "access" => {
+            let &(_, wanted) = ACCESSES.iter().find(|(name, _)| *name == value)?;
+            (strings::goal_access(wanted), config.access == wanted)
+        }
         "percent_min" => (strings::goal_percent(value), u32::from(config.percent) >= number()?),
         "nodes_min" => (strings::goal_nodes(value), u32::from(config.n_nodes) >= number()?),
         "sub_keys_max" => {

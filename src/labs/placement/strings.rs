@@ -555,12 +555,12 @@ pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
 
 /// Describes the challenge goal for the key source.
 pub fn goal_source(value: &str) -> String {
-    format!("Kind of keys: {value}")
+    format!("The keys are those of {value}")
 }
 
 /// Describes the challenge goal for the access distribution.
-pub fn goal_access(value: &str) -> String {
-    format!("Access pattern: {value}")
+pub fn goal_access(kind: AccessKind) -> String {
+    format!("Popularity of the keys: “{}”", access(kind))
 }
 
 /// Describes the challenge goal for the celebrity's share.

@@ -56,7 +56,7 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
             let longest = Tick(max_of(|stage| stage.duration.0));
             let limit = Tick(scaled(value, 1_000_000)?);
             let now = duration_against(longest, limit, |time| time.to_string());
-            (strings::goal_seconds(value, &now), is_done && longest <= limit)
+            (strings::goal_duration(&limit.to_string(), &now), is_done && longest <= limit)
         }
         "table_max" => {
             let units = |state: &State| state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();

@@ -86,7 +86,8 @@ impl Picture<'_> {
         }
         let (is_new, y) = (cached == Some(true), self.geometry.cached_y());
         let tone = if self.moment() == Moment::Before { tone(column.block, is_new) } else { Tone::Ghost };
-        block_chip(column, y, tone, &self.label(column, is_new))
+        let class = (self.moment() != Moment::Before).then_some("wiped");
+        html! { <g {class}>{ block_chip(column, y, tone, &self.label(column, is_new)) }</g> }
     }
 
     /// Renders the arrow from the memory to the disk with its tag. It stops short if the block has not arrived.

@@ -36,7 +36,7 @@ pub fn SavedLab() -> Html {
     let controls = html! {
         <div class="saved-controls" hidden={layout.is_asking()}>
             <div role="group" aria-label={strings::ORDER_LABEL} hidden={layout.mode.goal().is_some()}>{ program_menu(&session) }</div>
-            { basic_fields(&session, "", &["checksum"]) }
+            <fieldset disabled={!snapshot.has_log()}>{ basic_fields(&session, "", &["checksum"]) }</fieldset>
             { moment_switch(&session) }
             { outcome_button(&session, &snapshot) }
         </div>

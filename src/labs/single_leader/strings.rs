@@ -193,7 +193,7 @@ pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
 }
 
 pub const GOAL_NOT_LEADER: &str = "Not all reads go to the leader";
-pub const GOAL_CRASHES: &str = "Leader crashes";
+pub const GOAL_CRASHES: &str = "Crashes of a server that is still the leader";
 pub const GOAL_WRITES: &str = "Writes acknowledged";
 pub const GOAL_READS: &str = "Reads answered";
 pub const GOAL_FAILOVERS: &str = "Failovers";

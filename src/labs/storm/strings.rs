@@ -303,7 +303,10 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
-    let rest = measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
+    let mut rest = Vec::from(measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]));
+    let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
+    // After the three totals that it completes.
+    rest.insert(3, ["Still waiting when the run ends".to_owned(), format_thousands(n_open)]);
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
     std::iter::once(["Recovered".to_owned(), recovered]).chain(rest).collect()
@@ -416,7 +419,8 @@ pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
 }
 
 pub fn goal_refused(max: &str, actual: u64) -> String {
-    format!("At most {max} requests are rejected (now {})", format_thousands(actual))
+    let limit = if max == "0" { "No request is".to_owned() } else { format!("At most {max} requests are") };
+    format!("{limit} rejected (now {})", format_thousands(actual))
 }
 
 pub fn goal_load(min: &str) -> String {

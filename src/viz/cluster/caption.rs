@@ -61,7 +61,7 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
         (None, Some(UserActionKind::Step(action))) => {
             let is_harmless =
                 is_fault(action) && after.len() > 3 && !after.iter().any(|nth| is_problem(&results[*nth]));
-            let more = if is_harmless { " Every request is succeeding." } else { "" };
+            let more = if is_harmless { " Every later request has succeeded." } else { "" };
             format!("{}{more}", describe_action_among(model.server_names(), action))
         }
     }

@@ -395,7 +395,7 @@ test("predictions and challenges follow the diagram", async ({ page }) => {
   });
 
   await test.step("a challenge judges the structure, whatever the names", async () => {
-    await challenges.select("From three nines to four");
+    await challenges.select("Four nines from three");
     await expect(text).toHaveValue("web 99.9% > db 99.9%");
     await text.fill("web 99.9% | db 99.9%");
     await expect(challenges.metConditions).toHaveCount(3);
@@ -406,7 +406,7 @@ test("predictions and challenges follow the diagram", async ({ page }) => {
   });
 
   await test.step("every solution reaches its goal", async () => {
-    for (const title of ["Survive a crash", "From three nines to four", "Beat a common cause", "Six cheap components"]) {
+    for (const title of ["Survive a crash", "Four nines from three", "Beat a common cause", "Six cheap components"]) {
       await challenges.select(title);
       expect(await challenges.showSolution(), title).toBe(true);
       await expect(challenges.reached, title).toBeVisible();

@@ -9,7 +9,7 @@ test("the story, a slider and typed requests drive the picture", async ({ page }
   const { story } = lab;
   const picture = lab.region("Users, cache and database").getByRole("img");
   await expect(picture).toHaveAccessibleName(/100\s% of requests succeed/);
-  await story.follow("Restart the cache", "Wait four minutes", "All of them");
+  await story.follow("Restart the cache", "Predict what happens", "All of them");
   await expect(story.verdict).toContainText("You said “All of them”");
   await expect(lab.caption).toContainText("too late to be cached");
   await expect(picture).toHaveAccessibleName(/After 270\ss, 56\s% of requests succeed/);

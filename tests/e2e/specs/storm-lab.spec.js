@@ -9,7 +9,7 @@ test("the story drives the picture and the verdicts, and a mitigation can be tri
   const lab = await openLab(page, "storm");
   const { story, verdicts } = lab;
   await expect(story.region).toContainText("280 requests a second");
-  await story.follow("Stop the server for 10 seconds", "Restart the server", "At once");
+  await story.follow("Stop the server for 10 seconds", "Predict the recovery", "At once");
   await expect(story.region).toContainText("metastable failure");
   await expect(lab.picture).toHaveAccessibleName(/working on requests that have timed out/);
   await expect(lab.caption).toContainText("the load is 560 a second");

@@ -18,8 +18,8 @@ impl NarratedMessage for Message {
             Message::Ping { .. } => named("Ping"),
             Message::Canvass { .. } => named("Your log?"),
             Message::Promote { .. } => named("Promote"),
-            Message::NewLeader { is_new: true, .. } => named("NewLeader"),
-            Message::NewLeader { is_new: false, .. } => named("StillLeader"),
+            Message::NewLeader { is_new: true, .. } => named("New leader"),
+            Message::NewLeader { is_new: false, .. } => named("Still leader"),
             Message::Stale { .. } => NACK,
         }
     }

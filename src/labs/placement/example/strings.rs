@@ -157,7 +157,11 @@ pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
         (true, _, false) => format!("The sub-keys sort next to each other and stay in one key range: {name} {takes}."),
         (true, true, true) => {
             let n = own().filter(|record| record.salt.is_some()).count();
-            format!("{name}’s range holds {n} of the {n_parts} sub-keys, so {name} still {takes}. Drag a boundary.")
+            let held = match n_parts {
+                2 if n == 2 => "both".to_owned(),
+                _ => format!("{n} of the {n_parts}"),
+            };
+            format!("{name}’s range holds {held} sub-keys, so {name} still {takes}. Drag a boundary.")
         }
         (true, false, true) => {
             format!("With [salting](term:salting), the busiest server {takes}, but a read needs {n_parts} lookups.")

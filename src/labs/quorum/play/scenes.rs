@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::super::settings::QuorumConfig;
 use super::QuorumSession;
-use crate::lab_kit::layout::STAGE_ID;
+use crate::lab_kit::layout::reveal_picture;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::scenario::Scenario;
 use crate::platform::{browser, embed};
@@ -56,9 +56,7 @@ pub fn play_button(
             scene.scenario.live.until = Some(Tick::ZERO);
         }
         session.restart(scene);
-        if !embed::is_embedded() {
-            browser::scroll_up_to(&format!("#{STAGE_ID}"));
-        }
+        reveal_picture();
     });
     html! {
         <button {key} type="button" data-lit={letters(lit)} aria-pressed={is_pressed.map(|it| it.to_string())}

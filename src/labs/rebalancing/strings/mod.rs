@@ -536,8 +536,8 @@ pub fn goal_fullest(max: &str, now: &str) -> String {
     format!("At the end, the fullest server has at most {max} × its fair share (now {now}\u{a0}×)")
 }
 
-pub fn goal_seconds(max: &str, now: &str) -> String {
-    format!("No change takes longer than {max}\u{a0}s (now {now})")
+pub fn goal_duration(max: &str, now: &str) -> String {
+    format!("No change takes longer than {max} (now {now})")
 }
 
 pub fn goal_table(max: &str, now: &str) -> String {

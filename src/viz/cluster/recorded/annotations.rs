@@ -57,7 +57,7 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
         let is_spare = cluster.first_spare.is_some_and(|first| server >= usize::from(first));
         let role = replica
             .term
-            .map(|term| strings::leader(if has_elections { term } else { 0 }))
+            .map(|term| if has_elections { strings::leader(term) } else { strings::LEADER.to_owned() })
             .or(is_spare.then(|| "spare".to_owned()));
         let notes: Vec<String> = role.into_iter().chain(strings::fault_labels(replica)).collect();
         ServerText {

@@ -19,6 +19,8 @@ pub const ROUND_KEY: &str = "round";
 pub const CHOSEN_KEY: &str = "cards";
 /// The query of the Quiz page after a teacher's link has chosen its topics.
 pub const FROM_TEACHER: &str = "from=teacher";
+/// The key in a quiz link for the date of the exam.
+pub const EXAM_DATE: &str = "date";
 
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]

@@ -5,11 +5,11 @@ use yew::prelude::*;
 use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::own_course::items::{Contents, Entry};
-use crate::pages::own_course::links::{EXAM_DATE, UP_TO};
+use crate::pages::own_course::links::UP_TO;
 use crate::pages::study_settings::update_settings;
 use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryParams};
-use crate::platform::route::{FROM_TEACHER, Route};
+use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
 use crate::platform::{attachment, browser};
 use crate::study::decks::{DeckCollection, DecksHandle, UserDeck, use_decks};
 use crate::study::own::course::Course;
@@ -51,7 +51,13 @@ pub fn Receive() -> Html {
                 Route::Cards if query.is_empty() && received.decks.len() == 1 => {
                     site.replace_query.emit(query::write(&[(attachment::DECK, received.decks[0].id.clone())]));
                 }
-                Route::Quiz if received.course.is_some() => site.replace_query.emit(FROM_TEACHER.to_owned()),
+                Route::Quiz if received.course.is_some() => {
+                    site.replace_query.emit(query::with_value(
+                        FROM_TEACHER,
+                        EXAM_DATE,
+                        query::value_of(&query, EXAM_DATE),
+                    ));
+                }
                 Route::Quiz => site.replace_query.emit(String::new()),
                 _ => site.replace_query.emit(query),
             }

@@ -8,6 +8,7 @@ use super::embedded_cards::EmbeddedCards;
 use super::items::{Contents, Entry};
 use super::links::{course_query, exam_query, quiz_query};
 use super::package::PackageForm;
+use super::state::CourseHandle;
 use crate::content::{CARD_EDITION, TextBundle};
 use crate::pages::exam::size_fields;
 use crate::pages::share::copy::{CopyButton, link_field, local_warning};
@@ -17,6 +18,7 @@ use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;
 use crate::study::exam::{ExamConfig, QuestionSet};
+use crate::study::own::course::HandoutSettings;
 use crate::study::own::pack::LINK_MAX;
 use crate::ui::format::pluralise;
 use crate::ui::icon::{self, icon};
@@ -29,15 +31,14 @@ const N_SEEDS: u64 = 1_000_000;
 
 #[derive(Properties, PartialEq)]
 pub struct HandoutsProps {
-    /// The id of the course's draft.
-    pub id: String,
+    pub course: CourseHandle,
     pub contents: Contents,
     /// Why the course cannot be handed out yet.
     pub problem: Option<String>,
 }
 
 #[component]
-pub fn Handouts(HandoutsProps { id, contents, problem }: &HandoutsProps) -> Html {
+pub fn Handouts(HandoutsProps { course, contents, problem }: &HandoutsProps) -> Html {
     let site = use_site();
     let query = use_memo(contents.clone(), course_query);
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
@@ -51,10 +52,10 @@ pub fn Handouts(HandoutsProps { id, contents, problem }: &HandoutsProps) -> Html
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
                 { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, &query))) }
-                { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm contents={contents()} query={(*query).clone()} /> })) }
-                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm key={id.clone()} id={id.clone()} contents={contents()} /> })) }
+                { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm course={course.clone()} contents={contents()} query={(*query).clone()} /> })) }
+                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm course={course.clone()} contents={contents()} /> })) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} /> }) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm id={id.clone()} contents={contents()} {blocker} /> }) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm id={course.id.clone()} contents={contents()} {blocker} /> }) }
             </div>
         </section>
     }
@@ -96,30 +97,32 @@ fn course_link(site: &Site, query: &str) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct QuizFormProps {
+    course: CourseHandle,
     contents: Contents,
     /// The query of the course's link.
     query: String,
 }
 
 #[component]
-fn QuizForm(QuizFormProps { contents, query }: &QuizFormProps) -> Html {
-    let (site, last, date) = (use_site(), use_state_eq(String::new), use_state_eq(String::new));
+fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
+    let site = use_site();
+    let HandoutSettings { quiz_up_to: last, quiz_date: date, .. } = &course.value.handouts;
     let with_cards =
         || contents.entries.iter().enumerate().filter_map(|(index, it)| Some((index, it.topic_id()?, it.title())));
     let n_items = with_cards().find(|(_, id, _)| *id == *last).map_or(contents.entries.len(), |(index, ..)| index + 1);
     let options = [(String::new(), "The last topic".to_owned())].into_iter();
     let options = options.chain(with_cards().map(|(_, id, title)| (id, title.to_owned()))).collect();
-    let (on_last, on_date) = (last.setter(), date.setter());
-    let oninput =
-        Callback::from(move |event: InputEvent| on_date.set(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let on_last = course.callback(|course, id| course.edit("", |course| course.handouts.quiz_up_to = id));
+    let on_date = course.callback(|course, date| course.edit("date", |course| course.handouts.quiz_date = date));
+    let oninput = on_date.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let tomorrow = browser::local_time().day().plus(1).to_string();
     html! {
         <>
             <div class="fields">
-                { select("Up to and including", options, &last, Callback::from(move |id| on_last.set(id))) }
-                <label class="field"><span>{ "Exam date (optional)" }</span><input type="date" min={tomorrow} {oninput} /></label>
+                { select("Up to and including", options, last, on_last) }
+                <label class="field"><span>{ "Exam date (optional)" }</span><input type="date" min={tomorrow} value={date.clone()} {oninput} /></label>
             </div>
-            { link(&site, &Route::Quiz, &quiz_query(query, n_items, &date), ["Quiz link", "Copy quiz link", "Try it"]) }
+            { link(&site, &Route::Quiz, &quiz_query(query, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
             <EmbeddedCards topics={contents.topics()} />
         </>
     }
@@ -137,8 +140,12 @@ fn use_n_available(contents: &Contents, config: &ExamConfig) -> Option<usize> {
 }
 
 /// Says so if the course has fewer questions than the exam should ask.
-fn shortage(n_available: Option<usize>, n_wanted: usize) -> String {
+fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) -> String {
     match n_available {
+        Some(0) if contents.topics().is_empty() => {
+            "An exam needs cards with wrong choices, steps or a unit. Add those to your deck, or add a topic."
+                .to_owned()
+        }
         Some(0) => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
         Some(n) if n < n_wanted => format!("The exam has only {}: the course has no more.", pluralise(n, "question")),
         _ => String::new(),
@@ -147,22 +154,29 @@ fn shortage(n_available: Option<usize>, n_wanted: usize) -> String {
 
 #[derive(Properties, PartialEq)]
 struct ExamFormProps {
-    id: String,
+    course: CourseHandle,
     contents: Contents,
 }
 
-#[component]
-fn ExamForm(ExamFormProps { id, contents }: &ExamFormProps) -> Html {
-    let site = use_site();
-    // The same course gives the same exam on every visit, until the lecturer asks for other questions.
+/// Returns the course's exam, without topics. It is the same on every visit, until the lecturer changes it.
+fn exam_config(CourseHandle { id, value, .. }: &CourseHandle) -> ExamConfig {
+    if !value.handouts.exam.is_empty() {
+        return ExamConfig::from_query(&value.handouts.exam, &[]).0;
+    }
     let seed = u64::from_str_radix(id.get(..7).unwrap_or(id), 36).unwrap_or_default() % N_SEEDS;
-    let config = use_state_eq(|| ExamConfig { seed, minutes: 30, has_own_numbers: true, ..ExamConfig::default() });
+    ExamConfig { seed, minutes: 30, has_own_numbers: true, ..ExamConfig::default() }
+}
+
+#[component]
+fn ExamForm(ExamFormProps { course, contents }: &ExamFormProps) -> Html {
+    let site = use_site();
+    let config = exam_config(course);
     let change = {
-        let config = config.clone();
+        let (course, config) = (course.clone(), config.clone());
         move |change: &dyn Fn(&mut ExamConfig)| {
-            let mut next = (*config).clone();
+            let mut next = config.clone();
             change(&mut next);
-            config.set(next);
+            course.edit("", |course| course.handouts.exam = next.to_query_about(&[]));
         }
     };
     let n_available = use_n_available(contents, &config);
@@ -172,7 +186,7 @@ fn ExamForm(ExamFormProps { id, contents }: &ExamFormProps) -> Html {
     html! {
         <>
             { size_fields(&config, change) }
-            { status(shortage(n_available, config.n.into())) }
+            { status(shortage(contents, n_available, config.n.into())) }
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
             { hint("Everyone gets the same questions. Only the numbers in calculations can differ, if the exam has any.") }
             <div hidden={n_available == Some(0)}>

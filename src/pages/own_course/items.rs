@@ -117,14 +117,19 @@ impl Contents {
         })
     }
 
-    /// Returns the course's file, with its stories and decks inside.
+    /// Returns the course's file as students get it.
     pub fn to_file(&self) -> String {
+        self.to_course().to_text()
+    }
+
+    /// Returns the course with its stories and decks inside.
+    pub fn to_course(&self) -> Course {
         let item = |entry: &Entry| match entry {
             Entry::Topic(topic) => Item::Topic(topic.id.to_owned()),
             Entry::Story { id, story } => Item::Story { id: id.clone(), file: story.to_text() },
             Entry::Deck(deck) => Item::Deck(toml::write(deck)),
         };
-        Course::new(self.title.clone(), self.entries.iter().map(item).collect()).to_text()
+        Course::new(self.title.clone(), self.entries.iter().map(item).collect())
     }
 
     /// See [`Entry::sent`].

@@ -85,8 +85,10 @@ fn Builder() -> Html {
         course.callback(move |course, text: Result<String, String>| course.open_file(text, &decks))
     };
     let on_save = {
-        let contents = contents.clone();
-        Callback::from(move |_| save_toml(&contents.title, &contents.to_file()))
+        let (contents, handouts) = (contents.clone(), course.value.handouts.clone());
+        Callback::from(move |_| {
+            save_toml(&contents.title, &contents.to_course().with_handouts(handouts.clone()).to_text())
+        })
     };
     html! {
         <>
@@ -107,7 +109,7 @@ fn Builder() -> Html {
                     <adding::AddButtons course={course.clone()} decks={decks.collection.clone()} />
                     { other_courses(&course) }
                 </section>
-                <handouts::Handouts id={course.id.clone()} {contents} {problem} />
+                <handouts::Handouts course={course.clone()} {contents} {problem} />
             </div>
         </>
     }

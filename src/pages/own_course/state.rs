@@ -132,9 +132,10 @@ impl CourseHandle {
                 Ok(format!("The story “{}” is now in this course.", story_file::name(&story)))
             }
             Err(_) => {
-                let Contents { title, entries } = Contents::from_file(&Course::parse(&text)?)?;
+                let course = Course::parse(&text)?;
+                let Contents { title, entries } = Contents::from_file(&course)?;
                 let items = entries.into_iter().map(|entry| adopt(entry, decks)).collect();
-                self.open(&save_as_draft(&Course::new(title.clone(), items)));
+                self.open(&save_as_draft(&Course::new(title.clone(), items).with_handouts(course.handouts)));
                 Ok(format!("“{title}” is open. Nothing that was in this browser has been replaced."))
             }
         });

@@ -14,8 +14,10 @@ use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::{FROM_TEACHER, Route};
+use crate::platform::query::value_of;
+use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
 use crate::study::progress::{CardCounts, Progress, use_progress};
+use crate::study::scheduler::Day;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
@@ -47,7 +49,8 @@ pub fn QuizPage() -> Html {
         1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
         n => format!("New cards, problems and exams use the {n} topics ticked here."),
     };
-    let is_from_teacher = use_site().location.query == FROM_TEACHER && scope.is_loaded;
+    let query = use_site().location.query;
+    let from_teacher = teacher_note(&query, handle.progress.settings.exam).filter(|_| scope.is_loaded);
     let detail = |topic| cards_link(&handle.progress, topic);
     let mut ticked = scope.clone();
     ticked.active.clone_from(&selected);
@@ -63,20 +66,29 @@ pub fn QuizPage() -> Html {
                     { dynamic_text(format!("{}: change", pluralise(selected.len(), "topic"))) }
                 </button>
             </header>
-            <p role="status" hidden={!is_from_teacher}>{ "Your teacher’s link has chosen the topics. You can change them below." }</p>
+            <p role="status" hidden={from_teacher.is_none()}>{ dynamic_text(from_teacher.unwrap_or_default()) }</p>
             <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
             <section id="topics">
                 { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &detail, on_change }.view() }
             </section>
             <div class="quiz-more">
                 <RevisionPlan scope={ticked} {now} />
-                <Link to={Route::Progress}>{ "Calendar, forecast and settings" }</Link>
+                <Link to={Route::Progress}>{ "Your progress and settings" }</Link>
                 <Link to={Route::Cards}>{ "All cards" }</Link>
                 <Link to={Route::Deck}>{ "Your own decks" }</Link>
                 <Link to={Route::Myths}>{ "Common myths" }</Link>
             </div>
         </div>
     }
+}
+
+/// Says what a teacher's link has done, if the student came by one. It never replaces the date of `own_exam`.
+fn teacher_note(query: &str, own_exam: Option<Day>) -> Option<String> {
+    let date = value_of(query, EXAM_DATE).and_then(Day::parse).filter(|date| own_exam.is_some_and(|own| own != *date));
+    let kept =
+        date.map(|date| format!(" Its exam is on {date}, but your plan keeps its own date until you change it."));
+    let note = "Your teacher’s link has chosen the topics. You can change them below.";
+    query.starts_with(FROM_TEACHER).then(|| note.to_owned() + &kept.unwrap_or_default())
 }
 
 /// Renders how many of a topic's cards have been started, as a link to all of them.

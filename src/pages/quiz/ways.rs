@@ -193,7 +193,7 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
         if !plan.queue.is_empty() {
             let about = exam_note + &queue_summary(progress, &plan);
             let due = daily(DailySet::Due, format!("{} for today", plan.queue.len()), &about);
-            offers.push(Offer { needs_topics: plan.n_due == 0, ..due });
+            offers.push(Offer { needs_topics: plan.queue.len() > plan.n_due, ..due });
         }
         if n_new > 0 {
             let about =

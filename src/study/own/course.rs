@@ -19,6 +19,26 @@ pub struct Course {
     pub title: String,
     #[serde(default)]
     pub items: Vec<Item>,
+    #[serde(default, skip_serializing_if = "HandoutSettings::is_default")]
+    pub handouts: HandoutSettings,
+}
+
+/// What the lecturer has chosen under "Hand it out", so that a link is the same on a later day. Empty means the default.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct HandoutSettings {
+    /// The id of the last topic of the quiz.
+    pub quiz_up_to: String,
+    /// The date of the exam that the quiz prepares for.
+    pub quiz_date: String,
+    /// The query of the practice exam, without topics.
+    pub exam: String,
+}
+
+impl HandoutSettings {
+    fn is_default(&self) -> bool {
+        *self == HandoutSettings::default()
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +58,11 @@ pub enum Item {
 
 impl Course {
     pub fn new(title: String, items: Vec<Item>) -> Course {
-        Course { format: FORMAT, title, items }
+        Course { format: FORMAT, title, items, handouts: HandoutSettings::default() }
+    }
+
+    pub fn with_handouts(self, handouts: HandoutSettings) -> Course {
+        Course { handouts, ..self }
     }
 
     /// Returns the title, or a stand-in if it is blank.

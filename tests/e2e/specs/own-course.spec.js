@@ -94,6 +94,18 @@ test("an exam counts the course's questions, and has no link if there are none",
   await expect(form.getByRole("textbox", { name: "Exam link" })).toBeHidden();
 });
 
+test("the exam and quiz links are the same after a reload", async ({ page }) => {
+  await open(page, "teachers/course/");
+  await addTopics(page, ["Consensus"]);
+  await (await openHandout(page, "Practice exam")).getByRole("combobox", { name: "Time" }).selectOption("15 min");
+  await (await openHandout(page, "Quiz")).getByLabel("Exam date").fill("2099-01-10");
+  const links = async () => [await linkOf(page, "Practice exam", "Exam link"), await linkOf(page, "Quiz", "Quiz link")];
+  const before = await links();
+  expect(before).toEqual([expect.stringContaining("minutes=15"), expect.stringContaining("date=2099-01-10")]);
+  await open(page, "teachers/course/");
+  expect(await links()).toEqual(before);
+});
+
 test("homework has the own deck and other numbers for each student, and their reports form one table", async ({ page }) => {
   await openSample(page);
   const form = await openHandout(page, "Practice exam");

@@ -136,7 +136,7 @@ pub fn ClassResultsPage() -> Html {
                 <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
                 <li>{ "A report that was cut off on its way is named and left out." }</li>
                 <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender or its file, or else a number." }</li>
-                <li>{ "A mistake is common if at least a fifth of the class made it, and at least two students. If a lab can show what is right, the mistake links to that run." }</li>
+                <li>{ "A mistake is common if at least a fifth of the class, and two students, gave the same wrong answer. A question that half of the class missed in different ways is listed too. If a lab can show what is right, the mistake links to that run." }</li>
                 <li>{ "Reports of different exams are kept apart. Send the same link to everybody." }</li>
             </ul>
         </div>
@@ -167,7 +167,7 @@ fn class_view(class: &ClassResults) -> Html {
         let share = html! {
             <><meter aria-hidden="true" max={n.to_string()} value={n_right.to_string()} />{ format!(" {n_right} of {n}") }</>
         };
-        Row { class: "question", name: text(format!("{}. {question}", at + 1)), cells: vec![share] }
+        Row { class: "question", name: text(format!("Q{}: {question}", at + 1)), cells: vec![share] }
     });
     let csv = class.csv();
     let on_save = Callback::from(move |_: MouseEvent| {
@@ -181,6 +181,7 @@ fn class_view(class: &ClassResults) -> Html {
             if mistakes.is_empty() {
                 <p>{ if n > 1 { "No mistake was common." } else { "It takes at least two reports to find common mistakes." } }</p>
             } else {
+                <h3>{ "Common mistakes" }</h3>
                 <ul class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ul>
             }
             { table("Right answers by question", &head(&["Question", "Right"]), question_rows.collect()) }
@@ -194,15 +195,17 @@ fn class_view(class: &ClassResults) -> Html {
 fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     let answer = &mistake.answer;
     let heading = match (answer.misconception.is_empty(), answer.given.is_empty()) {
+        _ if !mistake.is_same_answer => format!("{} of {n} missed this question. One example:", mistake.n),
         (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.misconception),
         (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
         (true, true) => format!("{} of {n} had no answer", mistake.n),
     };
+    let shows_given = !answer.given.is_empty() && (!answer.misconception.is_empty() || !mistake.is_same_answer);
     html! {
         <li>
             <strong>{ heading }</strong>
-            <p>{ answer.question.clone() }</p>
-            <p hidden={answer.misconception.is_empty()}>{ format!("Their answer: {}", answer.given) }</p>
+            <p>{ format!("Question {}: {}", mistake.at + 1, answer.question) }</p>
+            <p hidden={!shows_given}>{ format!("Answered: {}", answer.given) }</p>
             <p>{ format!("Right answer: {}", answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }
         </li>

@@ -83,10 +83,14 @@ pub struct ClassResults {
     pub submissions: Vec<Submission>,
 }
 
-/// A wrong answer that `n` students gave.
+/// A wrong answer that `n` students gave, or a question that they missed in different ways.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mistake {
     pub n: usize,
+    /// The question's position, from 0.
+    pub at: usize,
+    /// Whether they all gave the same answer to the same numbers.
+    pub is_same_answer: bool,
     /// The first occurrence.
     pub answer: ReportedAnswer,
 }
@@ -285,23 +289,35 @@ impl ClassResults {
         first.iter().enumerate().map(question).collect()
     }
 
-    /// Returns the wrong answers shared by at least a fifth of the class (and two students), most common first.
+    /// Returns the common mistakes of all questions, most common first.
     pub fn mistakes(&self) -> Vec<Mistake> {
+        let n_questions = self.submissions.first().map_or(0, |submission| submission.answers.len());
+        let mut found: Vec<Mistake> = (0..n_questions).flat_map(|at| self.mistakes_in(at)).collect();
+        found.sort_by_key(|mistake| std::cmp::Reverse(mistake.n));
+        found
+    }
+
+    /// Returns the wrong answers to a question that a fifth of the class share. If there is none, as when the numbers
+    /// differ between students, returns the question itself if half of the class missed it. Each needs two students.
+    fn mistakes_in(&self, at: usize) -> Vec<Mistake> {
+        let answers = self.submissions.iter().filter_map(|submission| submission.answers.get(at));
+        let wrong: Vec<&ReportedAnswer> = answers.filter(|answer| !answer.is_right).collect();
         let mut found: Vec<Mistake> = Vec::new();
-        let wrong =
-            self.submissions.iter().flat_map(|submission| &submission.answers).filter(|answer| !answer.is_right);
-        for answer in wrong {
+        for &answer in &wrong {
             let is_same = |other: &&mut Mistake| {
                 other.answer.question == answer.question
                     && (&other.answer.misconception, &other.answer.given) == (&answer.misconception, &answer.given)
             };
             match found.iter_mut().find(is_same) {
                 Some(known) => known.n += 1,
-                None => found.push(Mistake { n: 1, answer: answer.clone() }),
+                None => found.push(Mistake { n: 1, at, is_same_answer: true, answer: answer.clone() }),
             }
         }
-        found.retain(|mistake| mistake.n > 1 && mistake.n * COMMON_MISTAKE_ONE_IN >= self.submissions.len());
-        found.sort_by_key(|mistake| std::cmp::Reverse(mistake.n));
+        let is_common = |n: usize, one_in: usize| n > 1 && n * one_in >= self.submissions.len();
+        found.retain(|mistake| is_common(mistake.n, COMMON_MISTAKE_ONE_IN));
+        if found.is_empty() && is_common(wrong.len(), 2) {
+            found.push(Mistake { n: wrong.len(), at, is_same_answer: false, answer: wrong[0].clone() });
+        }
         found
     }
 
@@ -389,6 +405,15 @@ mod tests {
         let table = "\u{feff}Name,Right,Questions,Time,Question 1,Question 2\r\nAna,1,2,3 min,0,1\r\n\
                      Ben,0,2,3 min,0,\r\nCleo,2,2,3 min,1,1\r\n";
         assert_eq!(class.csv(), table);
+    }
+
+    #[test]
+    fn a_question_that_half_of_the_class_missed_is_common_even_if_the_numbers_differ() {
+        let own =
+            |(name, x)| report(name, [Some(0), Some(1)]).replace("Which server", &format!("Which of {x} servers"));
+        let (classes, _) = read_one(&[("Ana", 3), ("Ben", 5), ("Cleo", 7)].map(own).join("\n"));
+        let [mistake] = classes[0].mistakes().try_into().expect("there is one common mistake");
+        assert_eq!((mistake.n, mistake.at, mistake.is_same_answer), (3, 1, false));
     }
 
     #[test]

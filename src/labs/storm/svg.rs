@@ -167,7 +167,7 @@ impl StormRenderer {
         let ([left, right, ..], Some(y)) = (self.layout.chart, self.curves.capacity_y) else {
             return html! { <g></g> };
         };
-        let label = format!("capacity {}", format_thousands(self.settings.capacity_per_s.into()));
+        let label = format!("mean capacity {}", format_thousands(self.settings.capacity_per_s.into()));
         html! { <g><path class="capacity" d={format!("M{left} {y}H{right}")} />{ text("end halo", [right - 4, y - 6], size, label) }</g> }
     }
 

@@ -3,6 +3,8 @@
 //! A card represents a round number of requests and is hatched once their clients have timed out. The chart covers the
 //! whole run, and the page reveals it up to the playhead.
 
+use std::ops::Range;
+
 use faultline_model::retry_storm::{
     EventKind, Incident, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot,
 };
@@ -227,11 +229,9 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let x = |at| x_of(at, settings.end, [left, right]);
     let n_points = (right - left) / STEP;
     let n_slots = outcome.slots.len();
-    // Average each point over at least two seconds to smooth the lines.
     let half = (n_slots / n_points as usize / 2).max(SLOTS_IN_SECOND);
     let around = |nth: i32| {
-        let middle = nth as usize * n_slots / n_points as usize;
-        &outcome.slots[middle.saturating_sub(half)..(middle + half).min(n_slots)]
+        &outcome.slots[smoothing_window(settings, nth as usize * n_slots / n_points as usize, half, n_slots)]
     };
     // Goodput is also below the mean demand while few requests arrive. The newest ones may still be answered.
     let is_short = |nth: i32| {
@@ -277,6 +277,15 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
         demand_y,
         capacity_y: capacity.map(y),
     }
+}
+
+/// Returns the slots that a point averages: `half` on each side of `middle`, but none across an end of the incident, or
+/// the line would change before its cause.
+fn smoothing_window(settings: &Settings, middle: usize, half: usize, n_slots: usize) -> Range<usize> {
+    let edges = [settings.trouble_at, settings.incident_end()].map(|at| (at.0 / SLOT.0) as usize);
+    let middle = middle.min(n_slots.saturating_sub(1));
+    let from = edges.into_iter().filter(|edge| *edge <= middle).fold(middle.saturating_sub(half), usize::max);
+    from..edges.into_iter().filter(|edge| *edge > middle).fold((middle + half).min(n_slots), usize::min)
 }
 
 /// Returns time-axis ticks for both ends of the run and of the incident, skipping any that would overlap.
@@ -439,5 +448,14 @@ mod tests {
                 assert!(numbers.chunks(2).all(|at| (left..=right).contains(&at[0]) && (top..=bottom).contains(&at[1])));
             }
         }
+    }
+
+    #[test]
+    fn smoothing_never_crosses_an_end_of_the_incident() {
+        let settings = crate::labs::storm::StormConfig::default().run;
+        let [from, to] = [settings.trouble_at, settings.incident_end()].map(|at| (at.0 / SLOT.0) as usize);
+        let window = |middle| smoothing_window(&settings, middle, 10, 1_000);
+        assert_eq!([window(from - 1), window(from)], [from - 11..from, from..from + 10]);
+        assert_eq!([window(to - 1), window(to)], [to - 11..to, to..to + 10]);
     }
 }

@@ -51,7 +51,9 @@ impl StepView<'_> {
             _ => (None, has_played),
         };
         let takeaway = if is_shown { step.takeaway.as_str() } else { "" };
-        words(above, or_watch(format!("{} {takeaway}", step.prompt).trim()), "", &step.table)
+        // A goal's instruction gives way to its result.
+        let sentence = if is_shown && step.is_goal() { step.premise().trim_end() } else { &step.prompt };
+        words(above, or_watch(format!("{sentence} {takeaway}").trim()), "", &step.table)
     }
 
     fn outcome(&self, choice: Option<usize>, Outcome { shown, is_right, .. }: &Outcome) -> (Html, Vec<Html>) {

@@ -24,7 +24,13 @@ fn says<C: Config>(state: &PageState<C>, text: &str) -> bool {
 }
 
 fn check<C: Config>() {
-    for (index, step) in content::exercises(C::LAB).story.iter().enumerate().filter(|(_, step)| !step.ask.is_empty()) {
+    let asking = || content::exercises(C::LAB).story.iter().enumerate().filter(|(_, step)| !step.ask.is_empty());
+    for (index, goal) in asking().filter(|(_, step)| step.is_goal()) {
+        let asked = press(&open::<C>(""), Move::OpenStep(index));
+        let reached = press(&asked, Move::GoalReached);
+        assert!(says(&asked, &goal.ask) && !says(&reached, &goal.ask), "step {}", index + 1);
+    }
+    for (index, step) in asking().filter(|(_, step)| !step.is_goal()) {
         let asked = press(&open::<C>(""), Move::OpenStep(index));
         assert!(says(&asked, &step.ask) && asked.next_step().is_none(), "step {}", index + 1);
         assert_eq!(Page::new(&asked).attribute("data-asking").is_some(), !step.is_task());

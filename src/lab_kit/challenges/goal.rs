@@ -99,7 +99,7 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
         html! {
             <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
-                <span><span class="hidden-name">{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
+                <span><span class={(class != "broken").then_some("hidden-name")}>{ state }</span>{ dynamic_text(condition.text.clone()) }</span>
             </li>
         }
     };

@@ -62,7 +62,9 @@ impl<'a> ChallengeList<'a> {
             }
         };
         let rows = || self.entries.iter().enumerate().map(row);
-        let n_more = self.entries.len().saturating_sub(N_LISTED);
+        // The button that unfolds the rest takes as much room as one more row.
+        let n_listed = if self.entries.len() == N_LISTED + 1 { N_LISTED + 1 } else { N_LISTED };
+        let n_more = self.entries.len().saturating_sub(n_listed);
         let main_button = match suggested {
             Some(nth) => {
                 let is_untried = self.entries.iter().all(|(_, is_solved)| !is_solved);
@@ -73,10 +75,10 @@ impl<'a> ChallengeList<'a> {
         };
         html! {
             <section key="list" class="guide challenges listing" aria-label={super::CHALLENGES}>
-                <ol class="tasks">{ for rows().take(N_LISTED) }</ol>
-                <details class="more-tasks" hidden={n_more == 0} open={suggested.is_some_and(|nth| nth >= N_LISTED)}>
+                <ol class="tasks">{ for rows().take(n_listed) }</ol>
+                <details class="more-tasks" hidden={n_more == 0} open={suggested.is_some_and(|nth| nth >= n_listed)}>
                     <summary>{ dynamic_text(format!("More ({n_more})")) }</summary>
-                    <ol class="tasks">{ for rows().skip(N_LISTED) }</ol>
+                    <ol class="tasks">{ for rows().skip(n_listed) }</ol>
                 </details>
                 <div class="moves">{ main_button }</div>
             </section>

@@ -179,11 +179,15 @@ fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
         let from = parse_duration_in(from, Tick::ZERO, LONGEST).ok()?;
         Some(ErrorSegment { from, failing_ppm: millionths(parse_percent(share).ok()?) })
     };
+    let mut rates = text.split(';').filter_map(|segment| segment.trim().strip_suffix('%')?.split_whitespace().last());
+    if let Some(rate) = rates.find(|rate| rate.parse().is_ok_and(|percent: u32| percent > 100)) {
+        return Err(format!("an error rate is at most 100%, not {rate}%"));
+    }
     let segments: Option<Vec<ErrorSegment>> = text.split(';').map(segment).collect();
     let segments = segments.filter(|segments| {
         segments.len() <= SEGMENTS_MAX && segments.windows(2).all(|pair| pair[0].from < pair[1].from)
     });
-    let example = "expected times in rising order, each followed by an error rate of at most 100%, such as";
+    let example = "expected times in rising order, each followed by an error rate, such as";
     segments.map(dedup_segments).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", truncate(text)))
 }
 
@@ -233,7 +237,7 @@ mod tests {
             "errors=20m 5%; 10m 1%&load=0&objective=98&least=0&run=1y",
             expect![[r#"
 
-                errors: expected times in rising order, each followed by an error rate of at most 100%, such as `10m 100%; 20m 0%`, not `20m 5%; 10m 1%`; used 10m 100% instead
+                errors: expected times in rising order, each followed by an error rate, such as `10m 100%; 20m 0%`, not `20m 5%; 10m 1%`; used 10m 100% instead
                 load: expected a whole number from 1 to 1000000, not `0`; used 100000 instead
                 objective: expected 99, 99.5, 99.9, 99.95, 99.99, not `98`; used 99.9 instead
                 least: expected a number from 1 to 10, not `0`; used 1 instead

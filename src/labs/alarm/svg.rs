@@ -95,6 +95,7 @@ impl AlertRenderer {
                 { text("start soft", [x, y - 8], SMALL, strings::budget(&self.settings)) }
                 <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
                 <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
+                <rect class="plate" x={(middle - 38).to_string()} y={(y + height * 11 / 20 - 24).to_string()} width="76" height="47" rx="6" />
                 { text("left", [middle, y + height * 11 / 20], 26, strings::budget_left(snapshot.left_permille)) }
                 { text("soft", [middle, y + height * 11 / 20 + 18], 13, strings::LEFT) }
             </g>

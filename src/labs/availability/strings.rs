@@ -447,7 +447,7 @@ pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, select
     let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
     match mission.model.crossover(one) {
         _ if !config.depends_on_time() => format!(
-            "The system works with a probability of {}. For R(t), give the components an MTTF under “…”.",
+            "The system works with a probability of {}. For R(t), press a component and give it an MTTF under “…”.",
             precise_percent(mission.reliability)
         ),
         Some(at) if mission.hours < at && is_ahead => {

@@ -80,6 +80,9 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
 pub fn outcome(result: &PolicyResult) -> String {
     let (mean, first) = (format::response_time(result.mean.value), format::percent(result.first_server_share(), 1));
     match () {
+        () if !result.is_stable() && result.setup.is_failing => {
+            format!("{first} of the requests fail, and another server’s queue grows without bound.")
+        }
         () if !result.is_stable() => {
             "One server gets more than it can handle, so its queue grows without bound.".to_owned()
         }

@@ -79,13 +79,15 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
     match assessment.filter(|_| !history.ops.is_empty()).map(|assessment| &assessment.evidence) {
         Some(Evidence::Conflict(conflict)) => {
             parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
-                (true, 1) => "The conflict is a single operation.",
-                (true, _) => "These operations cannot all be right. Without any one of them, the rest could be.",
+                (true, 1) => "This operation alone breaks the model. Others may break it too.",
+                (true, _) => {
+                    "These operations contradict each other. Remove any one, and the others in this list agree."
+                }
                 (false, _) => "A conflict. There may be a smaller one.",
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("The values come from ", names(&mut conflict.sources.iter().copied()), "."));
+            parts.extend(note("They read values written by ", names(&mut conflict.sources.iter().copied()), "."));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

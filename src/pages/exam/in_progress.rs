@@ -48,7 +48,8 @@ pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
             <button type="button" class="primary" onclick={on_next}>{ name }</button>
         </>
     };
-    let dialog = is_confirming.then(|| confirmation(attempt, handle, set_confirming(false).reform(|_| ())));
+    let dialog =
+        is_confirming.then(|| confirmation(attempt, &questions.items, handle, set_confirming(false).reform(|_| ())));
     html! {
         <div class="page card-set exam sitting">
             <div class="set-header">
@@ -115,21 +116,26 @@ fn storage_warning(handle: &AttemptHandle) -> Html {
     notice("This browser keeps nothing here, or has no room", body)
 }
 
-/// Renders the dialog that counts the unanswered and flagged questions before the exam is handed in.
-fn confirmation(attempt: &Attempt, handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
-    let list = |label: &str, is_listed: fn(&Answer) -> bool| {
-        let listed = (1..).zip(&attempt.answers).filter(|(_, answer)| is_listed(answer));
+/// Renders the dialog that lists the unanswered, unreadable and flagged questions before the exam is handed in.
+fn confirmation(attempt: &Attempt, questions: &[Question], handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
+    let list = |label: &str, is_listed: fn(&Question, &Answer) -> bool| {
+        let listed =
+            (1..).zip(questions.iter().zip(&attempt.answers)).filter(|(_, (it, answer))| is_listed(it, answer));
         let numbers: Vec<String> = listed.map(|(nth, _): (usize, _)| nth.to_string()).collect();
         let noun = if numbers.len() == 1 { "question" } else { "questions" };
         (!numbers.is_empty()).then(|| format!("{label} {noun} {}. ", numbers.join(", ")))
     };
-    let unanswered = list("You have not answered", |answer| answer.response.is_none());
+    let unanswered = list("You have not answered", |_, answer| answer.response.is_none());
     let unanswered = unanswered.unwrap_or_else(|| "You have answered every question. ".to_owned());
-    let flagged = list("You flagged", |answer| answer.is_flagged).unwrap_or_default();
+    let flagged = list("You flagged", |_, answer| answer.is_flagged).unwrap_or_default();
+    let unreadable = list("Check the number or its unit in", |question, answer| {
+        let typed = answer.response.as_ref().and_then(Response::text);
+        question.numeric().zip(typed).is_some_and(|(numeric, typed)| numeric.interpret(typed).is_err())
+    });
     let handle = handle.clone();
     html! {
         <Dialog title="Hand in now?" {on_close}>
-            <p>{ unanswered + &flagged }{ "You cannot change your answers afterwards." }</p>
+            <p>{ unanswered + &unreadable.unwrap_or_default() + &flagged }{ "You cannot change your answers afterwards." }</p>
             <form method="dialog" class="actions">
                 <button>{ "Keep working" }</button>
                 <button type="button" class="primary" onclick={move |_: MouseEvent| handle.submit()}>{ "Hand in" }</button>

@@ -44,7 +44,7 @@ impl fmt::Display for ProgressError {
             ProgressError::OtherFormat(found) => {
                 write!(
                     f,
-                    "it begins with `{found}` and not with `{FORMAT},{VERSION}`; choose a file that “Export” saved"
+                    "it begins with “{found}”, so it is not a Faultline backup; choose a file that “Export” saved"
                 )
             }
             ProgressError::TooNew(version) => {
@@ -255,7 +255,7 @@ mod tests {
     fn other_files_are_rejected_with_advice() {
         check_error(
             "milk,2\neggs,12",
-            expect!["it begins with `milk,2` and not with `faultline-progress,2`; choose a file that “Export” saved"],
+            expect!["it begins with “milk,2”, so it is not a Faultline backup; choose a file that “Export” saved"],
         );
         check_error(
             "faultline-progress,9\na,1,good,,,\n",

@@ -60,6 +60,7 @@ pub fn queue(view: &QueueView) -> Html {
             aria-label={label(view, &vm)}>
             { links(&vm) }
             { servers(view.setup, &vm) }
+            { servers_label(&vm) }
             <g>{ for vm.cards.iter().enumerate().map(card) }</g>
             { overflow_counts(&vm) }
             { legend(&vm, view.latency_target) }
@@ -107,7 +108,8 @@ fn links(vm: &QueueViewModel) -> Html {
 fn servers(setup: &Setup, vm: &QueueViewModel) -> Html {
     let (mut thin, mut thick) = (String::new(), String::new());
     for Server { x, y, width, height, .. } in &vm.servers {
-        let overshoot = if *height > 40.0 { 4.0 } else { 0.0 };
+        // The strokes of neighbours would join into a lattice.
+        let overshoot = if vm.servers.len() == 1 { 4.0 } else { 0.0 };
         let [left, top, right, bottom] = [*x, *y, x + width, y + height].map(|at| fixed(at, 1));
         let [before, above, after, below] =
             [x - overshoot, y - overshoot, x + width + overshoot, y + height + overshoot].map(|at| fixed(at, 1));
@@ -126,6 +128,13 @@ fn servers(setup: &Setup, vm: &QueueViewModel) -> Html {
             { fault_label(setup, vm) }
         </g>
     }
+}
+
+/// Names the servers, above the first of them.
+fn servers_label(vm: &QueueViewModel) -> Html {
+    let Some((first, last)) = vm.servers.first().zip(vm.servers.last()) else { return Html::default() };
+    let [x, y] = [(first.x + last.x + last.width) / 2.0, first.y - 9.0].map(|at| fixed(at, 0));
+    html! { <text class="soft" {x} {y} font-size="15">{ if vm.servers.len() == 1 { "server" } else { "servers" } }</text> }
 }
 
 /// Labels a faulty first server: inside it if slow, or in front of it if failing, since it then has no queue.

@@ -135,6 +135,9 @@ fn normalise(text: &str) -> Result<String, String> {
         c => c.to_ascii_lowercase(),
     };
     let plain: String = text.chars().map(plain).collect();
+    // `W = 2` names what was asked for.
+    let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphabetic() || c == ' ');
+    let plain = plain.split_once('=').filter(|(name, _)| is_name(name)).map_or(plain.as_str(), |(_, value)| value);
     let mut plain = plain.trim().trim_start_matches(['=', '~', '≈', '+']).trim_start();
     if let Some((about, rest)) = plain.split_once(' ')
         && ABOUT.contains(&about.trim_end_matches('.'))
@@ -388,6 +391,7 @@ mod tests {
             ("4 000", Unit::Count, "4000"),
             ("4'000", Unit::Count, "4000"),
             ("4k", Unit::Count, "4000"),
+            ("W=2", Unit::Count, "2"),
             ("4 thousand", Unit::Count, "4000"),
             ("4 thousand requests", Unit::Count, "4000"),
             ("1.5 million", Unit::Count, "1500000"),

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::settings::{EXAMPLES, RULES, RaftConfig};
 use super::{log_editor, strings};
 use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy};
@@ -44,5 +45,6 @@ fn open_editor(session: &Session<RaftConfig>) {
     let given = session.config.logs.clone().filter(|logs: &InitialLogs| logs.highest_term() > 0);
     let mut config = RaftConfig { rules: session.config.rules, ..RaftConfig::default() };
     config.set_logs(given.or_else(|| EXAMPLES[0].0.parse().ok()));
-    session.edit(config);
+    // The editor takes the place of a story's or a goal's text.
+    if *session.mode() == Mode::Play { session.edit(config) } else { session.play(config) }
 }

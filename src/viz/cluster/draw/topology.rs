@@ -15,10 +15,31 @@ use crate::viz::cluster::view_model::ServerView;
 /// With more links than this, links are drawn faintly and their cracks are small.
 const DENSE_FROM: usize = 20;
 
+/// Two cracks cross if their middles are closer than this, before scaling.
+const CRACK_ROOM: f64 = 24.0;
+
+/// Drops each point that lies within `distance` of an earlier one. Crossing links then share one crack, because two
+/// crossed zigzags form a hooked cross.
+fn separate(points: impl Iterator<Item = Option<(f64, f64)>>, distance: f64) -> Vec<Option<(f64, f64)>> {
+    points.fold(Vec::new(), |mut kept, point| {
+        let is_clear = |(x, y): &(f64, f64)| {
+            kept.iter()
+                .flatten()
+                .all(|other: &(f64, f64)| (other.0 - x).powi(2) + (other.1 - y).powi(2) >= distance.powi(2))
+        };
+        kept.push(point.filter(is_clear));
+        kept
+    })
+}
+
 /// Renders the links, sites and servers, which change only on events.
 pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
     let scale = if layout.is_narrow { 0.82 } else { 1.05 };
     let is_dense = layout.links.len() > DENSE_FROM;
+    let crack_scale = scale * if is_dense { 0.4 } else { 0.8 };
+    let cut_at = layout.links.iter().zip(&snapshot.is_link_down);
+    let cracks =
+        separate(cut_at.map(|(link, is_cut)| is_cut.then(|| bezier_point(link.curve, 0.5))), CRACK_ROOM * crack_scale);
     let line = |(index, link): (usize, &LinkCurve)| {
         let d = bezier_path(link.curve);
         if !snapshot.is_link_down[index] {
@@ -33,7 +54,7 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
         html! {
             <g key={index}>
                 <path class="cable" pathLength="100" stroke-dasharray="44 12 44" {d} />
-                { crack(middle, scale * if is_dense { 0.4 } else { 0.8 }, angle) }
+                { for cracks[index].map(|at| crack(at, crack_scale, angle)) }
             </g>
         }
     };
@@ -70,5 +91,16 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
             }) }</g>
             <g>{ for snapshot.servers.iter().zip(&layout.servers).enumerate().map(server) }</g>
         </g>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_that_cross_at_their_middles_share_a_crack() {
+        let middles = [Some((0.0, 0.0)), None, Some((3.0, 0.0)), Some((30.0, 0.0))];
+        assert_eq!(separate(middles.into_iter(), 20.0), [Some((0.0, 0.0)), None, None, Some((30.0, 0.0))]);
     }
 }

@@ -102,7 +102,7 @@ pub fn ClassResultsPage() -> Html {
                 { "See what your students believe, and which lab puts it right." }
             </p>
             <p>
-                { "Send them the link of an " }<Link to={Route::Exam}>{ "exam" }</Link>
+                { "Send your students the link to an " }<Link to={Route::Exam}>{ "exam" }</Link>
                 { ". At its end they open “Send to your teacher”, press “Copy the report” and send you the text. Paste all the reports here." }
             </p>
             { client_only(|| html! {
@@ -184,7 +184,9 @@ fn class_view(class: &ClassResults) -> Html {
                 <h3>{ "Common mistakes" }</h3>
                 <ul class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ul>
             }
+            <h3>{ "By question" }</h3>
             { table("Right answers by question", &head(&["Question", "Right"]), question_rows.collect()) }
+            <h3>{ "By student" }</h3>
             { table("Answers by student", &student_columns(questions.len()), class.submissions.iter().map(student_row).collect()) }
             <p>{ button("Save as a table (CSV)", on_save) }</p>
         </section>
@@ -205,8 +207,8 @@ fn mistake_view(mistake: &Mistake, n: usize) -> Html {
         <li>
             <strong>{ heading }</strong>
             <p>{ format!("Question {}: {}", mistake.at + 1, answer.question) }</p>
-            <p hidden={!shows_given}>{ format!("Answered: {}", answer.given) }</p>
-            <p>{ format!("Right answer: {}", answer.right) }</p>
+            <p hidden={!shows_given}>{ format!("✗ Answered: {}", answer.given) }</p>
+            <p>{ format!("✓ Right answer: {}", answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }
         </li>
     }

@@ -89,7 +89,7 @@ pub struct Mistake {
     pub n: usize,
     /// The question's position, from 0.
     pub at: usize,
-    /// Whether they all gave the same answer to the same numbers.
+    /// Whether they all gave the same answer, or all gave none.
     pub is_same_answer: bool,
     /// The first occurrence.
     pub answer: ReportedAnswer,
@@ -281,9 +281,7 @@ impl ClassResults {
                 .count()
         };
         let question = |(at, ReportedAnswer { question, .. }): (usize, &ReportedAnswer)| {
-            let mut wordings = self.submissions.iter().filter_map(|submission| submission.answers.get(at));
-            let digits = |text: &str| text.matches(|c: char| c.is_ascii_digit()).collect::<String>();
-            let differs = wordings.any(|other| digits(&other.question) != digits(question));
+            let differs = self.numbers_differ(at);
             (format!("{question}{}", if differs { " (The numbers differ between students.)" } else { "" }), n_right(at))
         };
         first.iter().enumerate().map(question).collect()
@@ -297,26 +295,33 @@ impl ClassResults {
         found
     }
 
-    /// Returns the wrong answers to a question that a fifth of the class share. If there is none, as when the numbers
-    /// differ between students, returns the question itself if half of the class missed it. Each needs two students.
+    /// Returns whether the question at `at` has different numbers for different students.
+    fn numbers_differ(&self, at: usize) -> bool {
+        let answers = self.submissions.iter().filter_map(|submission| submission.answers.get(at));
+        let mut digits =
+            answers.map(|answer| answer.question.matches(|c: char| c.is_ascii_digit()).collect::<String>());
+        digits.next().is_some_and(|first| digits.any(|other| other != first))
+    }
+
+    /// Returns the wrong answers to a question that a fifth of the class share. If there is none, or if the numbers differ
+    /// so that answers cannot be compared, returns the question itself if half of the class missed it.
     fn mistakes_in(&self, at: usize) -> Vec<Mistake> {
         let answers = self.submissions.iter().filter_map(|submission| submission.answers.get(at));
         let wrong: Vec<&ReportedAnswer> = answers.filter(|answer| !answer.is_right).collect();
+        let example = wrong.iter().find(|answer| !answer.given.is_empty());
         let mut found: Vec<Mistake> = Vec::new();
-        for &answer in &wrong {
-            let is_same = |other: &&mut Mistake| {
-                other.answer.question == answer.question
-                    && (&other.answer.misconception, &other.answer.given) == (&answer.misconception, &answer.given)
-            };
-            match found.iter_mut().find(is_same) {
-                Some(known) => known.n += 1,
-                None => found.push(Mistake { n: 1, at, is_same_answer: true, answer: answer.clone() }),
+        if example.is_none() || !self.numbers_differ(at) {
+            for &answer in &wrong {
+                match found.iter_mut().find(|known| known.answer.given == answer.given) {
+                    Some(known) => known.n += 1,
+                    None => found.push(Mistake { n: 1, at, is_same_answer: true, answer: answer.clone() }),
+                }
             }
         }
         let is_common = |n: usize, one_in: usize| n > 1 && n * one_in >= self.submissions.len();
         found.retain(|mistake| is_common(mistake.n, COMMON_MISTAKE_ONE_IN));
-        if found.is_empty() && is_common(wrong.len(), 2) {
-            found.push(Mistake { n: wrong.len(), at, is_same_answer: false, answer: wrong[0].clone() });
+        if let Some(&example) = example.filter(|_| found.is_empty() && is_common(wrong.len(), 2)) {
+            found.push(Mistake { n: wrong.len(), at, is_same_answer: false, answer: example.clone() });
         }
         found
     }
@@ -409,11 +414,13 @@ mod tests {
 
     #[test]
     fn a_question_that_half_of_the_class_missed_is_common_even_if_the_numbers_differ() {
-        let own =
-            |(name, x)| report(name, [Some(0), Some(1)]).replace("Which server", &format!("Which of {x} servers"));
-        let (classes, _) = read_one(&[("Ana", 3), ("Ben", 5), ("Cleo", 7)].map(own).join("\n"));
-        let [mistake] = classes[0].mistakes().try_into().expect("there is one common mistake");
-        assert_eq!((mistake.n, mistake.at, mistake.is_same_answer), (3, 1, false));
+        for (given, is_same_answer) in [(Some(1), false), (None, true)] {
+            let own =
+                |(name, x)| report(name, [Some(0), given]).replace("Which server", &format!("Which of {x} servers"));
+            let (classes, _) = read_one(&[("Ana", 3), ("Ben", 3), ("Cleo", 7)].map(own).join("\n"));
+            let [mistake] = classes[0].mistakes().try_into().expect("there is one common mistake");
+            assert_eq!((mistake.n, mistake.at, mistake.is_same_answer), (3, 1, is_same_answer));
+        }
     }
 
     #[test]

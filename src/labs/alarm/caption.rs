@@ -3,7 +3,7 @@
 use faultline_model::alerting::{AlertOutcome, RULES, Settings};
 use faultline_model::tick::Tick;
 
-use super::run::AlertMetrics;
+use super::run::{AlertMetrics, budget_used_permille};
 use super::strings::window_name;
 use super::windows::{charted_rule, mean_ppm};
 use crate::lab_kit::prometheus_rules::long_window;
@@ -16,6 +16,11 @@ const N_FAILURES_FEW: u64 = 10;
 pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
     let Some([from, until]) = metrics.incident.filter(|[from, _]| *from <= at) else {
         let paged = match metrics.pages.iter().filter(|[start, _]| *start <= at).count() {
+            0 if budget_used_permille(settings, outcome.counts.n_failed(at))[1] >= 1_000 => {
+                return "Even an error rate near the [SLO](term:slo) limit has spent the whole error budget. That burn is \
+                        too slow to page Ana."
+                    .to_owned();
+            }
             0 => return "The error rate is within the [SLO](term:slo). So far, Ana has not been paged.".to_owned(),
             1 => "once".to_owned(),
             n => format!("{n} times"),
@@ -158,6 +163,7 @@ mod tests {
         for (query, expected) in [
             ("at=5m", "Ana has not been paged"),
             ("errors=10m 1%25&load=10&run=1d", "chance decides when"),
+            ("errors=10m 0.1%25", "has spent the whole error budget"),
             ("at=620s", "has reached its threshold yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),

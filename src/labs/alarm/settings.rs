@@ -169,13 +169,16 @@ impl SettingValue<AlarmConfig> for ErrorCurve {
 }
 
 fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
+    // After a per cent sign, a comma cannot be a decimal separator.
+    let text = &text.replace("%,", "%;");
     let segment = |segment: &str| {
-        let (from, share) = segment
-            .trim()
-            .trim_end_matches('%')
-            .trim_end()
-            .rsplit_once(' ')
-            .or(Some(("0s", text)).filter(|_| text.ends_with('%')))?;
+        let (from, share) =
+            segment
+                .trim()
+                .trim_end_matches('%')
+                .trim_end()
+                .rsplit_once(' ')
+                .or(Some(("0s", text.as_str())).filter(|_| text.ends_with('%')))?;
         let from = parse_duration_in(from, Tick::ZERO, LONGEST).ok()?;
         Some(ErrorSegment { from, failing_ppm: millionths(parse_percent(share).ok()?) })
     };

@@ -11,12 +11,13 @@ use super::windows::{HeldBack, RuleStatus};
 use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::service_inputs::DerivedMetrics;
 use crate::ui::format::{
-    duration_against, exact_percent, fixed, format_thousands, percent_from_permille, short_duration, with_percent_sign,
+    duration_against, exact_percent, fixed, format_thousands, percent_from_permille, pluralise, short_duration,
+    with_percent_sign,
 };
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate during the incident";
-pub const CURVE: &str = "Error rate over time (or draw it on the chart)";
+pub const CURVE: &str = "Error rate over time: from when, and how high";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[
@@ -211,7 +212,10 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
     let used = percent_from_permille(metrics.used_permille, 1);
     let (detection, finding) = match (metrics.incident, metrics.detection_time) {
-        (None, _) => (VerdictStatus::NotTested, "The error rate stayed within the SLO.".to_owned()),
+        (None, _) => (
+            VerdictStatus::NotTested,
+            format!("There was no incident. Everyday errors spent {used} of the error budget."),
+        ),
         (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", short_duration(after))),
         (_, None) => (
             status_of(metrics.used_permille <= USED_MAX),
@@ -229,13 +233,21 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
         line(
             "The alert resets within 30 minutes of the last error",
             reset,
-            format!("Time for which it kept firing: {}.", reset_time(metrics)),
+            match (metrics.detection_time, metrics.reset_time) {
+                (None, _) => "No incident paged Ana.".to_owned(),
+                (_, Some(after)) => format!("The alert kept firing for {}.", short_duration(after)),
+                _ if metrics.has_ended => "The alert reset before the errors stopped.".to_owned(),
+                _ => "The errors have not stopped.".to_owned(),
+            },
             metrics.incident.map(|[_, until]| until),
         ),
         line(
             "There are no false alarms",
             status_of(metrics.n_false_alerts == 0),
-            format!("Pages while the error rate was within the SLO: {}.", metrics.n_false_alerts),
+            format!(
+                "Pages outside an incident: {}. A ticket wakes nobody, so it does not count.",
+                metrics.n_false_alerts
+            ),
             false_alert_at,
         ),
     ];
@@ -265,7 +277,7 @@ pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> 
         ("Keeps firing after the errors (reset time)", reset_time(metrics)),
         ("False alarms", metrics.n_false_alerts.to_string()),
         ("Error budget spent", percent_from_permille(metrics.used_permille, 1)),
-        ("Error budget: failed requests in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
+        ("Error budget: failures allowed in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
     ];
     all.map(|(name, result)| [name.to_owned(), result]).into()
 }
@@ -290,7 +302,8 @@ pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
                 Some(ClosedForm::After(after)) => (short_duration(after), NOT_YET),
             };
             let simulated = match metrics.incident {
-                None => format!("{} false alarms", firings.len()),
+                None if rule.is_page => format!("no incident; {}", pluralise(firings.len(), "false alarm")),
+                None => format!("no incident; {}", pluralise(firings.len(), "ticket")),
                 Some(_) => after(firings).map_or_else(|| silent.to_owned(), short_duration),
             };
             [rule_name(rule), simulated, closed_form]

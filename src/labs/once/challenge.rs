@@ -13,7 +13,7 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
     let n = value.parse::<u8>();
     let paid = || runs.iter().map(|run| run.n_paid);
     let (label, is_met) = match (name, n) {
-        ("always_pays", Ok(n)) => (strings::goal_always(n), paid().all(|paid| paid == n)),
+        ("always_pays", Ok(n)) => (strings::goal_always(n), plan.crashes > 0 && paid().all(|paid| paid == n)),
         ("sometimes_pays", Ok(n)) => (strings::goal_sometimes(n), paid().any(|paid| paid == n)),
         ("crashes", Ok(n)) => (strings::goal_crashes(n), plan.crashes == n),
         ("last", _) => {
@@ -28,4 +28,18 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
         _ => return None,
     };
     Some(Condition { text: label, is_met })
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::delivery_semantics::table;
+
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn no_crash_point_is_proved_safe_without_a_crash() {
+        let config = OnceConfig::from_query("crashes=0").0;
+        assert_eq!(condition("always_pays", "1", &config, &table(&config.plan)).map(|it| it.is_met), Some(false));
+    }
 }

@@ -241,7 +241,7 @@ pub fn goal_sometimes(n: u8) -> String {
 }
 
 pub fn goal_crashes(n: u8) -> String {
-    format!("{CRASHES_LABEL}: {n}")
+    if n == 1 { "Exactly one consumer crashes".to_owned() } else { format!("{CRASHES_LABEL}: {n}") }
 }
 
 pub fn goal_last(step: &str) -> String {

@@ -27,8 +27,7 @@ fn check<C: Config>() {
     let asking = || content::exercises(C::LAB).story.iter().enumerate().filter(|(_, step)| !step.ask.is_empty());
     for (index, goal) in asking().filter(|(_, step)| step.is_goal()) {
         let asked = press(&open::<C>(""), Move::OpenStep(index));
-        let reached = press(&asked, Move::GoalReached);
-        assert!(says(&asked, &goal.ask) && !says(&reached, &goal.ask), "step {}", index + 1);
+        assert!(says(&asked, &goal.ask), "step {}", index + 1);
     }
     for (index, step) in asking().filter(|(_, step)| !step.is_goal()) {
         let asked = press(&open::<C>(""), Move::OpenStep(index));

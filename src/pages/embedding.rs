@@ -26,9 +26,9 @@ pub fn EmbeddingPage() -> Html {
         <div class="page prose">
             <h1 tabindex="-1">{ Route::Embedding.title() }</h1>
             <p class="lead">
-                { "One piece of HTML puts a lab into your own page. " }
+                { "One piece of HTML puts a lab into your own page. Press " }
                 <Link to={Route::EmbedBuilder} query={EXAMPLE}>{ "Share" }</Link>
-                { ", in every lab, writes it. This page shows where it goes." }
+                { " in any lab to get the code. This page shows where it goes." }
             </p>
             if site.root.is_single_file() {
                 <p key="none">

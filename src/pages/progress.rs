@@ -158,7 +158,7 @@ fn misconceptions(progress: &Progress) -> Html {
     html! {
         <section hidden={ranked.is_empty()}>
             <h2>{ "Misconceptions to review" }</h2>
-            <p>{ "These statements are false. The cards that you missed because of them explain why." }</p>
+            <p>{ "These statements are false. Try the cards again to see why." }</p>
             <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
                 <li key={misconception.id.clone()}>
                     { format!("“{}”: ", misconception.text) }

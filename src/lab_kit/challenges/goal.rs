@@ -49,7 +49,8 @@ impl GoalView<'_> {
             Help::Hint | Help::Solution => goal.hint.clone(),
         };
         html! {
-            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
+            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}
+                data-has-controls={(!goal.controls.is_empty() && !is_reached).then_some("")}>
                 { heading(layout, goal) }
                 <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
                 { checks(self.judgement, self.is_pending) }

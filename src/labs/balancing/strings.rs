@@ -36,6 +36,8 @@ pub const RESUME: &str = "Continue";
 pub const COMPARED: &str = "All algorithms on the same requests";
 pub const COMPARED_COLUMNS: [&str; 5] =
     ["Algorithm", "Mean response time", "p99", "Mean by formula", "Sent to server 1"];
+/// Replaces the last column's name while server 1 fails.
+pub const FAILED_COLUMN: &str = "Failed (sent to server 1)";
 pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. Near full load, queues change so slowly that \
     a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
     exact only in the limit of many servers.";
@@ -134,12 +136,16 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     };
     let random = run.result(BalancingPolicy::Random);
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
+    let stability = match result.is_stable() {
+        true => "No server gets more requests than it can handle.",
+        false => "One server gets more than it can handle, so its queue grows without bound.",
+    };
     let mut lines = vec![
-        line(STABLE, result.is_stable(), outcome(result)),
+        line(STABLE, result.is_stable(), stability.to_owned()),
         line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
-        let sentence = format!("Compare random assignment. {}", outcome(random));
+        let sentence = format!("With random assignment: {}", outcome(random));
         lines.push(line(BEATS_RANDOM, result.is_better_than(random), sentence));
     }
     lines

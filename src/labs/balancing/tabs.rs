@@ -54,7 +54,11 @@ fn comparison(selected: BalancingPolicy, run: &BalancingRun) -> Html {
         ..row(strings::rule(*rule), strings::cells(result).to_vec())
     };
     let rows = RULES.iter().zip(&run.results).map(line).collect();
-    let table = table(strings::COMPARED, &head(&strings::COMPARED_COLUMNS), rows);
+    let mut columns = strings::COMPARED_COLUMNS;
+    if run.result(selected).setup.is_failing {
+        columns[4] = strings::FAILED_COLUMN;
+    }
+    let table = table(strings::COMPARED, &head(&columns), rows);
     panel("compared", strings::COMPARED, vec![table, hint(strings::COMPARED_HINT)])
 }
 

@@ -121,7 +121,7 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
     let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| it.lamport));
     let words = [
         format!(
-            "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What follows?"
+            "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What is the most that you can conclude?"
         ),
         "A cause always has a smaller timestamp than its effect. That rules orders out, but never proves one."
             .to_owned(),

@@ -43,6 +43,8 @@ pub fn HistoryLab() -> Html {
     });
     // `Some` while the panel for opening a history is shown, with the file that was dropped.
     let opening = use_state(|| None::<Option<File>>);
+    let close = opening.setter();
+    use_effect_with(session.state.n_cues, move |_| close.set(None));
     let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
     let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
     let (long, opener) = (use_lazy_if(&LAZY_LONG, history.is_long()), use_lazy_if(&LAZY_OPENER, opening.is_some()));

@@ -11,7 +11,11 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 pub fn number_field(typed: &str, unit: Unit, reading: &Result<String, String>, on_type: Callback<String>) -> Html {
     let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let (Ok(note) | Err(note)) = reading;
-    let precision = if unit == Unit::Percent { " Near 100 %, keep three digits after the nines." } else { "" };
+    let precision = match unit {
+        Unit::Percent => " Keep three digits. Near 100 %, keep three digits after the nines.",
+        Unit::Duration | Unit::Ms | Unit::Share => " Be accurate to within 1 %.",
+        Unit::Count => "",
+    };
     html! {
         <div class="number-answer">
             <label for="number-answer">{ "Your answer" }</label>

@@ -63,8 +63,8 @@ pub fn DecksPage() -> Html {
         <div class="page decks" ondragover={on_drag_over} ondrop={on_drop}>
             <h1 tabindex="-1">{ "Your own decks" }</h1>
             <p class="lead">
-                { "Questions that you or your teacher wrote, from a file, beside those of the site: to study, to sit an exam, \
-                   to export. They stay in this browser and are sent nowhere." }
+                { "Import your own questions, or your teacher’s, to study them, use them in an exam or export them. \
+                   They stay in this browser and are sent nowhere." }
             </p>
             { client_only(|| html! {
                 <div>

@@ -29,6 +29,7 @@ test("the story can be followed in the picture and with the switches", async ({ 
   await button(lab.controls, "Newer").click();
   await expect(lab.story.currentStep).toHaveText("7");
   await expect(lab.story.caption).toContainText("B rejects every entry");
+  await expect(lab.story.caption).not.toContainText("Now upgrade B");
   await lab.expectParameter("version", "newer");
 });
 

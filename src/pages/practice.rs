@@ -148,7 +148,9 @@ pub fn PracticePage() -> Html {
         html! { <button type="button" {class} onclick={navigate.reform(move |_: MouseEvent| to.clone())}>{ name }</button> }
     };
     let tools = match (&params.template, params.at) {
-        (Some(_), _) => button("plain", "Other problems too", PracticeParams { template: None, ..params.next_round() }),
+        (Some(_), _) => {
+            button("plain", "Mix the problems again", PracticeParams { template: None, ..params.next_round() })
+        }
         (None, Some(at)) => {
             let template = Some(handle.round.cards[at].clone());
             button("plain", "More like this one", PracticeParams { template, ..params.next_round() })

@@ -12,7 +12,7 @@ pub fn number_field(typed: &str, unit: Unit, reading: &Result<String, String>, o
     let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let (Ok(note) | Err(note)) = reading;
     let precision = match unit {
-        Unit::Percent => " Keep three digits. Near 100 %, keep three digits after the nines.",
+        Unit::Percent => " Give three significant figures, not counting any leading nines.",
         Unit::Duration | Unit::Ms | Unit::Share => " Be accurate to within 1 %.",
         Unit::Count => "",
     };

@@ -116,12 +116,14 @@ fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
     let on_date = course.callback(|course, date| course.edit("date", |course| course.handouts.quiz_date = date));
     let oninput = on_date.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let tomorrow = browser::local_time().day().plus(1).to_string();
+    let is_past = !date.is_empty() && *date < tomorrow;
     html! {
         <>
             <div class="fields">
                 { select("Up to and including", options, last, on_last) }
                 <label class="field"><span>{ "Exam date (optional)" }</span><input type="date" min={tomorrow} value={date.clone()} {oninput} /></label>
             </div>
+            { status(if is_past { "Choose a date after today. Students’ plans ignore an earlier one." } else { "" }.to_owned()) }
             { link(&site, &Route::Quiz, &quiz_query(query, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
             <EmbeddedCards topics={contents.topics()} />
         </>

@@ -85,8 +85,9 @@ pub fn QuizPage() -> Html {
 /// Says what a teacher's link has done, if the student came by one. It never replaces the date of `own_exam`.
 fn teacher_note(query: &str, own_exam: Option<Day>) -> Option<String> {
     let date = value_of(query, EXAM_DATE).and_then(Day::parse).filter(|date| own_exam.is_some_and(|own| own != *date));
-    let kept =
-        date.map(|date| format!(" Its exam is on {date}, but your plan keeps its own date until you change it."));
+    let kept = date.map(|date| {
+        format!(" Your teacher’s exam is on {date}, but your plan keeps its own date until you change it.")
+    });
     let note = "Your teacher’s link has chosen the topics. You can change them below.";
     query.starts_with(FROM_TEACHER).then(|| note.to_owned() + &kept.unwrap_or_default())
 }

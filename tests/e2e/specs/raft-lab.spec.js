@@ -78,9 +78,9 @@ test("on a phone, the middle of a server crashes it", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Restart A", exact: true })).toBeVisible();
 });
 
-for (const [layout, query] of Object.entries({ page: "", embed: "embed=1&fit=600" })) {
+for (const [layout, query] of Object.entries({ page: "mode=play", embed: "embed=1&fit=600" })) {
   test(`the challenges are listed while logs are being set up (${layout})`, async ({ page }) => {
-    await openLab(page, "raft", `${query}&logs=${encodeURIComponent("1 1;1;1")}`);
+    await openLab(page, "raft", `${query}&logs=1 1;1;1`);
     await expect(page.getByRole("group", { name: "Set up the logs" })).toBeVisible();
     await page.getByRole("button", { name: /^Challenges/ }).click();
     await page.getByRole("button", { name: "Start with the first" }).click();

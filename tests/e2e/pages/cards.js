@@ -25,7 +25,7 @@ export function cardPage(root) {
     picture: card.locator(".card-run svg").first(),
     caption: card.locator(".card-caption p"),
     /** Opens and closes the deck's list of questions. */
-    listToggle: root.getByText(/^All \d+ questions/),
+    listToggle: root.getByText(/^(All \d+|Both) questions/),
     /** The card's entry in that list, whether or not the list is open. */
     listEntry: (question) => root.locator(".all-cards li").filter({ hasText: question }).first(),
     /** Returns the key that answers with a choice. */

@@ -107,10 +107,10 @@ const STORIES = {
     await expectStep(5, /Ben waits 6\sms instead of 18, but gets the old 1/);
 
     await story.follow("Compare CP and AP");
-    await expectStep(6, "The same partition, in both designs.");
+    await expectStep(6, "Compare both designs in one partition.");
     await controls.getByRole("radio", { name: "AP", exact: true }).check();
     await expect(lostCorners).toHaveAccessibleName(stale);
-    await expectStep(6, "The same partition, in both designs.");
+    await expectStep(6, "Compare both designs in one partition.");
   },
 
   async availability(page, expectStep) {

@@ -463,7 +463,7 @@ test.describe("with the pages of the site", () => {
     await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
     await expect(shell.getByText(`1 of ${cards.length} known · 1 of ${cards.length} answered`)).toBeVisible();
     await expect(shell.getByText(`Card 1 of ${cards.length} · known`)).toBeVisible();
-    await expect(inside.getByText(/^All \d+ questions/)).toBeHidden();
+    await expect(inside.getByText(/^(All \d+|Both) questions/)).toBeHidden();
     for (let at = 1; at <= cards.indexOf("consistency-which-pattern"); at++) {
       await shell.getByRole("button", { name: "Next", exact: true }).click();
       await expect(shell.getByText(`Card ${at + 1} of ${cards.length} · not answered`)).toBeVisible();

@@ -339,8 +339,8 @@ fn row_effect(entry: &Entry, change: Change, leaders: Option<Option<Change>>, no
     };
     let state = if change.after.is_some() { RowState::Current } else { RowState::Deleted };
     let verb = if change.after.is_some() { "updated" } else { "deleted" };
-    let deed = change.before.map(|_| Note { text: verb.to_owned(), mark: Mark::Plain, is_essential: false });
-    Effect::Row { cells: Column::ALL.map(cell), state, note: note.or(deed) }
+    let verb_note = change.before.map(|_| Note { text: verb.to_owned(), mark: Mark::Plain, is_essential: false });
+    Effect::Row { cells: Column::ALL.map(cell), state, note: note.or(verb_note) }
 }
 
 fn more_rows(run: &Replication, applied: &Applied) -> Option<Note> {

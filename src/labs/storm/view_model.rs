@@ -229,6 +229,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let x = |at| x_of(at, settings.end, [left, right]);
     let n_points = (right - left) / STEP;
     let n_slots = outcome.slots.len();
+    // Average each point over about two seconds or more, to smooth the lines.
     let half = (n_slots / n_points as usize / 2).max(SLOTS_IN_SECOND);
     let around = |nth: i32| {
         &outcome.slots[smoothing_window(settings, nth as usize * n_slots / n_points as usize, half, n_slots)]

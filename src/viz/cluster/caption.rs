@@ -59,9 +59,14 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
         (None, None) => options.hint.to_owned(),
         (None, Some(UserActionKind::Set(key, value))) => (options.describe_change)(key, value).0,
         (None, Some(UserActionKind::Step(action))) => {
-            let is_harmless =
-                is_fault(action) && after.len() > 3 && !after.iter().any(|nth| is_problem(&results[*nth]));
-            let more = if is_harmless { " Every later request has succeeded." } else { "" };
+            let is_calm = after.len() > 3 && !after.iter().any(|nth| is_problem(&results[*nth]));
+            let mut later = results.iter().rev().take_while(|result| result.returned > acted_at);
+            let more = match is_calm {
+                false => "",
+                true if later.any(is_problem) => " The latest requests have succeeded.",
+                true if is_fault(action) => " Every later request has succeeded.",
+                true => "",
+            };
             format!("{}{more}", describe_action_among(model.server_names(), action))
         }
     }
@@ -84,6 +89,9 @@ fn is_problem(result: &ClientResult) -> bool {
 mod tests {
     use std::rc::Rc;
 
+    use faultline_model::scenario::Action;
+
+    use super::super::actions::UserAction;
     use super::super::instant::RunKind;
     use super::super::view_model::{LiveViewModel, NEVER};
     use super::*;
@@ -105,18 +113,33 @@ mod tests {
         (result, format!("result at {returned_ms}"))
     }
 
+    const OPTIONS: CaptionOptions = CaptionOptions {
+        hint: "hint",
+        describe_change: |_, _| (String::new(), String::new()),
+        explains_every_result: false,
+        prefers_latest: false,
+    };
+
+    #[test]
+    fn a_failure_after_a_fault_is_not_forgotten() {
+        let after_crash = |first: OpStatus| {
+            let results =
+                (1..=20).map(|nth| result(0, 10 * nth, if nth == 1 { first } else { OpStatus::Ok })).collect();
+            let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
+            let actions = vec![UserAction { at: Tick(1), kind: UserActionKind::Step(Action::Crash(0)) }].into();
+            let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Finite };
+            caption(&Instant::at(&run, Tick(205_000), false), &OPTIONS)
+        };
+        assert_eq!(after_crash(OpStatus::Ok), "A has crashed. Every later request has succeeded.");
+        assert_eq!(after_crash(OpStatus::Failed), "A has crashed. The latest requests have succeeded.");
+    }
+
     #[test]
     fn without_bubbles_a_problem_stays_until_the_next_result_in_its_row() {
         let results = vec![result(1, 10, OpStatus::Failed), result(0, 20, OpStatus::Ok), result(1, 30, OpStatus::Ok)];
         let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
         let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
-        let options = CaptionOptions {
-            hint: "hint",
-            describe_change: |_, _| Default::default(),
-            explains_every_result: false,
-            prefers_latest: false,
-        };
-        let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &options));
+        let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &OPTIONS));
         assert_eq!(captions, ["hint", "result at 10", "result at 10", "result at 30"]);
     }
 }

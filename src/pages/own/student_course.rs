@@ -19,6 +19,7 @@ use crate::study::progress::ProgressHandle;
 use crate::study::progress::activity::{Activity, Kind};
 use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
+use crate::ui::widgets::dynamic_text;
 
 pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activity, contents: &Contents) -> Html {
     let leave = {
@@ -38,8 +39,7 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
         item(index, entry, done[index], button)
     };
     let n_cards = contents.n_cards();
-    let quiz =
-        html! { <Link to={Route::Quiz} class="button">{ format!("Quiz: {}", pluralise(n_cards, "card")) }</Link> };
+    let quiz = html! { <Link to={Route::Quiz} class="button">{ dynamic_text(quiz_label(contents, &progress.selected_topics)) }</Link> };
     html! {
         <div class="page student-course">
             <header class="page-intro"><h1 tabindex="-1">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
@@ -52,6 +52,14 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
             <p class="hint">{ "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they are." }</p>
         </div>
     }
+}
+
+/// Names the quiz with its number of cards, which a quiz link or the student may have limited to `selected` topics.
+fn quiz_label(contents: &Contents, selected: &[String]) -> String {
+    let chosen = contents.entries.iter().filter(|entry| entry.topic_id().is_some_and(|id| selected.contains(&id)));
+    let (n_chosen, n_cards) = (chosen.map(Entry::n_cards).sum::<usize>(), contents.n_cards());
+    let part = if (1..n_cards).contains(&n_chosen) { format!("{n_chosen} of ") } else { String::new() };
+    format!("Quiz: {part}{}", pluralise(n_cards, "card"))
 }
 
 /// Returns how many parts of an item the student has been through, and how many it has. Those of a topic are its lesson
@@ -99,4 +107,19 @@ fn item(
     };
     let open = html! { <Link {to} {query} {class}>{ name }<span class="hidden-name">{ format!(": {}", entry.title()) }</span></Link> };
     html! { <li>{ row(index, entry, detail) }{ done_mark(n_done, n_all) }{ open }</li> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::own::course::{Course, Item};
+
+    #[test]
+    fn the_quiz_button_counts_the_chosen_topics() {
+        let ids = ["consensus", "quorums"].map(str::to_owned);
+        let contents = Contents::from_file(&Course::new(String::new(), ids.clone().map(Item::Topic).into())).unwrap();
+        let (n_first, n_all) = (contents.entries[0].n_cards(), contents.n_cards());
+        assert_eq!(quiz_label(&contents, &ids), format!("Quiz: {n_all} cards"));
+        assert_eq!(quiz_label(&contents, &ids[..1]), format!("Quiz: {n_first} of {n_all} cards"));
+    }
 }

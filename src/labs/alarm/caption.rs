@@ -56,7 +56,7 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
             }
         }
         Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
-        Some((after, _)) => format!("Ana is paged after {after}. At that moment, a{}.", &burn[1..]),
+        Some((after, _)) => format!("{burn}. Ana is paged at that moment, after {after}."),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
         None if outcome.counts.n_failed(at) == 0 => {
             "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()
@@ -169,7 +169,7 @@ mod tests {
             ("errors=10m 0.5%25", "of 5. No paging rule reaches"),
             (
                 "errors=10m 0.2%25; 20m 0.5%25; 30m 1%25; 40m 2%25; 50m 5%25; 1h 10%25; 1h10m 20%25",
-                "At that moment, a mean error rate of 1.442 % over an hour is a [burn rate](term:burn-rate) of 14.42",
+                "A mean error rate of 1.442 % over an hour is a [burn rate](term:burn-rate) of 14.42",
             ),
             ("load=10", "a single failed request pages Ana"),
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),

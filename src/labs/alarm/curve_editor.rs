@@ -7,8 +7,17 @@ use super::settings::AlarmConfig;
 use super::view_model::{Layout, edit_curve};
 use crate::lab_kit::session::Session;
 
+#[derive(Properties, PartialEq)]
+pub struct CurveEditorProps {
+    pub session: Session<AlarmConfig>,
+    pub layout: &'static Layout,
+}
+
 /// Renders the transparent overlay that captures pointer events. Each stroke is one undo step.
-pub fn curve_editor(session: &Session<AlarmConfig>, layout: &'static Layout) -> Html {
+#[component]
+pub fn CurveEditor(&CurveEditorProps { ref session, layout }: &CurveEditorProps) -> Html {
+    // A fast pointer crosses several columns between two events.
+    let last_x = use_mut_ref(|| 0.0);
     let [left, right, top, bottom] = layout.chart;
     let on_pointer = {
         let session = session.clone();
@@ -25,8 +34,10 @@ pub fn curve_editor(session: &Session<AlarmConfig>, layout: &'static Layout) -> 
             session.drag.set(true);
             let x_fraction = (f64::from(event.client_x()) - area.left()) / area.width();
             let y_fraction = (f64::from(event.client_y()) - area.top()) / area.height();
+            let previous = last_x.replace(x_fraction);
+            let from = if is_stroke_start { x_fraction } else { previous };
             session.change(!is_stroke_start, move |config| {
-                config.run.curve = edit_curve(&config.run, layout, [x_fraction, y_fraction])
+                config.run.curve = edit_curve(&config.run, layout, [from, x_fraction], y_fraction)
             });
         })
     };

@@ -171,27 +171,23 @@ impl SettingValue<AlarmConfig> for ErrorCurve {
 fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
     // After a per cent sign, a comma cannot be a decimal separator.
     let text = &text.replace("%,", "%;");
-    let segment = |segment: &str| {
-        let (from, share) =
-            segment
-                .trim()
-                .trim_end_matches('%')
-                .trim_end()
-                .rsplit_once(' ')
-                .or(Some(("0s", text.as_str())).filter(|_| text.ends_with('%')))?;
-        let from = parse_duration_in(from, Tick::ZERO, LONGEST).ok()?;
-        Some(ErrorSegment { from, failing_ppm: millionths(parse_percent(share).ok()?) })
+    let expected = || {
+        let form = "expected times in rising order, each followed by an error rate, such as";
+        format!("{form} `10m 100%; 20m 0%`, not `{}`", truncate(text))
     };
-    let mut rates = text.split(';').filter_map(|segment| segment.trim().strip_suffix('%')?.split_whitespace().last());
-    if let Some(rate) = rates.find(|rate| rate.parse().is_ok_and(|percent: u32| percent > 100)) {
-        return Err(format!("an error rate is at most 100%, not {rate}%"));
-    }
-    let segments: Option<Vec<ErrorSegment>> = text.split(';').map(segment).collect();
-    let segments = segments.filter(|segments| {
-        segments.len() <= SEGMENTS_MAX && segments.windows(2).all(|pair| pair[0].from < pair[1].from)
-    });
-    let example = "expected times in rising order, each followed by an error rate, such as";
-    segments.map(dedup_segments).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", truncate(text)))
+    let segment = |segment: &str| {
+        let timed = segment.trim().trim_end_matches('%').trim_end().rsplit_once(' ');
+        let (from, rate) = timed.or(text.strip_suffix('%').map(|rate| ("0s", rate))).ok_or_else(expected)?;
+        let from = parse_duration_in(from, Tick::ZERO, LONGEST).map_err(|_| expected())?;
+        let share = parse_percent(rate).map_err(|_| match rate.trim().parse::<u32>() {
+            Ok(percent) => format!("an error rate is at most 100%, not {percent}%"),
+            Err(_) => expected(),
+        })?;
+        Ok(ErrorSegment { from, failing_ppm: millionths(share) })
+    };
+    let segments: Vec<ErrorSegment> = text.split(';').map(segment).collect::<Result<_, String>>()?;
+    let is_valid = segments.len() <= SEGMENTS_MAX && segments.windows(2).all(|pair| pair[0].from < pair[1].from);
+    is_valid.then(|| dedup_segments(segments)).ok_or_else(expected)
 }
 
 /// Removes segments that do not change the error rate.
@@ -274,6 +270,14 @@ mod tests {
         for (errors, expected) in table {
             let expected = LENGTHS.iter().find(|(word, _)| *word == expected).expect("a length").1;
             assert_eq!(length(errors), expected, "{errors}");
+        }
+    }
+
+    #[test]
+    fn an_error_rate_above_the_whole_is_named() {
+        for text in ["120%", "120 %", "10m 5%; 20m 120%", "10m 120"] {
+            let error = parse_curve(text).unwrap_err();
+            assert_eq!(error, "an error rate is at most 100%, not 120%", "{text}");
         }
     }
 

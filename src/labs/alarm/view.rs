@@ -6,7 +6,7 @@ use faultline_model::alerting::AlertOutcome;
 use yew::prelude::*;
 
 use super::caption::{caption, working};
-use super::curve_editor::curve_editor;
+use super::curve_editor::CurveEditor;
 use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
@@ -44,8 +44,12 @@ pub fn AlarmLab() -> Html {
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let is_predicting = session.mode().is_asking_alone();
-    let visualisation =
-        prepared.renderer.render(playhead.at, Some(playhead), is_predicting, |layout| curve_editor(&session, layout));
+    let visualisation = prepared.renderer.render(
+        playhead.at,
+        Some(playhead),
+        is_predicting,
+        |layout| html! { <CurveEditor session={session.clone()} {layout} /> },
+    );
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
     let working = working(&session.config.run);
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };

@@ -164,14 +164,15 @@ const N_COLUMNS: u64 = 24;
 /// Error rates that drawing snaps to, in parts per million.
 const SNAP_RATES: [u32; 12] = [0, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 1_000_000];
 
-/// Returns the error curve after the user draws at a point, given as fractions of the chart's width and height.
-pub fn edit_curve(settings: &Settings, layout: &Layout, [x_fraction, y_fraction]: [f64; 2]) -> Vec<ErrorSegment> {
+/// Returns the error curve after the user draws between two x positions at one height. All are fractions of the chart's
+/// size.
+pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y_fraction: f64) -> Vec<ErrorSegment> {
     let [.., top, bottom] = layout.chart;
     let y = top + (f64::from(bottom - top) * y_fraction) as i32;
     let failing_ppm = SNAP_RATES.into_iter().min_by_key(|ppm| (y_of(*ppm, layout) - y).abs()).unwrap_or_default();
-    let column = ((x_fraction * N_COLUMNS as f64) as u64).min(N_COLUMNS - 1);
+    let [one, other] = x_fractions.map(|x| ((x * N_COLUMNS as f64) as u64).min(N_COLUMNS - 1));
     let width = settings.end.0 / N_COLUMNS;
-    let (from, until) = (Tick(column * width), Tick((column + 1) * width));
+    let (from, until) = (Tick(one.min(other) * width), Tick((one.max(other) + 1) * width));
     let mut curve: Vec<ErrorSegment> =
         settings.curve.iter().copied().filter(|segment| segment.from < from || segment.from > until).collect();
     curve.push(ErrorSegment { from, failing_ppm });
@@ -231,13 +232,21 @@ mod tests {
     #[test]
     fn drawing_edits_one_column_of_the_curve() {
         let mut settings = AlarmConfig::default().run;
-        let mut draw = |x_fraction, y_fraction| settings.curve = edit_curve(&settings, &WIDE, [x_fraction, y_fraction]);
+        let mut draw =
+            |x_fraction, y_fraction| settings.curve = edit_curve(&settings, &WIDE, [x_fraction; 2], y_fraction);
         // The top edge is 100 %, the bottom edge is 0 %, and the middle is 1 %.
         draw(0.01, 0.5);
         draw(0.99, 1.0);
         let minutes = |segment: &ErrorSegment| (segment.from.0 / Tick::SECOND.0, segment.failing_ppm);
         let curve: Vec<(u64, u32)> = settings.curve.iter().map(minutes).collect();
         assert_eq!(curve, [(0, 10_000), (75, 0), (600, 1_000_000), (1_725, 0), (1_800, 1_000_000)]);
+    }
+
+    #[test]
+    fn a_fast_stroke_skips_no_column() {
+        let curve = edit_curve(&AlarmConfig::default().run, &WIDE, [0.99, 0.4], 0.5);
+        let rates: Vec<u32> = curve.iter().map(|segment| segment.failing_ppm).collect();
+        assert_eq!(rates, [1_000_000, 10_000, 1_000_000]);
     }
 
     #[test]

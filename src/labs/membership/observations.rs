@@ -1,5 +1,7 @@
 //! What a run shows about its failure detector: detected crashes, and false positives with their causes.
 
+use std::collections::BTreeSet;
+
 use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{State, StateChange};
 use faultline_model::scenario::{Action, Step};
@@ -32,18 +34,25 @@ pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> (Tick, bool) {
     state
 }
 
-/// Returns a history-chart band for each interval in which a server was down.
+/// Returns a history-chart band for each interval in which the same servers were down. The bands share a row, so they
+/// must not overlap.
 pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
+    let (mut bands, mut down): (Vec<Band>, BTreeSet<u8>) = Default::default();
     for step in steps {
-        let (Action::Crash(server) | Action::Restart(server)) = step.deed else { continue };
-        let open = bands.iter_mut().find(|band| band.text == name(server) && band.to.is_none());
-        match (&step.deed, open) {
-            (Action::Crash(_), None) => {
-                bands.push(Band { row: 0, from: step.at, to: None, text: name(server).to_owned(), is_fault: true });
-            }
-            (Action::Restart(_), Some(band)) => band.to = Some(step.at),
-            _ => {}
+        let has_changed = match step.deed {
+            Action::Crash(server) => down.insert(server),
+            Action::Restart(server) => down.remove(&server),
+            _ => false,
+        };
+        if !has_changed {
+            continue;
+        }
+        if let Some(last) = bands.last_mut() {
+            last.to.get_or_insert(step.at);
+        }
+        if !down.is_empty() {
+            let text = down.iter().map(|server| name(*server)).collect::<Vec<_>>().join(", ");
+            bands.push(Band { row: 0, from: step.at, to: None, text, is_fault: true });
         }
     }
     bands
@@ -107,4 +116,19 @@ pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step])
         n => return format!("{n} heartbeats in a row were lost"),
     }
     .to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn servers_that_are_down_together_share_a_band() {
+        let actions = [Action::Crash(0), Action::Crash(3), Action::Restart(0), Action::Restart(3), Action::Crash(1)];
+        let steps: Vec<Step> = (1..).zip(actions).map(|(at, action)| Step::once(Tick(at), action)).collect();
+        let bands = downtime_bands(&steps);
+        let spans: Vec<_> =
+            bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.map(|to| to.0))).collect();
+        assert_eq!(spans, [("A", 1, Some(2)), ("A, D", 2, Some(3)), ("D", 3, Some(4)), ("B", 5, None)]);
+    }
 }

@@ -71,7 +71,7 @@ pub fn exact_duration(duration: Tick) -> String {
     if text.ends_with('m') { text + "in" } else { text }
 }
 
-/// Formats an estimate given in seconds: `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
+/// Formats an estimate given in seconds: `0.5 s`, `13 s`, `2 h 17 min`, `7.7 days`, `140 days`.
 pub fn rough_duration(seconds: f64) -> String {
     let whole = (seconds + 0.5) as u64;
     match whole {
@@ -79,7 +79,8 @@ pub fn rough_duration(seconds: f64) -> String {
         10..120 => format!("{whole} s"),
         120..7_200 => format!("{} min", (whole + 30) / 60),
         7_200..172_800 => format!("{} h {} min", (whole + 30) / 3_600, (whole + 30) % 3_600 / 60),
-        _ => format!("{} days", format_thousands(whole / 86_400)),
+        172_800..864_000 => format!("{} days", fixed(seconds / 86_400.0, 1)),
+        _ => format!("{} days", format_thousands((whole + 43_200) / 86_400)),
     }
 }
 
@@ -389,5 +390,11 @@ mod tests {
             ["7", "999", "1,000", "1,234,567"]
         );
         assert_eq!([fixed(2.996, 2), fixed(0.5, 0), fixed(99.999, 1)], ["3.00", "1", "100.0"]);
+    }
+
+    #[test]
+    fn rough_days_are_rounded() {
+        let shown = [7.67, 36.525].map(|days| rough_duration(days * 86_400.0).replace('\u{a0}', " "));
+        assert_eq!(shown, ["7.7 days", "37 days"]);
     }
 }

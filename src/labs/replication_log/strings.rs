@@ -30,7 +30,8 @@ pub const LOG: &str = "The log";
 pub const LEADER: &str = "Leader A";
 pub const EMPTY: &str = "The log is empty.";
 pub const FORMATS: &str = "This script in every log format";
-pub const FORMATS_HEAD: [&str; 4] = ["Log format", "Log size", "Result", "With a newer storage format"];
+pub const FORMATS_HEAD: [&str; 4] =
+    ["Log format", "Log size", "If B has the same storage format", "If it has a newer one"];
 pub const SIZES_HINT: &str = "A statement counts as its SQL text, and a row as its values. Real logs add headers, \
     and may compress their entries.";
 

@@ -86,11 +86,13 @@ fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome)
     let row = |row: &faultline_model::replication_log::Row| {
         let cell = |column: Column| {
             let value = match (column, row.id) {
-                (Column::Id, OLDER_ID) => format!("{OLDER_ID} (× {})", format_thousands(data.weight(row.id).into())),
+                (Column::Id, OLDER_ID) => {
+                    format!("{} (× {})", strings::OLD, format_thousands(data.weight(row.id).into()))
+                }
                 _ => cell_text(row, column),
             };
             match outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, row.id, column)) {
-                true => html! { <span class="differs">{ "≠ " }{ value }</span> },
+                true => html! { <span class="differs">{ value }{ " (differs)" }</span> },
                 false => text(value),
             }
         };

@@ -23,7 +23,7 @@ const FIELDS: [(&str, &str); 5] = [
          `A: 5 8, B: 11 15` gives each node two tokens.\n\
          `10@1, 30@2; 20@1, 60@2` is two regions with two zones. Each may have 6 nodes.",
     ),
-    ("n", "How many nodes store each key."),
+    ("n", "How many nodes in each region store each key."),
     ("keys", "Hashes, with or without a name: `10, 24, cart:54`."),
     ("join", "Optional: its tokens, such as `9, -4`. In another region or zone: `us:35@2`."),
 ];

@@ -80,6 +80,10 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
     let is_stuck = outcome.recovery == Recovery::StillDown && sent >= f64::from(settings.capacity_per_s);
     let with = if sends_retries(settings) { "With retries, the" } else { "The" };
     let outlook = match is_stuck {
+        _ if settings.asked_per_s > settings.capacity_per_s => format!(
+            "The {} new requests a second alone exceed the capacity of {capacity}, so the queue cannot drain.",
+            format_thousands(settings.asked_per_s.into())
+        ),
         true => format!(
             "{with} load is {} a second against a capacity of {capacity}, so the queue cannot drain.",
             format_thousands(sent.round() as u64)
@@ -131,6 +135,7 @@ mod tests {
             ("run=60s&at=10s", "fits the capacity of 300"),
             ("run=60s&at=25s", "The server is down"),
             ("run=60s", "the load is 560 a second"),
+            ("run=60s&load=2000", "The 2,000 new requests a second alone exceed"),
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&order=newest", "newest requests first"),

@@ -303,13 +303,13 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
-    let mut rest = Vec::from(measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]));
+    let [asked, answered, failed, rest @ ..] =
+        measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
-    // After the three totals that it completes.
-    rest.insert(3, ["Still waiting when the run ends".to_owned(), format_thousands(n_open)]);
+    let waiting = ["Still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
-    std::iter::once(["Recovered".to_owned(), recovered]).chain(rest).collect()
+    [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
 
 /// Returns the measures of a run as (name on the page, name in the report, value).
@@ -333,11 +333,14 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
         ("Circuit breaker", "Circuit breaker", breaker),
-        ("Time to recover, by a formula that ignores chance", "Closed form, recovered", closed_form(settings)),
+        ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
         (
             "Shortest outage after which replies come too late, on average",
             "Closed form, shortest outage that starts a storm",
-            format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
+            match settings.asked_per_s > settings.capacity_per_s {
+                true => "no outage is needed: the load alone exceeds the capacity".to_owned(),
+                false => format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
+            },
         ),
     ]
 }

@@ -69,6 +69,10 @@ impl BroughtControls {
         let fields = fields.filter(|(_, control)| *control != Control::Hidden).collect();
         BroughtControls { fields, drag: session.drag.clone() }
     }
+
+    pub fn is_empty(&self) -> bool {
+        self.fields.is_empty()
+    }
 }
 
 pub(super) fn brought_controls(BroughtControls { fields, drag }: &BroughtControls) -> Html {

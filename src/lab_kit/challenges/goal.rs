@@ -50,7 +50,7 @@ impl GoalView<'_> {
         };
         html! {
             <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}
-                data-has-controls={(!goal.controls.is_empty() && !is_reached).then_some("")}>
+                data-has-controls={(!layout.brought.is_empty() && !is_reached).then_some("")}>
                 { heading(layout, goal) }
                 <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
                 { checks(self.judgement, self.is_pending) }

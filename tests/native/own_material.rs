@@ -63,6 +63,15 @@ fn a_released_course_opens_from_its_file_link_and_draft() {
 }
 
 #[test]
+fn a_course_file_keeps_its_handouts() {
+    let course = Course::parse(include_str!("../saved/course-file-1-handouts.toml")).unwrap();
+    let handouts = &course.handouts;
+    assert_eq!((handouts.quiz_up_to.as_str(), handouts.quiz_date.as_str()), ("reliability", "2027-02-15"));
+    assert_eq!(handouts.exam, "seed=7&n=6&minutes=10&edition=2");
+    assert_eq!(Course::parse(&course.to_text()), Ok(course));
+}
+
+#[test]
 fn a_link_has_room_for_eight_such_stories() {
     assert!(8 * pack(STORY).len() < LINK_MAX);
 }

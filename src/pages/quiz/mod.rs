@@ -99,3 +99,17 @@ fn cards_link(progress: &Progress, topic: &'static Topic) -> Html {
     let (route, query) = cards_location(topic);
     html! { <Link to={route} {query}>{ dynamic_text(count) }<span class="hidden-name">{ format!(": {}", topic.title) }</span></Link> }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_teachers_date_is_mentioned_only_if_the_plan_keeps_another() {
+        let note = |own: &str| teacher_note("from=teacher&date=2027-02-15", Day::parse(own)).unwrap();
+        assert!(note("2027-03-01").contains("your plan keeps its own date"));
+        assert!(note("2027-02-15").ends_with("You can change them below."));
+        assert_eq!(note(""), note("2027-02-15"));
+        assert_eq!(teacher_note("", None), None);
+    }
+}

@@ -205,6 +205,22 @@ test("what stands in a field when the time is up counts", async ({ page }) => {
   await expect(examPage(page).unanswered).toHaveCount(19);
 });
 
+test("handing in points out an answer that cannot be read, and the quiz then offers the result", async ({ page }) => {
+  await begin(page, "exam/?seed=7&n=20&minutes=5&topics=reliability");
+  const field = question(page).getByRole("textbox");
+  let at = 1;
+  for (; at < 20 && (await field.count()) === 0; at += 1) await next(page);
+  await field.fill("soon");
+  await page.getByRole("button", { name: "Hand in" }).first().click();
+  await expect(page.getByRole("dialog")).toContainText(`Check the number or its unit in question ${at}.`);
+  await page.getByRole("dialog").getByRole("button", { name: "Hand in" }).click();
+  await page.getByRole("link", { name: "Back to Quiz" }).click();
+  const lastResult = page.getByRole("option", { name: "Last result" });
+  await page.getByRole("combobox").filter({ has: lastResult }).selectOption("Last result");
+  await page.getByRole("link", { name: /^Open/ }).click();
+  await expect(examPage(page).score).toHaveText("0 of 20 correct");
+});
+
 test("a damaged or later text is no exam, and the page says how to begin", async ({ page }) => {
   await open(page, LINK);
   for (const text of ["", "rubbish", "faultline-exam,9\n", "faultline-exam,1\nexam,x\n"]) {

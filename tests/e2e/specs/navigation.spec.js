@@ -145,6 +145,14 @@ test("a lab's style sheet that does not arrive is fetched again", async ({ page,
   await expect(page.locator('link[rel=stylesheet][href$="looks-commit.css"]')).toHaveCount(2);
 });
 
+test("a style sheet that fails on the way to a lab is fetched again", async ({ page, complaints }) => {
+  complaints.allow(/looks-commit/);
+  await page.route("**/looks-commit.css", (route) => route.abort("connectionreset"), { times: 1 });
+  await open(page, "progress/");
+  await page.locator('main a[href$="labs/commit/"]').first().click();
+  await expect(page.locator('link[rel=stylesheet][href$="looks-commit.css"]')).toHaveCount(2);
+});
+
 test("where the host does not say that the site was replaced, a page can be loaded again", async ({ page, complaints }) => {
   complaints.allow(/404/);
   await open(page, "doubts/");

@@ -247,7 +247,7 @@ impl Presentation {
     fn previous_slide(&self) -> Option<Callback<MouseEvent>> {
         let last_step = || Some(Move::OpenStep(self.exercises().story.len().checked_sub(1)?));
         let to = match (&self.layout.mode, self.prediction()) {
-            (Mode::Story { index, step, phase: Phase::Answered(_) }, _) if !step.ask.is_empty() && !step.is_goal() => {
+            (Mode::Story { index, step, phase: Phase::Answered(_) }, _) if step.is_question() || step.is_task() => {
                 Move::OpenStep(*index)
             }
             (Mode::Story { index, .. }, _) => Move::OpenStep(index.checked_sub(1)?),

@@ -34,10 +34,6 @@ pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
 pub const COMPARED: &str = "All algorithms on the same requests";
-pub const COMPARED_COLUMNS: [&str; 5] =
-    ["Algorithm", "Mean response time", "p99", "Mean by formula", "Sent to server 1"];
-/// Replaces the last column's name while server 1 fails.
-pub const FAILED_COLUMN: &str = "Failed (sent to server 1)";
 pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. Near full load, queues change so slowly that \
     a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
     exact only in the limit of many servers.";
@@ -78,6 +74,8 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
     }
 }
 
+const OVERLOADED: &str = "One server gets more than it can handle, so its queue grows without bound.";
+
 /// Summarises a policy's result in a sentence.
 pub fn outcome(result: &PolicyResult) -> String {
     let (mean, first) = (format::response_time(result.mean.value), format::percent(result.first_server_share(), 1));
@@ -85,9 +83,7 @@ pub fn outcome(result: &PolicyResult) -> String {
         () if !result.is_stable() && result.setup.is_failing => {
             format!("{first} of the requests fail, and another server’s queue grows without bound.")
         }
-        () if !result.is_stable() => {
-            "One server gets more than it can handle, so its queue grows without bound.".to_owned()
-        }
+        () if !result.is_stable() => OVERLOADED.to_owned(),
         () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
         () if result.setup.is_failing => format!("{first} of the requests fail. The rest take {mean} on average."),
         () => format!(
@@ -95,6 +91,12 @@ pub fn outcome(result: &PolicyResult) -> String {
             format::response_time(result.p99().0 as f64)
         ),
     }
+}
+
+/// Returns the columns of the comparison table. `is_failing` is whether server 1 fails every request.
+pub fn compared_columns(is_failing: bool) -> [&'static str; 5] {
+    let first_server = if is_failing { "Failed (sent to server 1)" } else { "Sent to server 1" };
+    ["Algorithm", "Mean response time", "p99", "Mean by formula", first_server]
 }
 
 /// Returns the cells of a policy's row in the comparison table.
@@ -138,7 +140,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
     let stability = match result.is_stable() {
         true => "No server gets more requests than it can handle.",
-        false => "One server gets more than it can handle, so its queue grows without bound.",
+        false => OVERLOADED,
     };
     let mut lines = vec![
         line(STABLE, result.is_stable(), stability.to_owned()),

@@ -5,7 +5,7 @@ use super::run::{Measure, PlacementRun, QueryKind};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
-use crate::platform::query_values::choice_name;
+use crate::platform::query_values::{choice_name, parse_choice};
 
 /// Evaluates one condition. Returns `None` if its name or value is invalid. A condition on the example is never met
 /// beside a large run, nor the reverse.
@@ -34,7 +34,7 @@ fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &
     let (label, is_met) = match name {
         "data" => (strings::goal_source(value), choice_name(config.source, SOURCES) == value),
         "access" => {
-            let &(_, wanted) = ACCESSES.iter().find(|(name, _)| *name == value)?;
+            let wanted = parse_choice(value, ACCESSES).ok()?;
             (strings::goal_access(wanted), config.access == wanted)
         }
         "percent_min" => (strings::goal_percent(value), u32::from(config.percent) >= number()?),

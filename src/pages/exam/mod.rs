@@ -18,7 +18,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use self::setup::ExamSetup;
-pub use self::setup::size_fields;
+pub use self::setup::{NO_EXAM_CARDS, size_fields};
 use self::storage::{AttemptHandle, use_attempt};
 use crate::content::TextBundle;
 use crate::pages::card_view::{use_card_keys, use_glossary};

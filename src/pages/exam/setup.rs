@@ -184,13 +184,15 @@ pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
     }
 }
 
+/// The advice for a deck that has only cards which students mark themselves.
+pub const NO_EXAM_CARDS: &str = "An exam needs cards with wrong choices, steps or a unit, and these have none. \
+                                 Save the deck as CSV, add columns such as “wrong 1” and “wrong 2”, and open it again.";
+
 fn summary(n: usize, config: &ExamConfig) -> String {
     let n_eligible = QuestionSet::n_eligible(config);
     match n {
         0 if config.topics.is_empty() => "Choose a topic.".to_owned(),
-        0 if config.has_own_deck() => "An exam needs cards with wrong choices, steps or a unit, and these have none. \
-                                       Save the deck as CSV, add columns such as “wrong 1” and “wrong 2”, and open it again."
-            .to_owned(),
+        0 if config.has_own_deck() => NO_EXAM_CARDS.to_owned(),
         0 => "These topics have no questions of this kind. Choose another topic.".to_owned(),
         n if n < config.n.into() => {
             format!("{} in {} min: these topics have no more.", pluralise(n, "question"), config.minutes)

@@ -10,7 +10,7 @@ use super::links::{course_query, exam_query, quiz_query};
 use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::content::{CARD_EDITION, TextBundle};
-use crate::pages::exam::size_fields;
+use crate::pages::exam::{NO_EXAM_CARDS, size_fields};
 use crate::pages::share::copy::{CopyButton, link_field, local_warning};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
@@ -144,10 +144,7 @@ fn use_n_available(contents: &Contents, config: &ExamConfig) -> Option<usize> {
 /// Says so if the course has fewer questions than the exam should ask.
 fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) -> String {
     match n_available {
-        Some(0) if contents.topics().is_empty() => {
-            "An exam needs cards with wrong choices, steps or a unit. Add those to your deck, or add a topic."
-                .to_owned()
-        }
+        Some(0) if contents.topics().is_empty() => NO_EXAM_CARDS.to_owned(),
         Some(0) => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
         Some(n) if n < n_wanted => format!("The exam has only {}: the course has no more.", pluralise(n, "question")),
         _ => String::new(),

@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::content::{Evidence, Picture};
@@ -93,7 +94,18 @@ struct PlayerProps {
 #[component]
 fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     let RunProps { picture, is_answered, .. } = *run;
-    use_effect_with(run.run.lab.clone(), |lab| drop(loader::load_stylesheet(lab)));
+    // Without its lab's styles, a picture is a black shape.
+    let is_unstyled = use_state_eq(|| false);
+    let set_unstyled = is_unstyled.setter();
+    use_effect_with(run.run.lab.clone(), move |lab| {
+        if let Some(loading) = loader::load_stylesheet(lab) {
+            set_unstyled.set(true);
+            spawn_local(async move {
+                let _ = loading.await;
+                set_unstyled.set(false);
+            });
+        }
+    });
     let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
     let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0)));
     let position = |index: usize| Tick(index as u64 * GAP);
@@ -130,7 +142,7 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     let frame = clip.frame.clone();
     html! {
         <>
-            <div class="card-scene squared">{ animated(&playhead, move |position| frame(time_at(position))) }</div>
+            <div class="card-scene squared" data-unstyled={is_unstyled.then_some("")}>{ animated(&playhead, move |position| frame(time_at(position))) }</div>
             <div class="card-caption" hidden={caption.is_empty() && end == Tick::ZERO}>
                 <p>{ dynamic_text(caption) }</p>
                 { control }

@@ -97,7 +97,7 @@ pub fn ClassResultsPage() -> Html {
     };
     html! {
         <div class="page class-results">
-            <h1 tabindex="-1">{ "Results of a class" }</h1>
+            <h1 tabindex="-1">{ "Class results" }</h1>
             <p class="lead">
                 { "See what your students believe, and which lab puts it right." }
             </p>
@@ -200,7 +200,7 @@ fn mistake_view(mistake: &Mistake, n: usize) -> Html {
         _ if !mistake.is_same_answer => format!("{} of {n} missed this question. One example:", mistake.n),
         (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.misconception),
         (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
-        (true, true) => format!("{} of {n} had no answer", mistake.n),
+        (true, true) => format!("{} of {n} left it blank", mistake.n),
     };
     let shows_given = !answer.given.is_empty() && (!answer.misconception.is_empty() || !mistake.is_same_answer);
     html! {

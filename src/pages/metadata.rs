@@ -30,7 +30,7 @@ impl Route {
             Route::Teachers => "Teach".to_owned(),
             Route::OwnCourse => "Your course".to_owned(),
             Route::CardExport => "Export or print cards".to_owned(),
-            Route::ClassResults => "Results of a class".to_owned(),
+            Route::ClassResults => "Class results".to_owned(),
             Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
             Route::Embedding => "Embedding, step by step".to_owned(),
             Route::NotFound(_) => "Page not found".to_owned(),

@@ -246,7 +246,12 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
             let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
             let added = pluralise(imported.n_added, "answer");
             let work = work_sentences(&backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added)));
-            format!("{added} added from {name}; {} were there already.{more}{work}", imported.n_known)
+            let known = match imported.n_known {
+                0 => String::new(),
+                1 => "; 1 was there already".to_owned(),
+                n => format!("; {n} were there already"),
+            };
+            format!("{added} added from {name}{known}.{more}{work}")
         }
         Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
     }

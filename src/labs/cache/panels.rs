@@ -68,7 +68,7 @@ pub fn guarantees(props: &CacheTabProps) -> Html {
     let lines = [
         line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
         line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
-        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(&props.run_config, run)),
+        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(run)),
     ];
     panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
 }

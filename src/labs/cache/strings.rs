@@ -147,7 +147,7 @@ pub fn waiting(second: &SecondStats) -> String {
     match (second.waiting, second.stale) {
         (0, _) => "empty queue".to_owned(),
         (n, 0) => format!("{} queued", format_thousands(n.into())),
-        (n, stale) => format!("{} queued, {} timed out", format_thousands(n.into()), format_thousands(stale.into())),
+        (n, stale) => format!("{} queued ({} timed out)", format_thousands(n.into()), format_thousands(stale.into())),
     }
 }
 
@@ -194,9 +194,9 @@ pub fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     )
 }
 
-/// Gives the warm cache's hit ratio, and the database load that it leaves.
-pub fn warm_hits(config: &CacheConfig, run: &ColdStartOutcome) -> String {
-    format!("The hit ratio is {}. {}", format::percent_from_ppm(run.warm_ppm, 1), warm_load(config, run))
+/// Gives the warm cache's hit ratio.
+pub fn warm_hits(run: &ColdStartOutcome) -> String {
+    format!("Before the restart, the hit ratio is {}.", format::percent_from_ppm(run.warm_ppm, 1))
 }
 
 /// Says that the traffic is derived from the hit ratio.
@@ -219,6 +219,9 @@ pub fn recovers(run: &ColdStartOutcome) -> String {
     match outage(run) {
         None => "There was no outage.".to_owned(),
         Some((_, Some(end))) => format!("The site recovered {}\u{a0}s after the restart.", since_emptied(end)),
+        Some((_, None)) if last.in_time * 100 < last.asked => {
+            "Four minutes later, hardly any request succeeds.".to_owned()
+        }
         Some((_, None)) => {
             format!("Four minutes later, only {} of requests succeed.", percent_rounded_down(last.in_time, last.asked))
         }

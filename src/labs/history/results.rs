@@ -87,7 +87,11 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("They read values written by ", names(&mut conflict.sources.iter().copied()), "."));
+            parts.extend(note(
+                "The values read here were written by ",
+                names(&mut conflict.sources.iter().copied()),
+                ".",
+            ));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

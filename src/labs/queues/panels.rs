@@ -64,6 +64,9 @@ pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.
 pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
+    if !run.is_stable() {
+        return panel("times", strings::TIMES, vec![paragraph(strings::TIMES_UNBOUNDED)]);
+    }
     let (times, closed) = (&run.outcome.times, run.closed_form.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
@@ -121,6 +124,9 @@ pub fn arrangements(run: &QueuesRun) -> Html {
     };
     let rows =
         strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(&run.paced())).map(line).collect();
+    if n == 1 {
+        return panel("ways", strings::ARRANGEMENTS, vec![hint(strings::ARRANGEMENTS_NEED_SERVERS)]);
+    }
     panel(
         "ways",
         strings::ARRANGEMENTS,

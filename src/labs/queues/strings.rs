@@ -43,6 +43,8 @@ pub const SIMULATED: &str = "simulated, with 95 % confidence interval";
 pub const SIMULATED_PLAIN: &str = "simulated";
 
 pub const TIMES: &str = "Response time percentiles";
+pub const TIMES_UNBOUNDED: &str =
+    "The queue grows without bound, and so does every percentile. Lower the utilisation to see them.";
 pub const TIMES_COLUMNS: [&str; 3] = ["Percentile", "Simulated", "Formula"];
 pub const TIMES_X: &str = "Response time, ms";
 pub const TIMES_Y: &str = "Requests that take longer, %";
@@ -52,6 +54,8 @@ pub const QUEUE_LENGTH_Y: &str = "Requests in the system";
 pub const QUEUE_LENGTH_HINT: &str = "The first 10 % of the requests are a warm-up and are not counted.";
 
 pub const ARRANGEMENTS: &str = "Same capacity, three designs";
+pub const ARRANGEMENTS_NEED_SERVERS: &str =
+    "Add a second server to compare a queue for each server, one shared queue, and one fast server.";
 pub const ARRANGEMENTS_COLUMNS: [&str; 2] = ["Design", "Mean response time"];
 pub const ARRANGEMENTS_HINT: &str =
     "All three have the same arrival rate and the same total capacity. The figures come from formulae.";
@@ -127,9 +131,6 @@ fn interval(mean: Mean) -> String {
 }
 
 pub fn arrangement_names(n: u16) -> [String; 3] {
-    if n == 1 {
-        return ["1 server with a queue", "1 server with one queue", "1 server"].map(str::to_owned);
-    }
     [
         format!("{n} servers with a queue each"),
         format!("{n} servers with one queue"),

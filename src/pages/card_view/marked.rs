@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::ordering::ordering_result;
 use super::{displayed, explanation, letter};
-use crate::content::{Card, Distractor, feedback_for, plain};
+use crate::content::{Card, Distractor, Unit, feedback_for, plain};
 use crate::study::practice::{NumericQuestion, Verdict};
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::evidence_link::run_link;
@@ -73,8 +73,9 @@ fn number_rows(card: &Card, numeric: &NumericQuestion, typed: Option<&str>) -> H
         let checked = numeric.check(typed).ok();
         let (class, mark) = match checked.map(|(_, verdict)| verdict) {
             Some(Verdict::Right) => ("right", "✓ Correct"),
-            Some(Verdict::Near) => ("wrong", "✗ Not close enough"),
-            Some(Verdict::Wrong) => ("wrong", "✗ Not correct"),
+            // A count that is off by one is another answer, not a rounded one.
+            Some(Verdict::Near) if numeric.unit() != Unit::Count => ("wrong", "✗ Not close enough"),
+            Some(Verdict::Near | Verdict::Wrong) => ("wrong", "✗ Not correct"),
             None => ("wrong", "✗ Not readable"),
         };
         let reading = checked.map(|(value, _)| numeric.value_text(value)).filter(|reading| reading != typed);

@@ -141,7 +141,7 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                 <p class="hint">{ report.conditions() }</p>
                 { exam_link(site, config) }
             </details>
-            <p class="printed">{ report.conditions() }</p>
+            <p class="printed">{ report.conditions() }<br />{ "Name and date: ________________________________" }</p>
         </>
     }
 }

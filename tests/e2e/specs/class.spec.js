@@ -24,11 +24,11 @@ test("the reports of a class become a table, and the common mistake leads to its
   await page.getByLabel("Paste the reports").fill(reports.join("\n\n"));
   await expect(page.getByRole("status").filter({ hasText: "2 reports." })).toBeVisible();
   await expect(page.getByRole("row", { name: /^Noah/ })).toContainText("0 of 5");
-  await expect(page.getByText("2 of 2 had no answer").first()).toBeVisible();
+  await expect(page.getByText("2 of 2 left it blank").first()).toBeVisible();
   const others = Array.from({ length: 28 }, (_, nth) => reports[0].replace("Mia", `Student ${nth}`));
   await page.getByLabel("Paste the reports").fill([...reports, ...others, reports[1]].join("\n\n"));
   await expect(page.getByRole("row").filter({ hasText: "0 of 5" })).toHaveCount(30);
-  await expect(page.getByText("30 of 30 had no answer").first()).toBeVisible();
+  await expect(page.getByText("30 of 30 left it blank").first()).toBeVisible();
   await page.getByRole("link", { name: "Show it in the lab" }).first().click();
   await expect(page).toHaveURL(/labs\//);
   await page.goBack();

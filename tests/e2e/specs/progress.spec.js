@@ -43,7 +43,7 @@ test("answers are exported, forgotten and restored from the file", async ({ page
   await expect(message(page, "added from mine.csv")).toBeVisible();
   await expect(answered(page)).toHaveText("1");
   await give(page, "mine.csv", text);
-  await expect(message(page, "1 were there already")).toBeVisible();
+  await expect(message(page, "1 was there already")).toBeVisible();
   await page.reload();
   await ready(page);
   await expect(answered(page)).toHaveText("1");

@@ -112,7 +112,7 @@ pub fn accepted_forms(unit: Unit) -> &'static str {
         Unit::Ms => "a time in ms, or with another unit",
         Unit::Percent => "a percentage, a decimal or a number of nines",
         Unit::Share => "a decimal, a fraction or a percentage",
-        Unit::Count => "a number, with decimals if it is not whole",
+        Unit::Count => "a number in digits, such as 40 or 2.5",
     }
 }
 
@@ -396,7 +396,7 @@ mod tests {
             ("4 thousand requests", Unit::Count, "4000"),
             ("1.5 million", Unit::Count, "1500000"),
             ("1,500 ms", Unit::Ms, "1500 ms, 1.5 ms"),
-            ("4x4", Unit::Count, "“4x4” cannot be read here: write a number, with decimals if it is not whole"),
+            ("4x4", Unit::Count, "“4x4” cannot be read here: write a number in digits, such as 40 or 2.5"),
         ] {
             check_readings(text, unit, expect);
         }
@@ -423,10 +423,10 @@ mod tests {
         check(
             "5 %",
             Unit::Count,
-            "“5 %” is a share, which does not fit this question: write a number, with decimals if it is not whole",
+            "“5 %” is a share, which does not fit this question: write a number in digits, such as 40 or 2.5",
         );
         check("1/0", Unit::Share, "“1/0” cannot be read here: write a decimal, a fraction or a percentage");
-        check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number, with decimals if it is not whole");
+        check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number in digits, such as 40 or 2.5");
         check("43:70", Unit::Duration, "“43:70” cannot be read here: write a time with its units: d, h, min or s");
     }
 

@@ -105,7 +105,7 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
     let is_shown = |hop: &MessageHop| match (hop.from, hop.to) {
         (Participant::Server(_), Participant::Server(_)) => {
-            side == Side::Cp || matches!(hop.glyph, MessageGlyph::Value(_))
+            side == Side::Cp || matches!(hop.glyph, MessageGlyph::Value(_) | MessageGlyph::Siblings(_))
         }
         _ => true,
     };

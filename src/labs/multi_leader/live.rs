@@ -323,6 +323,20 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn a_reply_carries_both_siblings() {
+        let config =
+            MultiConfig::from_query("live=200ms&followers=0&between=0ms&lat=10ms&do=&gap=0ms&conflicts=siblings").0;
+        let model = MultiConfig::simulate(&[(Tick::ZERO, config)], Tick(200_000));
+        assert!(
+            model.panels[0]
+                .hops
+                .iter()
+                .any(|hop| matches!(hop.glyph, MessageGlyph::Siblings([one, other]) if one != other))
+        );
+    }
 
     #[test]
     fn live_view_matches_a_replay_of_its_url() {

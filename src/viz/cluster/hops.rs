@@ -43,7 +43,12 @@ fn client_glyph<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Me
             let is_write = operations.get(answer.op.0 as usize).is_some_and(|operation| operation.action.is_write());
             Some(match (&answer.outcome, is_write) {
                 (Outcome::Done(_), true) => (MessageGlyph::Ack, true),
-                (Outcome::Done(seen), false) => (card(Value::number(seen.last().map(|seen| &seen.value))), false),
+                (Outcome::Done(seen), false) => match &seen[..] {
+                    [.., one, other] => {
+                        (MessageGlyph::Siblings([one, other].map(|seen| Value::number(Some(&seen.value)))), false)
+                    }
+                    _ => (card(Value::number(seen.last().map(|seen| &seen.value))), false),
+                },
                 _ => (MessageGlyph::Nack, is_write),
             })
         }

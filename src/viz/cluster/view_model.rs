@@ -48,6 +48,8 @@ pub enum ValueStyle {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MessageGlyph {
     Value(ValueCard),
+    /// Two concurrent values of one key.
+    Siblings([i64; 2]),
     Request,
     Ack,
     Nack,

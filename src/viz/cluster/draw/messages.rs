@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{bezier_path, card, coord};
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
-use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel};
+use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, ValueCard, ValueStyle};
 
 /// The longest time for which a message stays visible after it is sent.
 const VISIBLE_MAX: Tick = Tick(60_000);
@@ -80,6 +80,12 @@ pub fn trail(link: &LinkCurve, is_reversed: bool, progress: f64, is_write: bool)
 pub fn message_glyph(message_glyph: MessageGlyph, at: Point, scale: f64) -> Html {
     let (class, inside) = match message_glyph {
         MessageGlyph::Value(value) => return card(at, value, 31.0 * scale),
+        MessageGlyph::Siblings([left, right]) => {
+            let sibling = |value, dx: f64| {
+                card((at.0 + dx * scale, at.1), ValueCard { value, style: ValueStyle::Latest }, 31.0 * scale)
+            };
+            return html! { <g>{ sibling(left, -17.0) }{ sibling(right, 17.0) }</g> };
+        }
         MessageGlyph::Request => ("word", html! { <text y="6.5" font-size="19">{ "?" }</text> }),
         MessageGlyph::Ack => ("word saved", html! { <path d="M-5.5 .5-1.5 4.5 6-4.5" /> }),
         MessageGlyph::Heartbeat => ("word heartbeat", html! { <path d={HEART} /> }),

@@ -71,8 +71,11 @@ pub fn observe(
     let config = &phases[0].1;
     let (steps, interval) = (&config.scenario.steps[..], config.interval);
     let (mut servers, mut marks, mut sentences) = (Vec::new(), Vec::new(), Vec::new());
+    let mut timeout = TimeSeries::default();
+    phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     for server in 0..MONITOR {
         let (mut watched, mut verdict, who) = (Watched::default(), Verdict::Alive, name(server));
+        let mut timer_set_at = Tick::ZERO;
         for (at, event) in events(server, views, messages, steps, (interval, until)) {
             let (next, sentence) = match (event, verdict) {
                 (Event::Reset, _) | (Event::Heard, Verdict::Alive) => (Verdict::Alive, None),
@@ -93,7 +96,7 @@ pub fn observe(
                 (Event::Overdue | Event::Lost, _) => continue,
                 (Event::Declared(change), _) => {
                     let (change, (crashed, is_down)) = (&views.changes[change], last_transition(steps, server, at));
-                    let mark = match is_down {
+                    let mut mark = match is_down {
                         true => {
                             let ms = (at - crashed).0 / 1_000;
                             detection(
@@ -104,6 +107,11 @@ pub fn observe(
                         }
                         false => false_positive(change, &cause(change, messages, steps)),
                     };
+                    // A new timeout does not change a timer that is already running.
+                    let [then, now] = [timer_set_at, at].map(|at| timeout.at(at).copied().unwrap_or_default());
+                    if then != now {
+                        mark.1 += &format!(" Its timer still had the earlier timeout of {} ms.", then.0 / 1_000);
+                    }
                     let sentence = mark.1.clone();
                     marks.push(mark);
                     (if is_down { Verdict::Dead } else { Verdict::FalsePositive }, Some(sentence))
@@ -115,6 +123,9 @@ pub fn observe(
                 Event::Reset => watched.silent_since.push(at, at + interval),
                 _ => {}
             }
+            if matches!(event, Event::Heard | Event::Reset) {
+                timer_set_at = at;
+            }
             verdict = next;
             watched.verdict.push(at, verdict);
             sentences.extend(sentence.map(|sentence| (at, sentence)));
@@ -123,9 +134,8 @@ pub fn observe(
     }
     sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(&step.deed)?.to_owned()))));
     sort_by_time(&mut sentences, |(at, _)| *at);
-    let (mut narration, mut timeout) = (TimeSeries::default(), TimeSeries::default());
+    let mut narration = TimeSeries::default();
     sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
-    phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
 }
 

@@ -1,22 +1,27 @@
 //! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
 
 use faultline_model::queueing::BalancingPolicy::{Client, Fewest, Quickest, Random, Turns, TwoChoices, Weighted};
-use faultline_model::queueing::Setup;
+use faultline_model::queueing::Paced;
 use faultline_model::tick::Tick;
 
 use super::run::PolicyResult;
 use super::strings;
 use crate::lab_kit::queue_page::untypical_run;
 
+/// The mean number of requests between two refreshes of the load data from which they count as a herd.
+const HERD_MIN: u64 = 3;
+
 /// Explains a policy's result.
 pub fn caption(result: &PolicyResult) -> String {
     // The formula for two choices is only a limit.
     let exact = result.closed_form_mean().filter(|_| result.setup.rule != TwoChoices && result.is_stable());
     let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
-    format!("{} {}", cause(&result.setup), outcome.replace(" ms", "\u{a0}ms"))
+    format!("{} {}", cause(&result.paced()), outcome.replace(" ms", "\u{a0}ms"))
 }
 
-fn cause(setup: &Setup) -> &'static str {
+fn cause(paced: &Paced) -> &'static str {
+    let setup = &paced.setup;
+    let is_herding = setup.news.0 * 1_000 >= HERD_MIN * paced.gap_ns();
     let (is_slow, is_stale) = (setup.slowness > 1, setup.news > Tick::ZERO);
     match setup.rule {
         Random | Turns | Weighted if setup.is_failing => {
@@ -36,8 +41,11 @@ fn cause(setup: &Setup) -> &'static str {
         Client => "Sticky sessions keep each client on one server, however busy that server is.",
         TwoChoices if is_stale => "Each request compares its own random pair, so stale load data causes no herd.",
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
-        Fewest | Quickest if is_stale => {
+        Fewest | Quickest if is_herding => {
             "Until the load data is refreshed, requests rush to the servers that looked best (the herd effect)."
+        }
+        Fewest | Quickest if is_stale => {
+            "Few requests arrive between two refreshes of the load data, so no herd forms."
         }
         Fewest => "Least connections sends each request to the server with the fewest requests.",
         Quickest => "Least response time favours the servers that have recently replied fastest.",
@@ -62,8 +70,9 @@ mod tests {
     fn only_stale_data_is_blamed_for_a_herd() {
         let blames_herd = |query| {
             let config = BalancingConfig::from_query(query).0;
-            cause(&config.setup(config.rule)).contains("herd effect")
+            cause(&config.paced(config.rule)).contains("herd effect")
         };
         assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
+        assert!(!blames_herd("rule=fewest&news=1ms"));
     }
 }

@@ -99,7 +99,7 @@ impl BalancingRun {
 
 impl PolicyResult {
     /// Returns the setup together with its arrival rate.
-    fn paced(&self) -> Paced {
+    pub fn paced(&self) -> Paced {
         Paced { setup: self.setup, per_s: self.per_s }
     }
 

@@ -56,7 +56,7 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
             }
         }
         Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
-        Some((after, _)) => format!("{burn}. Ana is paged at that moment, after {after}."),
+        Some((after, _)) => format!("{burn}. Ana is paged when it gets that high, after {after}."),
         None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
         None if outcome.counts.n_failed(at) == 0 => {
             "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()

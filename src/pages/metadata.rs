@@ -81,7 +81,7 @@ impl Route {
                     .to_owned()
             }
             Route::Practice => {
-                "Calculations on availability, quorums and load, with new numbers every time and the working."
+                "Calculations on availability, quorums and load, with random numbers and the working."
                     .to_owned()
             }
             Route::Exam => {

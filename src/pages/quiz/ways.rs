@@ -128,7 +128,7 @@ fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<St
 fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
     let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
     let about = match is_available {
-        true => "Ten calculations with the working, and new numbers every time.",
+        true => "With the working, and random numbers. More topics give more variety.",
         false => "The ticked topics have no calculations. Tick another, such as Reliability.",
     };
     let short =

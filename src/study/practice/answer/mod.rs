@@ -271,7 +271,7 @@ fn count(text: &str) -> Result<u64, AnswerError> {
     };
     let first = Number { exponent: first.exponent + power, ..first };
     match if power > 0 { more } else { rest } {
-        "%" => Err(mismatch(text, "a share", Unit::Count)),
+        "%" | "percent" | "per cent" | "pct" | "nines" | "nine" => Err(mismatch(text, "a share", Unit::Count)),
         // Accept a trailing `×`, `times` or the name of what is counted.
         "×" => first.times(MILLION).ok_or(AnswerError::Invalid),
         name if ["ms", "s", "min", "h"].contains(&name) => Err(mismatch(text, "a time", Unit::Count)),
@@ -425,6 +425,9 @@ mod tests {
             Unit::Count,
             "“5 %” is a share, which does not fit this question: write a number in digits, such as 40 or 2.5",
         );
+        for text in ["4 nines", "4 percent"] {
+            assert!(matches!(parse(text, Unit::Count), Err(error) if error.contains("is a share")), "{text}");
+        }
         check("1/0", Unit::Share, "“1/0” cannot be read here: write a decimal, a fraction or a percentage");
         check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number in digits, such as 40 or 2.5");
         check("43:70", Unit::Duration, "“43:70” cannot be read here: write a time with its units: d, h, min or s");

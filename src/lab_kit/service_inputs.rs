@@ -36,7 +36,8 @@ const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
 /// Heading of the section in the Settings tab, and its entry in the tab's second line.
 pub const SUMMARY: &str = "Your own numbers";
-const INACTIVE_HINT: &str = "Enter the figures of a service that you know. The form appears beside the picture.";
+const INACTIVE_HINT: &str = "Enter the figures of a service that you know. The form appears beside the picture, and \
+                             rounds the current load to whole requests a second.";
 const ACTIVE_HINT: &str = "Your numbers are in the form beside the picture.";
 /// Unit suffix for requests per second in URLs, for labs that also use other units.
 pub const PER_SECOND: &str = "/s";

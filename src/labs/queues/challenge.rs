@@ -18,10 +18,10 @@ pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun
         "servers_max" => (strings::goal_servers(number), config.n <= number),
         "service_min" => (strings::goal_service(limit), config.service >= limit),
         "slowness_min" => (strings::goal_slowness(number), config.slowness >= number),
-        "slowest_max" => (strings::goal_slowest(limit, run.p99()), is_within(run.p99())),
+        "slowest_max" => (strings::goal_slowest(limit, run.is_stable().then(|| run.p99())), is_within(run.p99())),
         "page_max" => {
             let page = run.outcome.times.quantile(median_of_slowest_ppm(config.fan_out.into()));
-            (strings::goal_page(limit, page), is_within(page))
+            (strings::goal_page(limit, run.is_stable().then_some(page)), is_within(page))
         }
         "calls_min" => (strings::goal_calls(number), config.fan_out >= number),
         _ => return None,

@@ -368,12 +368,17 @@ pub fn goal_slowness(n: u16) -> String {
     format!("One server is at least {n} times slower")
 }
 
-pub fn goal_slowest(limit: Tick, now: Tick) -> String {
-    format!("The p99 is at most {} (now {})", exact_duration(limit), time_against(now, limit))
+/// Formats a time beside its limit. An unstable queue has none.
+fn time_now(now: Option<Tick>, limit: Tick) -> String {
+    now.map_or_else(|| "unbounded".to_owned(), |now| time_against(now, limit))
 }
 
-pub fn goal_page(limit: Tick, now: Tick) -> String {
-    format!("Half of the pages load within {} (now {})", exact_duration(limit), time_against(now, limit))
+pub fn goal_slowest(limit: Tick, now: Option<Tick>) -> String {
+    format!("The p99 is at most {} (now {})", exact_duration(limit), time_now(now, limit))
+}
+
+pub fn goal_page(limit: Tick, now: Option<Tick>) -> String {
+    format!("Half of the pages load within {} (now {})", exact_duration(limit), time_now(now, limit))
 }
 
 pub fn goal_calls(n: u16) -> String {

@@ -1101,7 +1101,7 @@ pub mod in_protocols_versions {
 }
 
 pub mod in_queueing {
-    use crate::queueing::{Paced, Setup};
+    use crate::queueing::{ArrivalRate, Setup, Simulation, Workload};
 
     #[deprecated(note = "renamed to `rate_limit`")]
     pub mod limits {
@@ -1127,7 +1127,46 @@ pub mod in_queueing {
         }
     }
 
+    /// A setup with an optional whole number of requests per second.
+    #[deprecated(note = "use `Workload`, whose rate may be a fraction")]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct Paced {
+        pub setup: Setup,
+        pub per_s: Option<u32>,
+    }
+
+    impl From<Setup> for Paced {
+        fn from(setup: Setup) -> Paced {
+            Paced { setup, per_s: None }
+        }
+    }
+
+    impl From<Paced> for Workload {
+        fn from(Paced { setup, per_s }: Paced) -> Workload {
+            Workload::new(setup, per_s.map(|per_s| ArrivalRate::new(per_s, 1)))
+        }
+    }
+
+    impl Simulation {
+        #[deprecated(note = "use `under`")]
+        pub fn paced(paced: &Paced) -> Simulation {
+            Simulation::under(&(*paced).into())
+        }
+    }
+
     impl Paced {
+        pub fn gap_ns(&self) -> u64 {
+            Workload::from(*self).gap_ns()
+        }
+
+        pub fn busy_permille(&self) -> u64 {
+            Workload::from(*self).busy_permille()
+        }
+
+        pub fn is_stable(&self) -> bool {
+            Workload::from(*self).is_stable()
+        }
+
         #[deprecated(note = "renamed to `is_stable`")]
         pub fn settles(&self) -> bool {
             self.is_stable()

@@ -262,9 +262,14 @@ pub mod in_maths_queueing {
         crate::maths::queueing::closed_form(setup)
     }
 
-    #[deprecated(note = "renamed to `closed_form_paced`")]
+    #[deprecated(note = "use `closed_form_under`")]
     pub fn closed_paced(paced: &Paced) -> Result<ClosedForm, NoClosedForm> {
-        crate::maths::queueing::closed_form_paced(paced)
+        closed_form_paced(paced)
+    }
+
+    #[deprecated(note = "use `closed_form_under`")]
+    pub fn closed_form_paced(paced: &Paced) -> Result<ClosedForm, NoClosedForm> {
+        crate::maths::queueing::closed_form_under(&(*paced).into())
     }
 }
 

@@ -20,7 +20,7 @@ use std::fmt;
 use super::confidence::Mean;
 use super::service_time::variation;
 pub use crate::maths::deprecated::in_maths_queueing::*;
-use crate::queueing::{BalancingPolicy, Paced, QueueOutcome, ServiceTimeDist, Setup};
+use crate::queueing::{BalancingPolicy, QueueOutcome, ServiceTimeDist, Setup, Workload};
 use crate::tick::Tick;
 
 /// Returns the mean response time, in service times, for the power of d choices: each request joins the shortest of
@@ -94,23 +94,23 @@ pub fn erlang_c(servers: u16, load: f64) -> f64 {
 /// # Errors
 /// Returns the reason if there is no exact formula.
 pub fn closed_form(setup: &Setup) -> Result<ClosedForm, NoClosedForm> {
-    closed_form_paced(&Paced::from(*setup))
+    closed_form_under(&Workload::from(*setup))
 }
 
 /// Like [`closed_form`], for a setup that may have an explicit arrival rate.
 ///
 /// # Errors
 /// Returns the reason if there is no exact formula.
-pub fn closed_form_paced(paced: &Paced) -> Result<ClosedForm, NoClosedForm> {
-    let setup = &paced.setup;
-    if !paced.is_stable() {
+pub fn closed_form_under(workload: &Workload) -> Result<ClosedForm, NoClosedForm> {
+    let setup = &workload.setup;
+    if !workload.is_stable() {
         return Err(NoClosedForm::Grows);
     }
     if !matches!(setup.rule, BalancingPolicy::Turns | BalancingPolicy::Random) && setup.n_queues > 1 || setup.is_failing
     {
         return Err(NoClosedForm::Informed);
     }
-    let rate = 1_000.0 / paced.gap_ns() as f64;
+    let rate = 1_000.0 / workload.gap_ns() as f64;
     let n = f64::from(setup.n_queues);
     let queue = |slowness: u16| queue(setup, rate, setup.service.0 as f64 * f64::from(slowness));
     if setup.slowness == 1 {

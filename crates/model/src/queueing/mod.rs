@@ -23,6 +23,7 @@ mod decision;
 mod histogram;
 pub mod rate_limit;
 mod simulation;
+mod workload;
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -33,6 +34,7 @@ pub use crate::deprecated::in_queueing::*;
 pub use decision::Decision;
 pub use histogram::Histogram;
 pub use simulation::Simulation;
+pub use workload::{ArrivalRate, Workload};
 
 /// Maximum number of queues, and of servers per queue.
 pub const SERVERS_MAX: u16 = 100;
@@ -113,14 +115,6 @@ pub struct Setup {
     pub seed: u64,
 }
 
-/// A setup with an optional explicit arrival rate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Paced {
-    pub setup: Setup,
-    /// Requests per second, at least 1. `None` derives the rate from the setup's utilisation.
-    pub per_s: Option<u32>,
-}
-
 /// The timeline of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Request {
@@ -195,7 +189,7 @@ impl Setup {
 
     /// Returns whether every queue is stable: its load is below its servers' capacity.
     pub fn is_stable(&self) -> bool {
-        Paced::from(*self).is_stable()
+        Workload::from(*self).is_stable()
     }
 
     /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`].
@@ -227,39 +221,6 @@ impl Setup {
     fn queues_of_clients(&self) -> Vec<u16> {
         let mut rng = stream(self.seed, "queueing", "clients");
         (0..N_CLIENTS).map(|_| random_below(self.n_queues, &mut rng)).collect()
-    }
-}
-
-impl From<Setup> for Paced {
-    fn from(setup: Setup) -> Paced {
-        Paced { setup, per_s: None }
-    }
-}
-
-impl Paced {
-    /// Returns the mean inter-arrival time, in nanoseconds.
-    pub fn gap_ns(&self) -> u64 {
-        self.per_s.map_or_else(|| self.setup.gap_ns(), |per_s| 1_000_000_000 / u64::from(per_s.max(1)))
-    }
-
-    /// Returns the offered load as a numerator and denominator, in the units of [`Setup::capacity`].
-    fn load(&self) -> [u64; 2] {
-        let Setup { busy_percent, service, slowness, .. } = self.setup;
-        match self.per_s {
-            None => [u64::from(busy_percent) * self.setup.capacity(), 100],
-            Some(per_s) => [u64::from(per_s) * service.0 * u64::from(slowness), Tick::SECOND.0],
-        }
-    }
-
-    /// Returns the utilisation in thousandths, which exceeds 1,000 under overload.
-    pub fn busy_permille(&self) -> u64 {
-        let [load, unit] = self.load();
-        load * 1_000 / (unit * self.setup.capacity())
-    }
-
-    /// Returns whether every queue is stable: its load is below its servers' capacity.
-    pub fn is_stable(&self) -> bool {
-        self.setup.is_stable_under(self.load())
     }
 }
 

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::{
-    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Setup, WINDOW_SERVICES,
+    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, WINDOW_SERVICES, Workload,
     random_below,
 };
 use crate::job::Job;
@@ -81,12 +81,12 @@ pub struct Simulation {
 impl Simulation {
     /// Creates a run of the setup.
     pub fn new(setup: &Setup) -> Simulation {
-        Simulation::paced(&Paced::from(*setup))
+        Simulation::under(&Workload::from(*setup))
     }
 
     /// Creates a run with an optional explicit arrival rate.
-    pub fn paced(paced: &Paced) -> Simulation {
-        let setup = &paced.setup;
+    pub fn under(workload: &Workload) -> Simulation {
+        let setup = &workload.setup;
         let servers = || (0..setup.n_servers).map(|server| Reverse((Tick::ZERO, server))).collect();
         let rng = |purpose| stream(setup.seed, "queueing", purpose);
         Simulation {
@@ -100,7 +100,7 @@ impl Simulation {
             arrivals: rng("arrivals"),
             service_times: rng("work"),
             choices: rng("choices"),
-            gap_ns: paced.gap_ns(),
+            gap_ns: workload.gap_ns(),
             now_ns: 0,
             n_begun: 0,
             n_warm: setup.n_requests / 10,

@@ -14,7 +14,7 @@ use crate::maths::caching::{capacity_for, measured_hit_ratio};
 use crate::maths::queueing::mean_response;
 use crate::maths::storm::{self, ClosedForm};
 use crate::prng::stream;
-use crate::queueing::{self, Paced, ServiceTimeDist, Setup, Simulation};
+use crate::queueing::{self, ArrivalRate, ServiceTimeDist, Setup, Simulation};
 use crate::retry_storm::ServiceJob;
 
 const EXAMPLE: Service = Service {
@@ -104,7 +104,8 @@ fn random_services_match_simulated_response_times() {
             seed: service.load.into(),
             ..Setup::DEFAULT
         };
-        let simulated = job::run(Simulation::paced(&Paced { setup, per_s: Some(service.load) }));
+        let simulated =
+            job::run(Simulation::under(&queueing::Workload::new(setup, Some(ArrivalRate::new(service.load, 1)))));
         let responses = service.responses().expect("the queue is stable");
         let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
         assert!((responses.waits() - erlang_c_by_definition(service.servers, needed)).abs() < 1e-9, "{service:?}");

@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::maths::queueing::erlang_c;
-use crate::queueing::{BalancingPolicy, Paced, Setup, Simulation};
+use crate::queueing::{ArrivalRate, BalancingPolicy, Setup, Simulation, Workload};
 
 const EXAMPLE: Service = Service {
     load: 300,
@@ -38,7 +38,7 @@ fn every_policy_matches_the_queueing_simulator() {
             };
             let setup =
                 Setup { n_queues, n_servers, rule, service: EXAMPLE.work, n_requests: 1_000_000, ..Setup::DEFAULT };
-            let simulated = job::run(Simulation::paced(&Paced { setup, per_s: Some(load) }));
+            let simulated = job::run(Simulation::under(&Workload::new(setup, Some(ArrivalRate::new(load, 1)))));
             let service = Service { load, servers: servers.into(), ..EXAMPLE };
             let fleet = Fleet { workers: workers.into(), balancing, ..Fleet::new(service) };
             let times = fleet.response_times().expect("the fleet is stable");

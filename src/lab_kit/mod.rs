@@ -20,6 +20,7 @@
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod address_bar;
+pub mod arrivals;
 pub mod autoplay;
 pub mod challenges;
 pub mod choices;

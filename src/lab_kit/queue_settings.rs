@@ -1,16 +1,20 @@
 //! The settings that the queueing labs share: the arrival rate, and the mean and distribution of service times.
 
+use faultline_model::maths::capacity::{Fleet, Service};
 use faultline_model::queueing::ServiceTimeDist;
 use faultline_model::tick::Tick;
 
-use super::service_inputs::{LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, from_ms};
+use super::arrivals::{Arrivals, ArrivalsSetting};
+use super::service_inputs::{
+    DerivedMetrics, SERVICE_TIME_RANGE_MS, SentencePart, from_ms, headroom, utilisation_percent,
+};
 use super::setting::{ChoiceSetting, Config, DurationSetting, Lens, Setting, row};
 use crate::platform::query_values::Choices;
 
 /// The configuration of a queueing lab.
 pub trait QueueConfig: Config {
-    /// The arrival rate in requests per second, if the user entered one.
-    const PER_S: Lens<Self, Option<u32>>;
+    /// The arrival rate, if the user entered one.
+    const ARRIVALS: Lens<Self, Option<Arrivals>>;
     /// The mean service time.
     const SERVICE: Lens<Self, Tick>;
     /// The distribution of service times.
@@ -30,7 +34,7 @@ fn distribution_name(work: ServiceTimeDist) -> &'static str {
 
 /// Returns the `load` setting, the arrival rate.
 pub const fn load<C: QueueConfig>() -> Setting<C> {
-    const { row("load", "Arrival rate: requests per second", &PerSecond { lens: C::PER_S }) }
+    const { row("load", "Arrival rate: requests per second", &ArrivalsSetting { lens: C::ARRIVALS }) }
 }
 
 /// Returns the `s` setting, the mean service time.
@@ -53,15 +57,20 @@ pub const fn distribution<C: QueueConfig>() -> Setting<C> {
 
 /// Returns the blank for [`load`] in the sentence about the user's own service.
 pub const fn load_input<C: QueueConfig>() -> SentencePart<C> {
-    SentencePart::Input(NumberInput {
-        key: "load",
-        range: LOAD_RANGE,
-        get: |config| (C::PER_S.get)(config).unwrap_or_default(),
-        set: |config, load| (C::PER_S.set)(config, Some(load)),
-    })
+    SentencePart::Arrivals(C::ARRIVALS)
 }
 
 /// Returns the blank for [`service_time`] in the sentence about the user's own service.
 pub const fn service_time_input<C: QueueConfig>() -> SentencePart<C> {
     SentencePart::Duration { key: "s", range_ms: SERVICE_TIME_RANGE_MS, lens: C::SERVICE }
+}
+
+/// Computes the utilisation and headroom of `servers` with `workers` each, if a request takes `work`.
+pub fn utilisation(arrivals: Option<Arrivals>, servers: u32, workers: u32, work: Tick) -> DerivedMetrics {
+    // Both depend only on the work that arrives in a second, and a `Service` takes only whole requests.
+    let work = arrivals.map_or(Tick::ZERO, |arrivals| arrivals.rate().work_per_second(work));
+    let service = Service { load: 1, servers, work, timeout: work, tries: 1, hits_percent: 0, database: 1 };
+    let fleet = Fleet { workers, ..Fleet::new(service) };
+    let headline = format!("Utilisation is {}.", utilisation_percent(&fleet));
+    DerivedMetrics { headline, is_bad: !fleet.is_stable(), detail: headroom(&fleet) }
 }

@@ -7,10 +7,11 @@
 //!
 //! All such labs accept `load`, `servers`, `work` and `timeout` in URLs (see [`apply_key_aliases`]).
 
-use faultline_model::maths::capacity::{Fleet, Service};
+use faultline_model::maths::capacity::Fleet;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::arrivals::Arrivals;
 use super::controls::fields;
 use super::session::Session;
 use super::setting::{Config, Control, Lens, SettingValue};
@@ -30,14 +31,14 @@ pub const SERVICE_TIME_RANGE_MS: [u32; 2] = [1, 10_000];
 pub const TIMEOUT_RANGE_MS: [u32; 2] = [10, 30_000];
 
 /// Key of the requests-per-second setting in every lab.
-const LOAD: &str = "load";
+pub const LOAD: &str = "load";
 const LOAD_NAME: &str = "Requests per second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
 /// Heading of the section in the Settings tab, and its entry in the tab's second line.
 pub const SUMMARY: &str = "Your own numbers";
 const INACTIVE_HINT: &str = "Enter the figures of a service that you know. The form appears beside the picture, and \
-                             rounds the current load to whole requests a second.";
+                             starts from the current load, rounded.";
 const ACTIVE_HINT: &str = "Your numbers are in the form beside the picture.";
 /// Unit suffix for requests per second in URLs, for labs that also use other units.
 pub const PER_SECOND: &str = "/s";
@@ -61,6 +62,10 @@ pub struct ServiceInputs<C: 'static> {
 pub enum SentencePart<C: 'static> {
     Text(&'static str),
     Input(NumberInput<C>),
+    /// The singular and plural of the noun after an [`Input`](SentencePart::Input).
+    Noun(&'static str, &'static str),
+    /// An arrival rate with its unit.
+    Arrivals(Lens<C, Option<Arrivals>>),
     /// A duration in milliseconds, which may have decimals, with its setting's key.
     Duration {
         key: &'static str,
@@ -117,7 +122,7 @@ fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInpu
     let on_begin = Callback::from(move |_| {
         session.change(false, inputs.activate);
         // The button disappears, so move the focus to the first input of the sentence.
-        browser::focus_after_render(".own-numbers input".to_owned(), browser::focus);
+        browser::focus_after_render(".own-numbers input".to_owned(), browser::focus_into_view);
     });
     html! { <p class="own-numbers-begin">{ button(BEGIN, on_begin) }</p> }
 }
@@ -130,13 +135,26 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
     };
     let part = |(at, part): (usize, &'static SentencePart<C>)| match part {
         SentencePart::Text(text) => html! { <>{ *text }</> },
+        SentencePart::Noun(singular, plural) => match &inputs.sentence[..at] {
+            [.., SentencePart::Input(count)] if (count.get)(&session.config) == 1 => html! { <>{ *singular }</> },
+            _ => html! { <>{ *plural }</> },
+        },
+        SentencePart::Arrivals(lens) => {
+            let Some(arrivals) = (lens.get)(&session.config) else { return placeholder() };
+            let session = session.clone();
+            arrivals.inputs(Callback::from(move |(arrivals, is_gesture)| {
+                session.change(is_gesture, move |config| (lens.set)(config, Some(arrivals)));
+            }))
+        }
         SentencePart::Input(NumberInput { key, range, get, set }) => {
             let (number, session) = (get(&session.config), session.clone());
             let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
                 session.change(is_gesture, move |config| set(config, number));
             });
             let unit = match inputs.sentence.get(at + 1) {
-                Some(SentencePart::Text(text)) => text.split('.').next().unwrap_or_default(),
+                Some(SentencePart::Text(text) | SentencePart::Noun(_, text)) => {
+                    text.split('.').next().unwrap_or_default()
+                }
                 _ => "",
             };
             html! { <InlineInput name={name(key)} setting={*key} {unit} range={*range} {number} {on_change} /> }
@@ -166,15 +184,6 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
 
 // --- Derived metrics
 
-/// Computes the utilisation and headroom of `servers` with `workers` each, at `load` requests per second with service
-/// time `work`.
-pub fn utilisation(load: u32, servers: u32, workers: u32, work: Tick) -> DerivedMetrics {
-    let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
-    let fleet = Fleet { workers, ..Fleet::new(service) };
-    let headline = format!("Utilisation is {}.", utilisation_percent(&fleet));
-    DerivedMetrics { headline, is_bad: !fleet.is_stable(), detail: headroom(&fleet) }
-}
-
 /// Formats the utilisation, rounded up. Servers that keep up never show 100 %.
 pub fn utilisation_percent(fleet: &Fleet) -> String {
     match fleet.pooled().busy_percent() {
@@ -186,13 +195,6 @@ pub fn utilisation_percent(fleet: &Fleet) -> String {
 /// Formats a number of servers: `1 server`, `1,200 servers`.
 pub fn servers_text(servers: u32) -> String {
     format!("{} server{}", format_thousands(servers.into()), if servers == 1 { "" } else { "s" })
-}
-
-/// Returns the requests per second that give this utilisation, rounded and clamped to [`LOAD_RANGE`].
-pub fn load_for_utilisation(busy_percent: u16, servers: u32, work: Tick) -> u32 {
-    let all = u64::from(busy_percent) * u64::from(servers) * Tick::SECOND.0;
-    let load = (all + 50 * work.0) / (100 * work.0.max(1));
-    u32::try_from(load).unwrap_or(u32::MAX).clamp(LOAD_RANGE[0], LOAD_RANGE[1])
 }
 
 /// Describes whether the servers keep up, and how many can fail. It says nothing about response times, which the lab

@@ -5,6 +5,7 @@
 //!
 //! ```text
 //! integer        1,500   1.500   1 500   1'500   1.5k   300 requests/s   ３００
+//! rate           as an integer, or 0,5   7.5/s
 //! duration       12,5 ms   1.5 seconds   2ms..8,5ms
 //! percentage     0,5   0.5 %
 //! availability   99.9   99,9 %   0.999   three nines
@@ -18,6 +19,8 @@ pub enum Quantity {
     /// A whole number. `1,500` and `1.500` are both 1500.
     #[default]
     Integer,
+    /// A number of requests in a unit of time, which may have decimals. `1,500` and `1.500` are both 1500.
+    Rate,
     /// Text with durations in it, such as a latency range. `1,500` and `1.500` are rejected as ambiguous.
     Duration,
     /// A percentage. `1,500` and `1.500` are both 1.5.
@@ -51,7 +54,11 @@ pub fn normalise(text: &str, quantity: Quantity, label: &str) -> Result<String, 
     match quantity {
         _ if text.is_empty() => Ok(String::new()),
         Quantity::Custom => Ok(text.to_owned()),
-        Quantity::Integer => integer(number, label),
+        Quantity::Integer => match count(number, label)? {
+            whole if whole.scale() == 0 => Ok(whole.to_string()),
+            _ => Err(NumberError::Invalid),
+        },
+        Quantity::Rate => count(number, label).map(|rate| rate.to_string()),
         Quantity::Duration if number.is_empty() => Err(NumberError::Invalid),
         Quantity::Duration => durations(number),
         Quantity::Percent | Quantity::Availability => {
@@ -166,15 +173,15 @@ fn check_unambiguous(numeral: &str) -> Result<(), NumberError> {
     }
 }
 
-fn integer(text: &str, label: &str) -> Result<String, NumberError> {
+/// Parses a number with an optional `k` or `M`, followed by words from its label.
+fn count(text: &str, label: &str) -> Result<Decimal, NumberError> {
     let (numeral, rest) = take_numeral(text);
     let (shift, unit) = match split_word(rest) {
         ("k" | "K", unit) => check_unambiguous(numeral).map(|()| (3, unit))?,
         ("M", unit) => check_unambiguous(numeral).map(|()| (6, unit))?,
         _ => (if is_ambiguous(numeral) { 3 } else { 0 }, rest),
     };
-    let number = decimal(numeral, shift).filter(|number| number.scale() == 0 && is_unit_of(label, unit));
-    number.map(|number| number.to_string()).ok_or(NumberError::Invalid)
+    decimal(numeral, shift).filter(|_| is_unit_of(label, unit)).ok_or(NumberError::Invalid)
 }
 
 /// Returns whether every word of `unit` occurs in the label, or abbreviates a word that does.
@@ -183,6 +190,7 @@ fn is_unit_of(label: &str, unit: &str) -> bool {
     // Not simply case-insensitive, because Mb is not MB.
     let has = |word: &str| label.split(SEPARATORS).any(|known| known == word || known.to_ascii_lowercase() == word);
     let is_known = |word: &str| match word {
+        "min" | "per" | "a" | "req" if has("per") && has("minute") => true,
         "s" | "sec" | "second" | "per" | "a" | "req" | "rps" | "qps" => has("second") || has("s"),
         "%" => has("%") || has("percent") || has("cent"),
         "px" => has("pixels"),
@@ -232,7 +240,7 @@ mod tests {
     use faultline_model::tick::Tick;
     use proptest::prelude::*;
 
-    use super::Quantity::{Availability, Custom, Duration, Integer, Percent};
+    use super::Quantity::{Availability, Custom, Duration, Integer, Percent, Rate};
     use super::*;
     use crate::platform::query_values::parse_duration_in;
     use crate::ui::format::format_thousands;
@@ -248,7 +256,7 @@ mod tests {
 
     #[test]
     fn common_spellings_are_accepted() {
-        let table: [(Quantity, &str, &[&str]); 13] = [
+        let table: [(Quantity, &str, &[&str]); 15] = [
             (
                 Integer,
                 "1500",
@@ -256,6 +264,8 @@ mod tests {
             ),
             (Integer, "300", &["300/s", "300 rps", "300 requests per second", "300 MB", "300mb", "300,"]),
             (Integer, "1000000", &["1,000,000", "1.000.000", "1 M", "1000k"]),
+            (Rate, "0.5", &["0.5", ",5", "0,5/s", "0.500 requests a second"]),
+            (Rate, "1500", &["1,500", "1.500", "1.5k"]),
             (Duration, "12.5ms", &["12,5 ms", "12.5 milliseconds", "１２，５ｍｓ"]),
             (Duration, "1000000h", &["1,000,000 h", "1 000 000 hours"]),
             (Duration, "0.5s..1.125s", &[",5 s..1.125 seconds"]),
@@ -304,7 +314,7 @@ mod tests {
     proptest! {
         #[test]
         fn no_input_panics(text in "\\PC{0,30}|[0-9.,' %kMmsé０-９-]{0,30}") {
-            for quantity in [Integer, Duration, Percent, Availability, Custom] {
+            for quantity in [Integer, Rate, Duration, Percent, Availability, Custom] {
                 let _ = read(&text, quantity);
             }
         }

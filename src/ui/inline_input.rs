@@ -37,7 +37,7 @@ pub struct InlineInputProps {
 #[component]
 pub fn InlineInput(props: &InlineInputProps) -> Html {
     let InlineInputProps { name, setting, quantity, unit, decimals, range, number, .. } = *props;
-    let format = Format { is_duration: quantity == Quantity::Duration, decimals, range };
+    let format = Format { quantity, decimals, range };
     let validate: Validator = Rc::new(move |text| {
         let number = format.parse(text).filter(|number| (range[0]..=range[1]).contains(number));
         number.map(|number| format.write(number)).ok_or_else(|| error_sentence(format.expected(text)))
@@ -58,14 +58,14 @@ pub fn InlineInput(props: &InlineInputProps) -> Html {
 /// Conversion between a field's text and its fixed-point number.
 #[derive(Clone, Copy)]
 struct Format {
-    is_duration: bool,
+    quantity: Quantity,
     decimals: u32,
     range: [u32; 2],
 }
 
 impl Format {
     fn decimal(self, text: &str) -> Option<Decimal> {
-        let in_ms = || Decimal::new(parse_duration(text).ok().filter(|_| self.is_duration)?.0, 3);
+        let in_ms = || Decimal::new(parse_duration(text).ok().filter(|_| self.quantity == Quantity::Duration)?.0, 3);
         text.parse().ok().or_else(in_ms)
     }
 
@@ -88,6 +88,9 @@ impl Format {
         let is_too_fine = self.decimal(text).is_some_and(|number| u32::from(number.scale()) > self.decimals);
         match self.decimals {
             0 => format!("Write a whole number from {min} to {max}."),
+            _ if self.quantity == Quantity::Rate && text.contains(char::is_alphabetic) => {
+                format!("Write a number from {min} to {max}, and choose its unit beside it.")
+            }
             _ if is_too_fine => format!("Write a number from {min} to {max}, in steps of {}.", self.write(1)),
             _ => format!("Write a number from {min} to {max}."),
         }
@@ -100,14 +103,14 @@ mod tests {
 
     #[test]
     fn a_number_is_scaled_exactly_or_rejected() {
-        let count = Format { is_duration: false, decimals: 0, range: [1, 2_000] };
+        let count = Format { quantity: Quantity::Integer, decimals: 0, range: [1, 2_000] };
         assert_eq!(
             ["300", "1.5", "40ms", "", "99999999999"].map(|text| count.parse(text)),
             [Some(300), None, None, None, None]
         );
         assert_eq!(count.expected("1.5"), "Write a whole number from 1 to 2,000.");
 
-        let time = Format { is_duration: true, decimals: 3, range: [500, 10_000_000] };
+        let time = Format { quantity: Quantity::Duration, decimals: 3, range: [500, 10_000_000] };
         assert_eq!(["12.5", "1.5s", "0.0001"].map(|text| time.parse(text)), [Some(12_500), Some(1_500_000), None]);
         assert_eq!(time.write(12_500), "12.5");
         assert_eq!(time.expected("0.0001"), "Write a number from 0.5 to 10,000, in steps of 0.001.");

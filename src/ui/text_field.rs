@@ -237,7 +237,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     } else {
         let inputmode = match props.quantity {
             Some(Quantity::Integer) => Some("numeric"),
-            Some(Quantity::Percent | Quantity::Availability) => Some("decimal"),
+            Some(Quantity::Rate | Quantity::Percent | Quantity::Availability) => Some("decimal"),
             // Outside a sentence, a duration needs letters for its unit.
             _ => props.is_inline.then_some("decimal"),
         };

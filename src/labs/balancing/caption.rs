@@ -1,7 +1,7 @@
 //! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
 
 use faultline_model::queueing::BalancingPolicy::{Client, Fewest, Quickest, Random, Turns, TwoChoices, Weighted};
-use faultline_model::queueing::Paced;
+use faultline_model::queueing::Workload;
 use faultline_model::tick::Tick;
 
 use super::run::PolicyResult;
@@ -16,12 +16,12 @@ pub fn caption(result: &PolicyResult) -> String {
     // The formula for two choices is only a limit.
     let exact = result.closed_form_mean().filter(|_| result.setup.rule != TwoChoices && result.is_stable());
     let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
-    format!("{} {}", cause(&result.paced()), outcome.replace(" ms", "\u{a0}ms"))
+    format!("{} {}", cause(&result.workload()), outcome.replace(" ms", "\u{a0}ms"))
 }
 
-fn cause(paced: &Paced) -> &'static str {
-    let setup = &paced.setup;
-    let is_herding = setup.news.0 * 1_000 >= HERD_MIN * paced.gap_ns();
+fn cause(workload: &Workload) -> &'static str {
+    let setup = &workload.setup;
+    let is_herding = setup.news.0 * 1_000 >= HERD_MIN * workload.gap_ns();
     let (is_slow, is_stale) = (setup.slowness > 1, setup.news > Tick::ZERO);
     match setup.rule {
         Random | Turns | Weighted if setup.is_failing => {
@@ -31,7 +31,7 @@ fn cause(paced: &Paced) -> &'static str {
             "Server 1 fails instantly, so it always looks idle and attracts extra requests."
         }
         Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
-        Random if setup.busy_percent < 30 => {
+        Random if workload.busy_permille() < 300 => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
         }
         Random => "Random assignment ignores load, so some queues grow while other servers are idle.",
@@ -70,7 +70,7 @@ mod tests {
     fn only_stale_data_is_blamed_for_a_herd() {
         let blames_herd = |query| {
             let config = BalancingConfig::from_query(query).0;
-            cause(&config.paced(config.rule)).contains("herd effect")
+            cause(&config.workload(config.rule)).contains("herd effect")
         };
         assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
         assert!(!blames_herd("rule=fewest&news=1ms"));

@@ -17,7 +17,9 @@ pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &Balanc
     let number: u16 = value.parse().ok()?;
     let time = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let (label, is_met) = match name {
-        "busy_min" => (strings::goal_busy(number), config.paced(config.rule).busy_permille() >= u64::from(number) * 10),
+        "busy_min" => {
+            (strings::goal_busy(number), config.workload(config.rule).busy_permille() >= u64::from(number) * 10)
+        }
         "news_min" => (strings::goal_staleness(time), config.staleness >= time),
         "mean_max" => (
             strings::goal_mean(time, result),

@@ -4,9 +4,11 @@ use std::rc::Rc;
 
 use faultline_model::job::{self, Job};
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::queueing::{choices_response, closed_form_paced, mean_response};
+use faultline_model::maths::queueing::{choices_response, closed_form_under, mean_response};
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::queueing::{BalancingPolicy, Decision, Paced, QueueOutcome, ServiceTimeDist, Setup, Simulation};
+use faultline_model::queueing::{
+    ArrivalRate, BalancingPolicy, Decision, QueueOutcome, ServiceTimeDist, Setup, Simulation, Workload,
+};
 use faultline_model::tick::Tick;
 
 use super::settings::{BalancingConfig, RULES};
@@ -26,8 +28,8 @@ pub struct BalancingRun {
 #[derive(Debug, Clone, PartialEq)]
 pub struct PolicyResult {
     pub setup: Setup,
-    /// Explicit arrival rate in requests per second. `None` derives it from the setup.
-    pub per_s: Option<u32>,
+    /// Explicit arrival rate. `None` derives it from the setup.
+    pub rate: Option<ArrivalRate>,
     pub outcome: QueueOutcome,
     /// Mean response time in microseconds.
     pub mean: Mean,
@@ -55,13 +57,13 @@ impl Job for ComparisonJob {
         let Some((_, policy)) = RULES.get(self.results.len()) else {
             return Some(BalancingRun { results: std::mem::take(&mut self.results) });
         };
-        let paced = self.config.paced(*policy);
-        let simulation = self.current.get_or_insert_with(|| Simulation::paced(&paced).watching(QUEUES_SHOWN));
+        let workload = self.config.workload(*policy);
+        let simulation = self.current.get_or_insert_with(|| Simulation::under(&workload).watching(QUEUES_SHOWN));
         if let Some(outcome) = simulation.advance(units) {
             // There are always ten batches, so there is always a mean.
             let mean = mean_response(&outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
             let decisions = simulation.take_decisions();
-            self.results.push(PolicyResult { setup: paced.setup, per_s: paced.per_s, mean, outcome, decisions });
+            self.results.push(PolicyResult { setup: workload.setup, rate: workload.rate, mean, outcome, decisions });
             self.current = None;
         }
         None
@@ -73,14 +75,14 @@ impl Job for ComparisonJob {
 }
 
 thread_local! {
-    static LAST_RESULT: LastResult<Paced, BalancingRun> = const { LastResult::new() };
+    static LAST_RESULT: LastResult<Workload, BalancingRun> = const { LastResult::new() };
 }
 
 impl BalancingRun {
     /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
     pub fn compute(config: &BalancingConfig) -> Rc<BalancingRun> {
         LAST_RESULT.with(|cache| {
-            cache.get_or_compute(&config.paced(BalancingPolicy::Random), |_| job::run(ComparisonJob::new(config)))
+            cache.get_or_compute(&config.workload(BalancingPolicy::Random), |_| job::run(ComparisonJob::new(config)))
         })
     }
 
@@ -99,13 +101,13 @@ impl BalancingRun {
 
 impl PolicyResult {
     /// Returns the setup together with its arrival rate.
-    pub fn paced(&self) -> Paced {
-        Paced { setup: self.setup, per_s: self.per_s }
+    pub fn workload(&self) -> Workload {
+        Workload::new(self.setup, self.rate)
     }
 
     /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn is_stable(&self) -> bool {
-        self.paced().is_stable()
+        self.workload().is_stable()
     }
 
     pub fn p99(&self) -> Tick {
@@ -139,14 +141,14 @@ impl PolicyResult {
     /// exact only in the limit of many servers.
     pub fn closed_form_mean(&self) -> Option<f64> {
         let Setup { rule: policy, n_servers, slowness, is_failing, news, work, service, .. } = self.setup;
-        let utilisation = self.paced().busy_permille() as f64 / 1_000.0;
+        let utilisation = self.workload().busy_permille() as f64 / 1_000.0;
         let is_plain =
             (n_servers, slowness, is_failing, news, work) == (1, 1, false, Tick::ZERO, ServiceTimeDist::Random);
         match policy {
             BalancingPolicy::TwoChoices if is_plain => {
                 (utilisation < 1.0).then(|| choices_response(utilisation, 2) * service.0 as f64)
             }
-            _ => closed_form_paced(&self.paced()).ok().map(|closed| closed.mean_us()),
+            _ => closed_form_under(&self.workload()).ok().map(|closed| closed.mean_us()),
         }
     }
 }

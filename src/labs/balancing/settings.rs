@@ -1,9 +1,10 @@
 //! Settings of the load-balancing lab and their query-string encoding.
 
-use faultline_model::queueing::{BalancingPolicy, Paced, ServiceTimeDist, Setup};
+use faultline_model::queueing::{BalancingPolicy, ServiceTimeDist, Setup, Workload};
 use faultline_model::tick::Tick;
 
 use super::strings;
+use crate::lab_kit::arrivals::Arrivals;
 use crate::lab_kit::queue_settings::{self, QueueConfig};
 use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms};
 use crate::lab_kit::setting::{
@@ -52,10 +53,10 @@ pub struct BalancingConfig {
     /// The policy shown in the visualisation.
     pub rule: BalancingPolicy,
     pub n: u16,
-    /// Utilisation in per cent. Ignored if `per_s` is set.
+    /// Utilisation in per cent. Ignored if `arrivals` is set.
     pub busy: u16,
-    /// Arrival rate in requests per second, if the user entered one.
-    pub per_s: Option<u32>,
+    /// Arrival rate, if the user entered one.
+    pub arrivals: Option<Arrivals>,
     /// Mean service time of a request.
     pub service: Tick,
     /// The age from which a request is highlighted. It does not fail.
@@ -84,7 +85,7 @@ impl Default for BalancingConfig {
             rule: BalancingPolicy::Random,
             n: 10,
             busy: BUSY_DEFAULT,
-            per_s: None,
+            arrivals: None,
             service: Tick(100_000),
             timeout: Tick::SECOND,
             staleness: Tick::ZERO,
@@ -119,17 +120,19 @@ impl BalancingConfig {
     }
 
     /// Returns the model's setup for one policy, together with the arrival rate.
-    pub fn paced(&self, rule: BalancingPolicy) -> Paced {
-        Paced { setup: self.setup(rule), per_s: self.per_s }
+    pub fn workload(&self, rule: BalancingPolicy) -> Workload {
+        Workload::new(self.setup(rule), self.arrivals.map(Arrivals::rate))
     }
 }
 
 const BUSY_LENS: Lens<BalancingConfig, u16> =
-    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
+    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.arrivals) = (busy, None) };
 
 impl QueueConfig for BalancingConfig {
-    const PER_S: Lens<Self, Option<u32>> =
-        Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+    const ARRIVALS: Lens<Self, Option<Arrivals>> = Lens {
+        get: |config| config.arrivals,
+        set: |config, arrivals| (config.busy, config.arrivals) = (BUSY_DEFAULT, arrivals),
+    };
     const SERVICE: Lens<Self, Tick> = lens!(service);
     const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
 }
@@ -137,14 +140,15 @@ impl QueueConfig for BalancingConfig {
 const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
     sentence: &[
         queue_settings::load_input(),
-        SentencePart::Text(" requests a second reach "),
+        SentencePart::Text(" reach "),
         SentencePart::Input(NumberInput {
             key: "n",
             range: SERVERS_RANGE,
             get: |config| config.n.into(),
             set: |config, n| config.n = n as u16,
         }),
-        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Noun(" server", " servers"),
+        SentencePart::Text(". Each request takes "),
         queue_settings::service_time_input(),
         SentencePart::Text(" ms of work, and clients time out after "),
         SentencePart::Duration {
@@ -154,20 +158,15 @@ const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
         },
         SentencePart::Text(" ms."),
     ],
-    is_active: |config| config.per_s.is_some(),
+    is_active: |config| config.arrivals.is_some(),
     activate: |config| {
-        (BalancingConfig::PER_S.set)(
+        (BalancingConfig::ARRIVALS.set)(
             config,
-            Some(service_inputs::load_for_utilisation(config.busy, config.n_workers(), config.service)),
+            Some(Arrivals::for_utilisation(config.busy, config.n_workers(), config.service)),
         )
     },
     result: |config| {
-        service_inputs::utilisation(
-            config.per_s.unwrap_or_default(),
-            config.n.into(),
-            config.workers.into(),
-            config.service,
-        )
+        queue_settings::utilisation(config.arrivals, config.n.into(), config.workers.into(), config.service)
     },
     replaces: &["busy", "n"],
     extra_keys: &[],
@@ -253,7 +252,7 @@ mod tests {
             "#]],
         );
         let (config, _) = BalancingConfig::from_query("load=300&servers=16&work=40ms");
-        assert_eq!(config.paced(BalancingPolicy::Random).busy_permille(), 750);
+        assert_eq!(config.workload(BalancingPolicy::Random).busy_permille(), 750);
     }
 
     #[test]

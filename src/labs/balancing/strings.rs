@@ -182,7 +182,7 @@ pub fn limits_summary(limit: u16) -> String {
 
 /// Formats the outcome as plain text.
 pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
-    let busy = config.paced(config.rule).busy_permille();
+    let busy = config.workload(config.rule).busy_permille();
     let mut lines = vec![format!(
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",
         config.n,

@@ -33,7 +33,7 @@ pub fn BalancingLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
     let config = &page.session.config;
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
-    let job = use_job(config.paced(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
+    let job = use_job(config.workload(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);

@@ -48,10 +48,14 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
         return Vec::new();
     }
     let (n, service) = (setup.n_queues * setup.n_servers, setup.service.0 as f64);
-    let rho = run.paced().busy_permille() as f64 / 1_000.0;
-    let rate = run.per_s.map_or(rho * f64::from(n) * 1e6 / service, f64::from);
+    let rho = run.workload().busy_permille() as f64 / 1_000.0;
+    let rate = 1e9 / run.workload().gap_ns() as f64;
     let response = run.closed_form.as_ref().map_or(run.mean.value, |closed| closed.mean_us());
-    let (lambda, s, r) = (decimal(rate, 2), format::response_time(service), format::response_time(response));
+    let (lambda, s, r) = (
+        decimal(rate, if rate < 1.0 { 4 } else { 2 }),
+        format::response_time(service),
+        format::response_time(response),
+    );
     let first = match (n, setup.work) {
         (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),

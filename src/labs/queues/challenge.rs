@@ -14,7 +14,7 @@ pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let is_within = |time: Tick| run.is_stable() && time <= limit;
     let (label, is_met) = match name {
-        "busy_min" => (strings::goal_busy(number), run.paced().busy_permille() >= u64::from(number) * 10),
+        "busy_min" => (strings::goal_busy(number), run.workload().busy_permille() >= u64::from(number) * 10),
         "servers_max" => (strings::goal_servers(number), config.n <= number),
         "service_min" => (strings::goal_service(limit), config.service >= limit),
         "slowness_min" => (strings::goal_slowness(number), config.slowness >= number),

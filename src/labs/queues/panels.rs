@@ -48,7 +48,7 @@ pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -
     };
     let current = if run.is_stable() { run.mean.value / MS * 1.15 } else { 0.0 };
     let y_max = (run.setup.service.0 as f64 / MS * Y_AXIS_SERVICE_TIMES).max(current);
-    let utilisation = run.paced().busy_permille() as f64 / 10.0;
+    let utilisation = run.workload().busy_permille() as f64 / 10.0;
     let formula = (!formula.is_empty()).then(|| series(strings::FORMULA, formula));
     let spec = Chart {
         description: strings::curve_description(run),
@@ -122,8 +122,11 @@ pub fn arrangements(run: &QueuesRun) -> Html {
     let line = |(name, mean): (String, Option<f64>)| {
         row(name, vec![mean.map_or_else(strings::no_formula, format::response_time)])
     };
-    let rows =
-        strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(&run.paced())).map(line).collect();
+    let rows = strings::arrangement_names(n)
+        .into_iter()
+        .zip(super::run::arrangement_means(&run.workload()))
+        .map(line)
+        .collect();
     if n == 1 {
         return panel("ways", strings::ARRANGEMENTS, vec![hint(strings::ARRANGEMENTS_NEED_SERVERS)]);
     }

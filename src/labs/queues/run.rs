@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use faultline_model::job::{self, Job};
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::queueing::{ClosedForm, NoClosedForm, closed_form, closed_form_paced, mean_response};
-use faultline_model::queueing::{BalancingPolicy, Paced, QueueOutcome, Setup, Simulation};
+use faultline_model::maths::queueing::{ClosedForm, NoClosedForm, closed_form, closed_form_under, mean_response};
+use faultline_model::queueing::{ArrivalRate, BalancingPolicy, QueueOutcome, Setup, Simulation, Workload};
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
@@ -22,8 +22,8 @@ const SAMPLED_MAX: u32 = 100_000;
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesRun {
     pub setup: Setup,
-    /// Explicit arrival rate in requests per second. `None` derives it from the setup.
-    pub per_s: Option<u32>,
+    /// Explicit arrival rate. `None` derives it from the setup.
+    pub rate: Option<ArrivalRate>,
     pub outcome: QueueOutcome,
     pub closed_form: Result<ClosedForm, NoClosedForm>,
     /// Mean response time in microseconds.
@@ -32,13 +32,13 @@ pub struct QueuesRun {
 
 /// Resumable job that computes a [`QueuesRun`].
 pub struct QueuesJob {
-    paced: Paced,
+    workload: Workload,
     simulation: Simulation,
 }
 
 impl QueuesJob {
-    pub fn new(paced: Paced) -> QueuesJob {
-        QueuesJob { paced, simulation: Simulation::paced(&paced) }
+    pub fn new(workload: Workload) -> QueuesJob {
+        QueuesJob { workload, simulation: Simulation::under(&workload) }
     }
 }
 
@@ -48,8 +48,8 @@ impl Job for QueuesJob {
     fn advance(&mut self, units: u32) -> Option<QueuesRun> {
         let outcome = self.simulation.advance(units)?;
         let mean = mean_of(&outcome);
-        let Paced { setup, per_s } = self.paced;
-        Some(QueuesRun { setup, per_s, closed_form: closed_form_paced(&self.paced), mean, outcome })
+        let Workload { setup, rate, .. } = self.workload;
+        Some(QueuesRun { setup, rate, closed_form: closed_form_under(&self.workload), mean, outcome })
     }
 
     fn done_permille(&self) -> u16 {
@@ -63,23 +63,24 @@ fn mean_of(outcome: &QueueOutcome) -> Mean {
 }
 
 thread_local! {
-    static LAST_RESULT: LastResult<Paced, QueuesRun> = const { LastResult::new() };
+    static LAST_RESULT: LastResult<Workload, QueuesRun> = const { LastResult::new() };
 }
 
 impl QueuesRun {
     /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
     pub fn compute(config: &QueuesConfig) -> Rc<QueuesRun> {
-        LAST_RESULT.with(|cache| cache.get_or_compute(&config.paced(), |paced| job::run(QueuesJob::new(*paced))))
+        LAST_RESULT
+            .with(|cache| cache.get_or_compute(&config.workload(), |workload| job::run(QueuesJob::new(*workload))))
     }
 
     /// Returns the setup together with its arrival rate.
-    pub fn paced(&self) -> Paced {
-        Paced { setup: self.setup, per_s: self.per_s }
+    pub fn workload(&self) -> Workload {
+        Workload::new(self.setup, self.rate)
     }
 
     /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn is_stable(&self) -> bool {
-        self.paced().is_stable()
+        self.workload().is_stable()
     }
 
     /// Returns the 99th percentile of the response time.
@@ -101,7 +102,7 @@ impl QueuesRun {
 
 /// Returns the closed-form mean response time in microseconds of three arrangements with the same load and total
 /// capacity: a queue per server, one shared queue, and one server as fast as all together.
-pub fn arrangement_means(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
+pub fn arrangement_means(&Workload { setup, rate, .. }: &Workload) -> [Option<f64>; 3] {
     let n = setup.n_queues * setup.n_servers;
     let base = Setup { slowness: 1, rule: BalancingPolicy::Random, ..setup };
     let fast = Tick((setup.service.0 / u64::from(n)).max(1));
@@ -110,7 +111,7 @@ pub fn arrangement_means(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
         Setup { n_queues: 1, n_servers: n, ..base },
         Setup { n_queues: 1, n_servers: 1, service: fast, ..base },
     ];
-    setups.map(|setup| closed_form_paced(&Paced { setup, per_s }).ok().map(|closed| closed.mean_us()))
+    setups.map(|setup| closed_form_under(&Workload::new(setup, rate)).ok().map(|closed| closed.mean_us()))
 }
 
 /// Mean response time, with its confidence interval, at several utilisations.

@@ -1,10 +1,11 @@
 //! Settings of the queueing lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::queueing::{BalancingPolicy, Paced, SERVERS_MAX, ServiceTimeDist, Setup};
+use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup, Workload};
 use faultline_model::tick::Tick;
 
 use super::strings;
+use crate::lab_kit::arrivals::Arrivals;
 use crate::lab_kit::queue_settings::{self, QueueConfig};
 use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
 use crate::lab_kit::setting::{
@@ -43,10 +44,10 @@ const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesConfig {
-    /// Utilisation in per cent. Ignored if `per_s` is set.
+    /// Utilisation in per cent. Ignored if `arrivals` is set.
     pub busy: u16,
-    /// Arrival rate in requests per second, if the user entered one.
-    pub per_s: Option<u32>,
+    /// Arrival rate, if the user entered one.
+    pub arrivals: Option<Arrivals>,
     pub n: u16,
     pub queueing: Queueing,
     /// Distribution of service times.
@@ -75,7 +76,7 @@ impl Default for QueuesConfig {
     fn default() -> Self {
         QueuesConfig {
             busy: BUSY_DEFAULT,
-            per_s: None,
+            arrivals: None,
             n: 1,
             queueing: Queueing::Shared,
             work: ServiceTimeDist::Random,
@@ -112,17 +113,19 @@ impl QueuesConfig {
     }
 
     /// Returns the model's setup together with the arrival rate.
-    pub fn paced(&self) -> Paced {
-        Paced { setup: self.setup(), per_s: self.per_s }
+    pub fn workload(&self) -> Workload {
+        Workload::new(self.setup(), self.arrivals.map(Arrivals::rate))
     }
 }
 
 const BUSY_LENS: Lens<QueuesConfig, u16> =
-    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
+    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.arrivals) = (busy, None) };
 
 impl QueueConfig for QueuesConfig {
-    const PER_S: Lens<Self, Option<u32>> =
-        Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
+    const ARRIVALS: Lens<Self, Option<Arrivals>> = Lens {
+        get: |config| config.arrivals,
+        set: |config, arrivals| (config.busy, config.arrivals) = (BUSY_DEFAULT, arrivals),
+    };
     const SERVICE: Lens<Self, Tick> = lens!(service);
     const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
 }
@@ -130,14 +133,15 @@ impl QueueConfig for QueuesConfig {
 const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
     sentence: &[
         queue_settings::load_input(),
-        SentencePart::Text(" requests a second reach "),
+        SentencePart::Text(" reach "),
         SentencePart::Input(NumberInput {
             key: "n",
             range: [1, SERVERS_MAX as u32],
             get: |config| config.n.into(),
             set: |config, n| config.n = n as u16,
         }),
-        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Noun(" server", " servers"),
+        SentencePart::Text(". Each request takes "),
         queue_settings::service_time_input(),
         SentencePart::Text(" ms of work. The p99 target is "),
         SentencePart::Duration {
@@ -147,14 +151,14 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
         },
         SentencePart::Text(" ms."),
     ],
-    is_active: |config| config.per_s.is_some(),
+    is_active: |config| config.arrivals.is_some(),
     activate: |config| {
-        (QueuesConfig::PER_S.set)(
+        (QueuesConfig::ARRIVALS.set)(
             config,
-            Some(service_inputs::load_for_utilisation(config.busy, config.n.into(), config.service)),
+            Some(Arrivals::for_utilisation(config.busy, config.n.into(), config.service)),
         )
     },
-    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n.into(), 1, config.service),
+    result: |config| queue_settings::utilisation(config.arrivals, config.n.into(), 1, config.service),
     replaces: &["busy", "n"],
     extra_keys: &[],
 };
@@ -227,7 +231,7 @@ mod tests {
             "load=0&work=even&servers=1000",
             expect![[r#"
                 work=even
-                load: expected a whole number from 1 to 2000, not `0`; ignored
+                load: expected a rate from 0.01 to 2000 in steps of 0.01, such as 7.5 or 30/min, not `0`; ignored
                 n: expected a whole number from 1 to 100, not `1000`; used 1 instead"#]],
         );
     }
@@ -235,11 +239,22 @@ mod tests {
     #[test]
     fn service_inputs_determine_utilisation() {
         let (config, _) = QueuesConfig::from_query("load=300&servers=8&work=40ms");
-        assert_eq!((config.paced().busy_permille(), config.paced().is_stable()), (1_500, false));
+        assert_eq!((config.workload().busy_permille(), config.workload().is_stable()), (1_500, false));
         let (initial, _) = QueuesConfig::from_query("busy=75&n=16&s=40ms");
         let mut converted = initial.clone();
         (SERVICE_INPUTS.activate)(&mut converted);
-        assert_eq!((converted.per_s, converted.paced().busy_permille()), (Some(300), initial.paced().busy_permille()));
+        assert_eq!(converted, QueuesConfig::from_query("load=300&n=16&s=40ms").0);
+        assert_eq!(converted.workload().busy_permille(), initial.workload().busy_permille());
+    }
+
+    #[test]
+    fn a_textbook_rate_is_not_rounded() {
+        let headline = |query| (SERVICE_INPUTS.result)(&QueuesConfig::from_query(query).0).headline;
+        assert_eq!(headline("load=0.5&s=1.5s"), "Utilisation is 75\u{a0}%.");
+        assert_eq!(headline("load=20/min&s=3s"), "Utilisation is 100\u{a0}%.");
+        let (mut converted, _) = QueuesConfig::from_query("busy=75");
+        (SERVICE_INPUTS.activate)(&mut converted);
+        assert_eq!(converted.to_query(), "load=7.5");
     }
 
     #[test]

@@ -116,7 +116,7 @@ pub fn curve_description(run: &QueuesRun) -> String {
 /// Formats the utilisation in per cent. It keeps one decimal, because the user's own figures rarely give a whole
 /// number.
 pub fn utilisation(run: &QueuesRun) -> String {
-    fixed(run.paced().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
+    fixed(run.workload().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
 }
 
 // --- Panels
@@ -192,7 +192,7 @@ pub fn meets_slo(config: &QueuesConfig, run: &QueuesRun) -> bool {
 pub fn stability_sentence(run: &QueuesRun) -> String {
     match run.is_stable() {
         true => "Every server can work faster than its requests arrive.".to_owned(),
-        false if run.paced().busy_permille() < 1_000 => {
+        false if run.workload().busy_permille() < 1_000 => {
             "The total capacity is enough, but the slow server receives more requests than it can handle.".to_owned()
         }
         false => "Requests arrive at least as fast as the servers can handle them.".to_owned(),
@@ -255,7 +255,7 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
         let arrangement =
             |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, significant_ms));
         let arrangements: Vec<String> =
-            arrangement_names(n).into_iter().zip(arrangement_means(&run.paced())).map(arrangement).collect();
+            arrangement_names(n).into_iter().zip(arrangement_means(&run.workload())).map(arrangement).collect();
         lines.push(format!("The same power. {}", arrangements.join("; ")));
         lines.push(format!("If they must agree: {}", report_scalability_summary(config)));
     }

@@ -17,7 +17,7 @@ pub fn theory(run: &QueuesRun) -> Html {
         let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
         let mean = closed_form(&setup).ok()?.mean_us();
         let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
-        let class = if busy_percent == run.setup.busy_percent { "own" } else { "" };
+        let class = if u64::from(busy_percent) * 10 == run.workload().busy_permille() { "own" } else { "" };
         Some(NamedBar { name, length: mean, value: response_time(mean), class })
     };
     main_idea(Chapter {

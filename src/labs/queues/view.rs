@@ -37,9 +37,9 @@ lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::r
 pub fn QueuesLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
     let QueuesConfig { at, slo, .. } = page.session.config;
-    let (paced, is_narrow) = (page.session.config.paced(), page.layout.viewport.is_narrow);
-    let job = use_job(paced, || Some(QueuesJob::new(paced)));
-    let setup = paced.setup;
+    let (workload, is_narrow) = (page.session.config.workload(), page.layout.viewport.is_narrow);
+    let job = use_job(workload, || Some(QueuesJob::new(workload)));
+    let setup = workload.setup;
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };

@@ -131,7 +131,8 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
             get: |config| config.run.n_servers.into(),
             set: |config, n| (SERVERS.set)(config, n as u8),
         }),
-        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Noun(" server", " servers"),
+        SentencePart::Text(". Each request takes "),
         SentencePart::Duration {
             key: "work",
             range_ms: SERVICE_TIME_RANGE_MS,
@@ -153,7 +154,7 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
             get: |config| config.run.n_tries.into(),
             set: |config, n| config.run.n_tries = n as u8,
         }),
-        SentencePart::Text(" attempts."),
+        SentencePart::Noun(" attempt.", " attempts."),
     ],
     is_active: |config| config.service_time.is_some(),
     activate: |config| {

@@ -25,7 +25,7 @@ use crate::study::scheduler::forecast::reviews_per_day;
 use crate::study::scheduler::{LocalTime, Schedule};
 use crate::ui::format::{join_words, pluralise};
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::{confirming_button, hint, placeholder};
 use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
 use crate::viz::chart::review_forecast::review_forecast;
 
@@ -69,7 +69,7 @@ pub fn ProgressPage() -> Html {
                    programs and latest exam. Importing it adds to your work and replaces none of it." }
             </p>
             { backup_controls }
-            { hint("Deleting all progress keeps your decks, stories, courses, programs and exam.") }
+            { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs and latest exam.") }
             <p class="message" role="status">{ &*message }</p>
         </div>
     }
@@ -205,7 +205,7 @@ fn use_backup_controls(handle: &ProgressHandle, decks: &DecksHandle, message: &U
     };
     let delete_all = {
         let (handle, message, is_confirming) = (handle.clone(), message.clone(), is_confirming.clone());
-        Callback::from(move |_| {
+        Callback::from(move |()| {
             if *is_confirming {
                 handle.delete_all();
                 message.set("All progress has been deleted.".to_owned());
@@ -224,9 +224,7 @@ fn use_backup_controls(handle: &ProgressHandle, decks: &DecksHandle, message: &U
                 <span>{ "Import" }</span>
                 <input type="file" accept=".csv,.xlsx,text/csv" onchange={import} />
             </label>
-            <button type="button" class={if *is_confirming { "danger" } else { "" }} onclick={delete_all}>
-                { if *is_confirming { "Yes, delete all progress" } else { "Delete all progress" } }
-            </button>
+            { confirming_button(["Delete all progress", "Yes, delete all progress"], *is_confirming, delete_all) }
             <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
         </div>
     }

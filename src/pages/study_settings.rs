@@ -82,7 +82,8 @@ fn ExamField(ExamFieldProps { handle, today, topics }: &ExamFieldProps) -> Html 
     let draft = use_state(|| None::<(String, Option<Day>)>);
     let exam = handle.progress.settings.exam.filter(|exam| exam > today);
     let typed = (*draft).clone().filter(|(_, base)| *base == exam).map(|(typed, _)| typed);
-    let value = typed.or_else(|| exam.map(|exam| exam.to_string()));
+    // Without a value, the field would keep showing a date that has been deleted.
+    let value = typed.or_else(|| exam.map(|exam| exam.to_string())).unwrap_or_default();
     let (handle, topics) = (handle.clone(), topics.clone());
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();

@@ -116,6 +116,21 @@ pub fn radio_group(label: &'static str, names: &[&'static str], selected: usize,
     html! { <div class="segments radio-row" role="radiogroup" aria-label={label}>{ for names.iter().enumerate().map(radio) }</div> }
 }
 
+/// Renders a button that asks before it destroys something. It shows the second label while `is_confirming`.
+pub fn confirming_button([label, question]: [&'static str; 2], is_confirming: bool, on_press: Callback<()>) -> Html {
+    // The second half of a double click would confirm what the first half has only just asked.
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            on_press.emit(());
+        }
+    });
+    html! {
+        <button type="button" class={is_confirming.then_some("danger")} {onclick}>
+            { if is_confirming { question } else { label } }
+        </button>
+    }
+}
+
 /// Renders a drop-down from (value, label) pairs.
 pub fn select(
     label: impl Into<AttrValue>,

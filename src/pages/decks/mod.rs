@@ -20,7 +20,7 @@ use crate::study::decks::{DecksHandle, StorageStatus, UserDeck, csv, topic_to_de
 use crate::ui::format::format_thousands;
 use crate::ui::notice::notice;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, client_only, placeholder, select};
+use crate::ui::widgets::{button, client_only, confirming_button, placeholder, select};
 use editor::DeckEditor;
 use import::{ImportOutcome, ImportSource, import_deck, import_form, import_report};
 
@@ -143,7 +143,7 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
     let is_confirming = **action == DeckAction::Removing(deck.id.clone());
     let on_remove = {
         let (decks, action, id) = (decks.clone(), action.setter(), deck.id.clone());
-        Callback::from(move |_: MouseEvent| {
+        Callback::from(move |()| {
             if is_confirming {
                 decks.remove(&id);
                 browser::focus("h1");
@@ -161,9 +161,7 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
             { button("Edit", on_edit) }
             { save("toml", TOML_MIME, toml::write) }
             { save("csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }
-            <button type="button" class={if is_confirming { "danger" } else { "" }} onclick={on_remove}>
-                { if is_confirming { "Yes, remove it" } else { "Remove" } }
-            </button>
+            { confirming_button(["Remove", "Yes, remove it"], is_confirming, on_remove) }
         </p>
     }
 }

@@ -239,6 +239,19 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
   await expect(page.getByText("Your exam is in 14 days. That is too soon")).toBeVisible();
 });
 
+test("deleting all progress takes more than a double click, and clears the exam's day", async ({ page }) => {
+  await study(page, { newADay: 5 });
+  await open(page, "progress/");
+  const day = page.getByLabel("Day of your exam");
+  await day.fill("2026-12-05");
+  await page.getByRole("button", { name: "Delete all progress" }).dblclick();
+  const confirm = page.getByRole("button", { name: "Yes, delete all progress" });
+  await expect(confirm).toBeVisible();
+  expect(await kept(page)).toMatch(/,exam=2026-12-05\n/);
+  await confirm.click();
+  await expect(day).toHaveValue("");
+});
+
 test("a day that is past stays in its field until another tab moves the exam", async ({ page, context }) => {
   await study(page, { newADay: 5 });
   await open(page, "progress/");

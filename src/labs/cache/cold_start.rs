@@ -283,7 +283,7 @@ impl Snapshot<'_> {
                 <path class="here" d={format!("M{here} {}V{bottom}", top - 6)} />
                 { label("end", [left - 6, top + 5], "100 %") }
                 { label("end", [left - 6, bottom + 5], "0") }
-                { self.line_labels(now) }
+                { self.legend() }
                 if now >= EMPTIED_S {
                     <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
                     { label("start", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
@@ -296,26 +296,13 @@ impl Snapshot<'_> {
         }
     }
 
-    /// Labels the lines next to the playhead: to its right, or to its left near the end of the chart.
-    fn line_labels(&self, now: u32) -> Html {
-        let SecondStats { asked, hits, in_time, .. } = *self.second;
-        let permille = |field: u32| (u64::from(field) * 1_000 / u64::from(asked.max(1))) as u32;
-        let is_late = now > END_S * 6 / 10;
-        let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
-        let name = |field: u32, caption: &'static str| {
-            let y = self.y(permille(field));
-            // Below its line, unless the time axis is there.
-            label(class, [x, if y + 18 < self.y(0) { y + 18 } else { y - 7 }], caption)
+    /// Names the lines above the chart. They often cross or overlap, so a name beside one could be taken for the other's.
+    fn legend(&self) -> Html {
+        let [left, top, ..] = self.layout.chart;
+        let entry = |x: i32, class: &'static str, name: &'static str| {
+            html! { <><path {class} d={format!("M{x} {}h23", top - 14)} />{ label("start", [x + 28, top - 10], name) }</> }
         };
-        // The two lines overlap when nearly all answers are cache hits.
-        let is_distinct = permille(in_time - hits) > 100;
-        html! {
-            <g>
-                { name(in_time, strings::IN_TIME) }
-                if is_distinct {
-                    { name(hits, strings::HITS) }
-                }
-            </g>
-        }
+        let second = left + 28 + 5 * self.layout.pitch;
+        html! { <g>{ entry(left, "in-time", strings::IN_TIME) }{ entry(second, "hits", strings::HITS) }</g> }
     }
 }

@@ -103,6 +103,8 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
         let class = if server.is_leader && nth == 0 { "note leads" } else { "note" };
         html! { <text key={nth} {class} x={coord(note_x)} y={coord(note_y)} font-size={coord(size)}>{ text.clone() }</text> }
     };
+    let clear_of_name = name_x + font_size * 0.4 + height / 4.0;
+    let crack_x = clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 });
     let class = classes!("server", server.is_down.then_some("down"));
     html! {
         <g key={index} {class}>
@@ -126,7 +128,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
             <g>{ for notes.iter().enumerate().map(note) }</g>
             <g class="held">{ stored_values(server, rect, layout) }</g>
             if server.is_down {
-                { crack((x - if is_small { 0.0 } else { width * 0.12 }, y), height / 50.0, 0.0) }
+                { crack((crack_x, y), height / 50.0, 0.0) }
             } else {
                 <g></g>
             }

@@ -45,7 +45,8 @@ pub fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
     let marked = LiveViewModel::new(std::mem::take(&mut model.panels), marks, Vec::new());
     *model = LiveViewModel { bands: downtime_bands(steps), ..marked };
     omit_fault_labels(Rc::make_mut(&mut finite.layouts[0]));
-    FiniteRun { rows: ROWS.into(), ..finite }
+    // The last row has the scenario's faults, which the user may not have caused.
+    FiniteRun { rows: [&ROWS[..ROWS.len() - 1], &["Faults"]].concat().into(), ..finite }
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::membership_clip(clip); }

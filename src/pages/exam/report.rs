@@ -34,7 +34,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
-        html! { <button type="button" class="primary" onclick={go_to.reform(move |_: MouseEvent| Some(first))}>{ "Revise my mistakes" }</button> }
+        html! { <button type="button" class="primary" onclick={go_to.reform(move |_: MouseEvent| Some(first))}>{ "Review my mistakes" }</button> }
     });
     let list = |title: &'static str, is_right: bool| {
         let positions: Vec<usize> = (0..n).filter(|at| report.grades[*at].is_right == is_right).collect();

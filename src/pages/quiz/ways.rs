@@ -211,7 +211,7 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
     for deck in scope.all_topics.iter().filter(|topic| content::is_user_topic(topic)) {
         let (route, query) = cards_location(deck);
         of_any_topic.push(Offer::new(
-            format!("My deck: {}", deck.title),
+            format!("Your deck “{}”", deck.title),
             "Your own cards, in rounds of ten.",
             route,
             query,

@@ -267,7 +267,7 @@ test("an exam from the Quiz page ends with Hand in, and its mistakes are revised
   await expect(dialog).toBeHidden();
   await handIn(page);
   await expect(score).toHaveText("0 of 6 correct");
-  await page.getByRole("button", { name: "Revise my mistakes" }).click();
+  await page.getByRole("button", { name: "Review my mistakes" }).click();
   for (let nth = 1; nth < 6; nth += 1) {
     await expect(question(page)).toHaveAccessibleName(`Question ${nth} of 6`);
     await expect(question(page).getByText("You gave no answer")).toBeVisible();

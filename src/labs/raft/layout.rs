@@ -3,6 +3,7 @@
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::Point;
+use crate::viz::cluster::recorded::routing::route;
 
 /// The height of a row of clients on a phone.
 const CLIENT_ROW: f64 = 66.0;
@@ -90,6 +91,11 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
             layout.add_link(Participant::Server(one), Participant::Server(other), line(ends), true);
         }
     }
+    let bubbles = layout.clients.iter().flatten().map(|slot| {
+        let Bubble { corner, size, .. } = slot.bubble;
+        Rect::new((corner.0 + size.0 / 2.0, corner.1 + size.1 / 2.0), size)
+    });
+    let obstacles: Vec<Rect> = bubbles.chain(layout.servers.iter().copied()).collect();
     for &(client, server) in routes {
         let (Some(Some(slot)), Some(rect)) =
             (layout.clients.get(usize::from(client)), layout.servers.get(usize::from(server)))
@@ -102,7 +108,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         } else {
             (slot.at.0 - 38.0 * slot.scale, slot.at.1 + 14.0)
         };
-        let curve = line([from, edge(*rect, from)]);
+        let curve = route(Rect::new(from, (0.0, 0.0)), *rect, &obstacles, layout.size);
         layout.label_spots.push((Anchor::Link(layout.links.len()), None));
         layout.ports.push(from);
         layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
@@ -133,6 +139,23 @@ fn line([from, to]: [Point; 2]) -> [Point; 4] {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::viz::cluster::layout::bezier_point;
+
+    #[test]
+    fn a_clients_link_crosses_no_other_server() {
+        for (n, is_narrow) in [(3, false), (3, true), (5, false), (5, true)] {
+            for (client, server) in (0..2).flat_map(|client| (0..n).map(move |server| (client, server))) {
+                let layout = cluster_layout(n, 2, &[(client, server)], is_narrow);
+                let curve = layout.links.last().expect("the client's link").curve;
+                let points = (1..40).map(|step| Rect::new(bezier_point(curve, f64::from(step) / 40.0), (0.0, 0.0)));
+                let is_crossed = |other: &u8| {
+                    points.clone().any(|point| layout.servers[usize::from(*other)].overlaps(point, (0.0, 0.0)))
+                };
+                let crossed = (0..n).filter(|other| *other != server).find(is_crossed);
+                assert_eq!(crossed, None, "{n} servers, narrow {is_narrow}: client {client} to server {server}");
+            }
+        }
+    }
 
     #[test]
     fn servers_overlap_neither_each_other_nor_the_table() {

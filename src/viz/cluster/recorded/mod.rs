@@ -7,7 +7,7 @@ pub mod history;
 mod label_symbols;
 pub mod layout;
 mod messages;
-mod routing;
+pub mod routing;
 mod speech;
 mod two_sides;
 pub mod view;

@@ -89,7 +89,7 @@ pub fn result_sentence(recording: &dyn Recording, operation: &Operation) -> Stri
 }
 
 /// Describes a message, and why it is lost if it is.
-fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
+pub fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     let record = recording.journey(message);
     let names = Names::of(recording);
     let [from, to] = [record.from, record.to].map(|end| names.name(end));

@@ -53,3 +53,19 @@ fn clip(props: &StaticViewProps) -> RunClip {
     let config = MultiConfig::from_query(&props.query).0;
     FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
 }
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::tick::Tick;
+
+    use super::*;
+    use crate::viz::cluster::instant::Instant;
+
+    #[test]
+    fn the_caption_names_the_message_that_is_still_on_its_way() {
+        let query = "do=0 write c0 x=1;100 skew r0 -80;200 write c1 x=2;260 read c0 x;270 write c0 x=3;400 read c0 x";
+        let run = finite_run(&(MultiConfig::from_query(query).0, false));
+        let caption = (run.caption)(&Instant::at(&run.illustration(), Tick(347_000), false));
+        assert_eq!(caption, "C acknowledges the update to A.");
+    }
+}

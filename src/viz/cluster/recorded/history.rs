@@ -1,12 +1,13 @@
 //! The history chart and the caption of a finished run.
 
 use faultline_model::history::{Command, Operation, Value};
+use faultline_model::ids::MessageId;
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
-use faultline_model::trace::EventKind;
+use faultline_model::trace::{DeliveryStatus, Event, EventKind};
 
 use super::RecordedCluster;
-use crate::viz::captions::{event_caption, result_sentence};
+use crate::viz::captions::{event_caption, message_sentence, result_sentence};
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::Term;
@@ -71,8 +72,19 @@ impl RecordedCluster {
         Some(match self.current_problem(instant).or(returned) {
             Some(operation) if self.is_anomalous_read(operation) => self.account(operation) + &self.naming(operation),
             Some(operation) => self.account(operation),
-            None => event_caption(recording, event) + ".",
+            None => match self.message_that_outlasts(event, instant.at) {
+                Some(message) => message_sentence(recording, message) + ".",
+                None => event_caption(recording, event) + ".",
+            },
         })
+    }
+
+    /// If `event` sent a message that has arrived by `at`, returns the latest one that the picture still shows moving.
+    fn message_that_outlasts(&self, event: &Event, at: Tick) -> Option<MessageId> {
+        let (EventKind::Sent(sent), recording) = (event.what, self.index.recording()) else { return None };
+        let record = recording.journey(sent);
+        record.ended.filter(|ended| *ended <= at && record.fate == DeliveryStatus::Delivered)?;
+        self.index.in_flight(at).into_iter().rfind(|message| !recording.journey(*message).was_held)
     }
 
     /// Like [`Self::caption`], but keeps to the last response while no request is open and nothing else has been done.

@@ -263,9 +263,11 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
         Incident::Silent if settings.target_percent.is_none() && settings.n_nodes > 1 => {
             (range(recovery_s(settings)), range(replaced_s(settings)))
         }
-        Incident::Load => {
-            (scale_up_s(settings).map_or("never".to_owned(), |max| format!("at most {max}\u{a0}s")), String::new())
-        }
+        Incident::Load => match scale_up_s(settings) {
+            None => ("never".to_owned(), String::new()),
+            Some(0) => (after(Some(0)), String::new()),
+            Some(max) => (format!("at most {max}\u{a0}s"), String::new()),
+        },
         _ => Default::default(),
     };
     let working =

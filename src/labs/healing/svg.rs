@@ -159,7 +159,8 @@ impl HealingRenderer {
         let Layout { chart: [left, right, top, bottom], bars: [bars_y, bars_height], is_tall, .. } = *self.layout;
         let size = if is_tall { 14 } else { 16 };
         let end = seconds(self.settings.end_s.into());
-        let [lines, now] = reveal(playhead, [at, end], [left, right, bars_y, bottom], self.lines(size));
+        let x_now = left + (i64::from(right - left) * at.0 as i64 / end.0.max(1) as i64) as i32;
+        let [lines, now] = reveal(playhead, [at, end], [left, right, bars_y, bottom], self.lines(size, x_now));
         let time = |(time, x): &(String, i32)| {
             let class = if *x + 20 > right { "end soft" } else { "soft" };
             html! { <key={*x}>{ text(class, [*x, bottom + if is_tall { 17 } else { 21 }], if is_tall { 13 } else { size }, time.clone()) }</> }
@@ -178,7 +179,7 @@ impl HealingRenderer {
         }
     }
 
-    fn lines(&self, size: i32) -> Html {
+    fn lines(&self, size: i32, x_now: i32) -> Html {
         let Curves { answered_area, answered, missing, bars, notes, harmless, .. } = &self.curves;
         let [_, _, top, bottom] = self.layout.chart;
         let incident = |(name, x): (&'static str, i32)| {
@@ -202,13 +203,15 @@ impl HealingRenderer {
         let note = |(at, (label, position)): (usize, &(String, [i32; 2]))| {
             html! { <key={at}>{ text("bad halo", *position, size, label.clone()) }</> }
         };
+        // The playhead would cut a note to its first digits.
+        let is_whole = |(label, [x, _]): &&(String, [i32; 2])| x + label.len() as i32 * size / 4 <= x_now;
         html! {
             <>
                 <path class="good-area" d={answered_area.clone()} />
                 <path class="missing" d={missing.clone()} />
                 <path class="level" d={answered.clone()} />
                 { for bars.iter().enumerate().map(bar) }
-                { for notes.iter().enumerate().map(note) }
+                { for notes.iter().filter(is_whole).enumerate().map(note) }
                 <g>{ for harmless.map(incident) }</g>
             </>
         }

@@ -14,13 +14,12 @@ pub fn replaced_s(settings: &Settings) -> [u32; 2] {
     detection_s(settings).map(|detection| detection + u32::from(settings.toleration_s) + u32::from(settings.start_s))
 }
 
-/// Returns the seconds from the load increase until the autoscaler has enough pods, or `None` if it never does.
+/// Returns the seconds from the load increase until there are enough pods, or `None` if there never are.
 ///
 /// Each round multiplies the pods by (limit / request) / target, but at most doubles them or adds four. A round lasts a
 /// pod's start-up time, rounded up to the sync period, plus one more period. If the CPU limit is more than twice the
 /// target, the autoscaler may be faster, since it also syncs within a round.
 pub fn scale_up_s(settings: &Settings) -> Option<u32> {
-    let target = u32::from(settings.target_percent?);
     let (limit, start_s) = (u32::from(settings.limit), u32::from(settings.start_s));
     let round_s = start_s.next_multiple_of(SCALE_S) + SCALE_S;
     let load = settings.offered_load(INCIDENT_S);
@@ -29,6 +28,7 @@ pub fn scale_up_s(settings: &Settings) -> Option<u32> {
         if n >= PODS_MAX {
             return None;
         }
+        let target = u32::from(settings.target_percent?);
         n = (n * limit * 100).div_ceil(target).min((2 * n).max(n + 4)).min(PODS_MAX);
         at_s += round_s;
     }

@@ -255,6 +255,12 @@ proptest! {
     }
 
     #[test]
+    fn without_an_autoscaler_the_headroom_decides(settings in any_settings()) {
+        let settings = Settings { trouble: Incident::Load, target_percent: None, has_readiness: true, ..settings };
+        prop_assert_eq!(scale_up_s(&settings) == Some(0), run(&settings).errors_end_after_s() == Some(0));
+    }
+
+    #[test]
     fn closed_form_predicts_the_scale_up_time(settings in any_settings()) {
         let settings = Settings { trouble: Incident::Load, end_s: 3_600, has_readiness: true, ..settings };
         let target = settings.target_percent.unwrap_or(80);

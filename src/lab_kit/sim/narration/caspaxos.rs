@@ -33,4 +33,10 @@ impl NarratedMessage for Message {
     }
 }
 
-impl NarratedNote for Note {}
+impl NarratedNote for Note {
+    fn sentence(&self, server: &str) -> Option<String> {
+        let Note::Chosen { key, value, n_accepted, n_replicas } = self else { return None };
+        let what = value.as_ref().map_or_else(|| format!("that {key} has no value"), |value| format!("{key}={value}"));
+        Some(format!("{server} learns that {n_accepted} of {n_replicas} servers have accepted {what}"))
+    }
+}

@@ -80,7 +80,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
         Some(Evidence::Conflict(conflict)) => {
             parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
                 (true, 1) => "This operation alone breaks the model. Others may break it too.",
-                (true, _) => "These operations contradict each other, and only all together.",
+                (true, _) => "This model cannot allow all of these operations together.",
                 (false, _) => "A conflict. There may be a smaller one.",
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));

@@ -23,8 +23,7 @@ pub fn landing_page(
     let has_own_numbers =
         setup.config.has_own_numbers && setup.questions.as_ref().as_ref().is_some_and(QuestionSet::has_calculations);
     let is_short = n.is_some_and(|n| (1..setup.config.n.into()).contains(&n));
-    let shortage =
-        if is_short { " These topics have no more questions, so the exam is shorter than planned." } else { "" };
+    let shortage = if is_short { " No more questions are available." } else { "" };
     let begin = html! {
         <p>
             <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>

@@ -188,7 +188,7 @@ fn ExamForm(ExamFormProps { course, contents }: &ExamFormProps) -> Html {
             { status(shortage(contents, n_available, config.n.into())) }
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
             { hint("Everyone gets the same questions. Only the numbers in calculations can differ, if the exam has any.") }
-            <div hidden={n_available == Some(0)}>
+            <div class="exam-link" hidden={n_available == Some(0)}>
                 { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
             </div>
             <p class="actions">

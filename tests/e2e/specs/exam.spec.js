@@ -32,6 +32,7 @@ const handIn = (page) => examPage(page).handIn();
 async function paper(page) {
   const questions = [];
   for (let at = 0; at < 4; at += 1) {
+    await expect(question(page)).toHaveAccessibleName(new RegExp(`^Question ${at + 1} of `));
     questions.push(await question(page).locator(".card-text").innerText());
     if (at < 3) await next(page);
   }

@@ -67,7 +67,7 @@ test("the story, the load and a user's own numbers drive the picture and the ver
     await load.fill("7,5");
     await service.getByRole("combobox", { name: "Unit of the arrival rate" }).selectOption("minute");
     await lab.expectParameter("load", "7.5/min");
-    await expect(service.getByRole("textbox", { name: "Requests per minute" })).toHaveValue("7.5");
+    await expect(service.getByRole("textbox", { name: "Requests per minute" })).toHaveValue("7,5");
     await lab.modes.open("Story");
     await expect(lab.slider("Utilisation")).toBeVisible();
   });

@@ -45,8 +45,7 @@ impl Arrivals {
         let number = per_minute.or(text.strip_suffix(PER_SECOND)).unwrap_or(text);
         let with_decimals = || {
             let number: Decimal = number.trim().parse().ok()?;
-            let missing = DECIMALS.checked_sub(number.scale())?;
-            u32::try_from(number.digits()).ok()?.checked_mul(10_u32.pow(missing.into()))
+            number.digits_at_scale(DECIMALS.into())?.try_into().ok()
         };
         // `1.500` is 1500, as in every other setting, but `0.500` is not 500.
         let whole = parse_integer(number, 1, LOAD_RANGE[1]).ok().filter(|_| !number.starts_with("0."));

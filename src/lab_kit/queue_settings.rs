@@ -34,7 +34,7 @@ fn distribution_name(work: ServiceTimeDist) -> &'static str {
 
 /// Returns the `load` setting, the arrival rate.
 pub const fn load<C: QueueConfig>() -> Setting<C> {
-    const { row("load", "Arrival rate: requests per second", &ArrivalsSetting { lens: C::ARRIVALS }) }
+    const { row("load", "Arrival rate", &ArrivalsSetting { lens: C::ARRIVALS }) }
 }
 
 /// Returns the `s` setting, the mean service time.

@@ -14,11 +14,10 @@ use yew::prelude::*;
 use super::arrivals::Arrivals;
 use super::controls::fields;
 use super::session::Session;
-use super::setting::{Config, Control, Lens, SettingValue};
+use super::setting::{Config, Lens};
 use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryParams;
-use crate::platform::query_values::parse_integer;
 use crate::ui::format::format_thousands;
 use crate::ui::inline_input::InlineInput;
 use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, placeholder};
@@ -209,27 +208,6 @@ pub fn headroom(fleet: &Fleet) -> String {
 }
 
 // --- Query strings
-
-/// An optional requests-per-second setting, for labs where another setting can also determine the load.
-pub struct PerSecond<C> {
-    pub lens: Lens<C, Option<u32>>,
-}
-
-impl<C> SettingValue<C> for PerSecond<C> {
-    fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        let number = text.trim().strip_suffix(PER_SECOND).unwrap_or(text);
-        (self.lens.set)(config, Some(parse_integer(number, LOAD_RANGE[0], LOAD_RANGE[1])?));
-        Ok(())
-    }
-
-    fn write(&self, config: &C) -> String {
-        (self.lens.get)(config).map(|load| load.to_string()).unwrap_or_default()
-    }
-
-    fn control(&self, _: &C) -> Control {
-        Control::Hidden
-    }
-}
 
 /// Maps the shared query keys to a lab's own, such as `servers` to `n`. Only numeric values are mapped: in some labs,
 /// `work=uneven` is a different setting.

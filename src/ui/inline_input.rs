@@ -71,9 +71,7 @@ impl Format {
 
     /// Returns `None` for a number that would have to be rounded.
     fn parse(self, text: &str) -> Option<u32> {
-        let number = self.decimal(text)?;
-        let missing = self.decimals.checked_sub(number.scale().into())?;
-        u32::try_from(number.digits()).ok()?.checked_mul(10_u32.pow(missing))
+        self.decimal(text)?.digits_at_scale(self.decimals)?.try_into().ok()
     }
 
     fn write(self, number: u32) -> String {

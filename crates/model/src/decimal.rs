@@ -53,6 +53,11 @@ impl Decimal {
         self.scale
     }
 
+    /// Returns the value in units of 10^−`scale`, or `None` if it has more fractional digits than that or overflows.
+    pub fn digits_at_scale(self, scale: u32) -> Option<u64> {
+        self.digits.checked_mul(10u64.checked_pow(scale.checked_sub(self.scale.into())?)?)
+    }
+
     /// Returns `whole - self` in units of 10^−scale, or `None` if that is negative.
     ///
     /// The complement of `99.9` to 100 is 1 (tenth). Subtracting integers avoids catastrophic cancellation.

@@ -42,6 +42,9 @@ pub struct FiniteRun {
     pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
 
+/// The history chart's last row. It has the scenario's faults, which the user may not have caused.
+pub const FAULTS_ROW: &str = "Faults";
+
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
 const ANOMALY_TERMS: [(Property, &Term); 6] = [
     (Property::NoStaleRead, &labels::STALE_READ),
@@ -66,7 +69,7 @@ impl FiniteRun {
             [only] => (0..only.n_clients()).map(|client| participant_name(Participant::Client(client))).collect(),
             _ => titles.clone(),
         };
-        rows.push("Faults");
+        rows.push(FAULTS_ROW);
         let marks = (0..)
             .zip(&clusters)
             .flat_map(|(nth, cluster)| cluster.results(&|client| if is_comparison { nth } else { client }));

@@ -8,10 +8,10 @@ use faultline_model::maths::caching::{capacity_for, hit_ratio};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{LOAD_RANGE, NumberInput, PerSecond, SentencePart, ServiceInputs};
+use crate::lab_kit::service_inputs::{LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting,
-    SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_count, parse_integer};
@@ -259,6 +259,25 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
     extra_keys: &[],
 };
 
+/// The user's own load in requests per second, which only the service form shows.
+struct LoadSetting;
+
+impl SettingValue<CacheConfig> for LoadSetting {
+    fn read(&self, config: &mut CacheConfig, text: &str) -> Result<(), String> {
+        let number = text.trim().strip_suffix(PER_SECOND).unwrap_or(text);
+        (PER_S.set)(config, Some(parse_integer(number, LOAD_RANGE[0], LOAD_RANGE[1])?));
+        Ok(())
+    }
+
+    fn write(&self, config: &CacheConfig) -> String {
+        config.per_s.map(|load| load.to_string()).unwrap_or_default()
+    }
+
+    fn control(&self, _: &CacheConfig) -> Control {
+        Control::Hidden
+    }
+}
+
 impl Config for CacheConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
@@ -301,7 +320,7 @@ impl Config for CacheConfig {
                 control: Control::Stops(TRAFFIC),
             },
         ),
-        row("load", strings::LOAD, &PerSecond { lens: PER_S }),
+        row("load", strings::LOAD, &LoadSetting),
         row(
             "hits",
             strings::HIT_RATIO,

@@ -13,7 +13,7 @@ use super::strings;
 use super::view_model::{Activity, Curves, Layout, TALL, WIDE, curves};
 use crate::viz::avatar::{Expression, ana};
 use crate::viz::playback::Playhead;
-use crate::viz::playback::reveal::{reveal, translate};
+use crate::viz::playback::reveal::{reveal, translate, x_of};
 use crate::viz::primitives::{server_box_with_overshoot, text};
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
@@ -159,7 +159,7 @@ impl HealingRenderer {
         let Layout { chart: [left, right, top, bottom], bars: [bars_y, bars_height], is_tall, .. } = *self.layout;
         let size = if is_tall { 14 } else { 16 };
         let end = seconds(self.settings.end_s.into());
-        let x_now = left + (i64::from(right - left) * at.0 as i64 / end.0.max(1) as i64) as i32;
+        let x_now = x_of(at, end, [left, right]);
         let [lines, now] = reveal(playhead, [at, end], [left, right, bars_y, bottom], self.lines(size, x_now));
         let time = |(time, x): &(String, i32)| {
             let class = if *x + 20 > right { "end soft" } else { "soft" };

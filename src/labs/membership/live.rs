@@ -14,7 +14,7 @@ use yew::Html;
 
 use super::monitor::{self, MONITOR, Monitor};
 use super::monitor_picture::{self, monitor_layout};
-use super::observations::{LATE, ROWS, downtime_bands, last_transition};
+use super::observations::{LATE, downtime_bands, history_rows, last_transition};
 use super::ring::{self, ring_layout};
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use crate::lab_kit::live::{
@@ -29,7 +29,7 @@ use crate::viz::cluster::view_model::LabData;
 use crate::viz::time_order::sort_by_time;
 
 const ONE_MONITOR: LiveStrings = LiveStrings {
-    rows: ROWS,
+    rows: &history_rows("You"),
     label: "Three servers send heartbeats to a monitor",
     hint: "Every heartbeat that arrives sets its server’s bar back to zero.",
     guarantees: &[("Accuracy: no [false positives](term:false-positive)", |result, _| {
@@ -42,7 +42,7 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
 
 impl LiveLab for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
-    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[(ROWS[1], "Found (ms)")];
+    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[(ONE_MONITOR.rows[1], "Found (ms)")];
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const COUNTERS: &'static [Counter] = &[
         ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),

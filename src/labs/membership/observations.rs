@@ -10,8 +10,10 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
 use crate::lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
 
-/// The rows of the history chart.
-pub const ROWS: &[&str] = &["Down", "Detected (ms)", "False positive", "You"];
+/// Returns the rows of the history chart, given the name of the row of actions.
+pub const fn history_rows(actions: &'static str) -> [&'static str; 4] {
+    ["Down", "Detected (ms)", "False positive", actions]
+}
 
 /// A mark of the history chart with its explanation.
 pub type Mark = (ClientResult, String);

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::controls::controls;
-use super::observations::{ROWS, downtime_bands};
+use super::observations::{downtime_bands, history_rows};
 use super::ring::{self, omit_fault_labels};
 use super::run::MembershipRun;
 use super::settings::MembershipConfig;
@@ -13,7 +13,7 @@ use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::live::{LiveLab, LiveViewModel};
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::finite::{FAULTS_ROW, FiniteRun};
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
@@ -45,8 +45,7 @@ pub fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
     let marked = LiveViewModel::new(std::mem::take(&mut model.panels), marks, Vec::new());
     *model = LiveViewModel { bands: downtime_bands(steps), ..marked };
     omit_fault_labels(Rc::make_mut(&mut finite.layouts[0]));
-    // The last row has the scenario's faults, which the user may not have caused.
-    FiniteRun { rows: [&ROWS[..ROWS.len() - 1], &["Faults"]].concat().into(), ..finite }
+    FiniteRun { rows: history_rows(FAULTS_ROW).into(), ..finite }
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::membership_clip(clip); }

@@ -87,7 +87,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         for other in one + 1..n_servers {
             // The cracks show a partition; its label would cover other links.
             layout.label_spots.push((Anchor::Link(layout.links.len()), None));
-            let ends = [edge(rect, centre(other)), edge(layout.servers[usize::from(other)], rect.centre)];
+            let ends = [rect.edge_towards(centre(other)), layout.servers[usize::from(other)].edge_towards(rect.centre)];
             layout.add_link(Participant::Server(one), Participant::Server(other), line(ends), true);
         }
     }
@@ -123,13 +123,6 @@ fn direction(server: u8, n_servers: u8) -> Point {
         [(-0.5, 0.866_025), (0.0, 1.0), (0.309_017, 0.951_057), (0.5, 0.866_025), (0.623_49, 0.781_831)];
     let (cos, sin) = TURNS[usize::from(n_servers.clamp(3, 7)) - 3];
     (0..server).fold((0.0, -1.0), |(x, y), _| (x * cos - y * sin, x * sin + y * cos))
-}
-
-/// Returns the point at which the line from a box's centre towards `to` leaves the box.
-fn edge(rect: Rect, to: Point) -> Point {
-    let (dx, dy) = (to.0 - rect.centre.0, to.1 - rect.centre.1);
-    let scale = 0.5 / (dx.abs() / rect.size.0).max(dy.abs() / rect.size.1);
-    (rect.centre.0 + dx * scale, rect.centre.1 + dy * scale)
 }
 
 fn line([from, to]: [Point; 2]) -> [Point; 4] {

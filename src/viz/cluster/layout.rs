@@ -89,6 +89,13 @@ impl Rect {
             && (self.centre.1 - other.centre.1).abs() < f64::midpoint(self.size.1, other.size.1) + gap.1
     }
 
+    /// Returns where the line from the centre towards `target` leaves the rectangle.
+    pub fn edge_towards(self, target: Point) -> Point {
+        let (dx, dy) = (target.0 - self.centre.0, target.1 - self.centre.1);
+        let t = (self.size.0 / 2.0 / dx.abs().max(1e-6)).min(self.size.1 / 2.0 / dy.abs().max(1e-6));
+        (self.centre.0 + dx * t, self.centre.1 + dy * t)
+    }
+
     pub fn left(self) -> f64 {
         self.centre.0 - self.size.0 / 2.0
     }

@@ -40,16 +40,9 @@ fn curve(from: Rect, to: Rect, bend: f64) -> [Point; 4] {
     let between = |a: Point, b: Point, t: f64| {
         (a.0 + (b.0 - a.0) * t - dy / length * bend, a.1 + (b.1 - a.1) * t + dx / length * bend)
     };
-    let start = edge_towards(from, between(from.centre, to.centre, 0.3));
-    let end = edge_towards(to, between(from.centre, to.centre, 0.7));
+    let start = from.edge_towards(between(from.centre, to.centre, 0.3));
+    let end = to.edge_towards(between(from.centre, to.centre, 0.7));
     [start, between(start, end, 1.0 / 3.0), between(start, end, 2.0 / 3.0), end]
-}
-
-/// Returns where the line from a box's centre towards `target` leaves the box.
-fn edge_towards(rect: Rect, target: Point) -> Point {
-    let (dx, dy) = (target.0 - rect.centre.0, target.1 - rect.centre.1);
-    let t = (rect.size.0 / 2.0 / dx.abs().max(1e-6)).min(rect.size.1 / 2.0 / dy.abs().max(1e-6));
-    (rect.centre.0 + dx * t, rect.centre.1 + dy * t)
 }
 
 /// Returns the spot nearest to a link's midpoint at which its label covers no obstacle, if there is one.

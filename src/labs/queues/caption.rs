@@ -1,14 +1,15 @@
 //! The caption and the working of the queueing lab: what the current settings lead to, and why.
 
 use faultline_model::queueing::ServiceTimeDist;
+use faultline_model::tick::Tick;
 
 use super::run::QueuesRun;
 use super::strings::{self, utilisation};
 use crate::lab_kit::queue_page::untypical_run;
 use crate::ui::format::{self, fixed};
 
-/// Explains the run's response time, or why its queue is unstable.
-pub fn caption(run: &QueuesRun) -> String {
+/// Explains the run's response time, or why its queue is unstable. `target` is the p99 target, if it is on screen.
+pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     if !run.is_stable() {
         return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
     }
@@ -32,9 +33,14 @@ pub fn caption(run: &QueuesRun) -> String {
         ServiceTimeDist::Even => " Constant service times halve the wait.",
         ServiceTimeDist::Random => "",
     };
+    let verdict = match target {
+        Some(target) if run.p99() <= target => ", which meets your target",
+        Some(_) => ", which misses your target",
+        None => "",
+    };
     format!(
         "At {}\u{a0}% [utilisation](term:utilisation), the measured mean [response time](term:response-time) is \
-         {}{parts}. The [p99](term:percentile) is {p99}.{cause}{}",
+         {}{parts}. The [p99](term:percentile) is {p99}{verdict}.{cause}{}",
         utilisation(run),
         format::response_time(mean),
         untypical_run(run.mean, run.closed_form.as_ref().ok().map(|closed| closed.mean_us())),
@@ -81,13 +87,13 @@ mod tests {
 
     #[test]
     fn response_time_is_split_into_waiting_and_service() {
-        let text = caption(&run("busy=75")).replace('\u{a0}', " ");
+        let text = caption(&run("busy=75"), None).replace('\u{a0}', " ");
         assert!(text.contains("is 404 ms: 304 ms in the queue plus 100 ms of service"), "{text}");
     }
 
     #[test]
     fn only_a_run_far_from_the_formula_is_called_untypical() {
-        let is_untypical = |query| caption(&run(query)).contains("too short to be typical");
+        let is_untypical = |query| caption(&run(query), None).contains("too short to be typical");
         assert_eq!(["busy=75", "busy=95&seed=3", "busy=99"].map(is_untypical), [false, false, true]);
     }
 
@@ -124,5 +130,12 @@ mod tests {
         );
         assert!(lines("n=10").starts_with("Utilisation: 80/s × 100 ms / 10 = 80 %"));
         assert_eq!(lines("busy=110"), "");
+    }
+
+    #[test]
+    fn the_p99_is_compared_with_the_users_target() {
+        let run = run("load=5");
+        assert!(caption(&run, Some(run.p99())).contains("meets your target"));
+        assert!(caption(&run, Some(Tick(run.p99().0 - 1))).contains("misses your target"));
     }
 }

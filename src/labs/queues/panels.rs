@@ -59,7 +59,8 @@ pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -
         cursor: (utilisation <= 100.0).then_some(utilisation),
         is_narrow,
     };
-    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&spec) }</section> }
+    let overload = (!run.is_stable()).then(|| hint(strings::CURVE_OVERLOAD));
+    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&spec) }{ for overload }</section> }
 }
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.

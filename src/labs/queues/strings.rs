@@ -36,6 +36,7 @@ pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
 pub const CURVE: &str = "Response time against utilisation";
+pub const CURVE_OVERLOAD: &str = "This run is off the chart: an overloaded queue has no mean response time.";
 pub const CURVE_X: &str = "Utilisation, %";
 pub const CURVE_Y: &str = "Mean response time, ms";
 pub const FORMULA: &str = "formula";

@@ -36,7 +36,7 @@ lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::r
 #[component]
 pub fn QueuesLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
-    let QueuesConfig { at, slo, .. } = page.session.config;
+    let QueuesConfig { at, slo, arrivals, .. } = page.session.config;
     let (workload, is_narrow) = (page.session.config.workload(), page.layout.viewport.is_narrow);
     let job = use_job(workload, || Some(QueuesJob::new(workload)));
     let setup = workload.setup;
@@ -59,7 +59,7 @@ pub fn QueuesLab() -> Html {
         at,
         draw,
         step: None,
-        caption: if is_asking { strings::ASKING.to_owned() } else { caption(&run) },
+        caption: if is_asking { strings::ASKING.to_owned() } else { caption(&run, arrivals.map(|_| slo)) },
         fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: job.is_settled,
         progress_bar: bar,

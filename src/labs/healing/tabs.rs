@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::KubernetesOutcome;
+use faultline_model::kubernetes::{INCIDENT_S, KubernetesOutcome};
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -53,7 +53,9 @@ fn guarantees_tab(HealingTabProps { run, page }: &HealingTabProps) -> Html {
 fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     let rows = strings::results(&run.session.config.run, &run.outcome).into_iter();
     let rows = rows.map(|[name, result, closed_form]| row(name, vec![result, closed_form]));
-    panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect())])
+    let origin =
+        hint(format!("These times count from the incident, which is at {INCIDENT_S}\u{a0}s in the chart and the log."));
+    panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect()), origin])
 }
 
 fn settings_tab(session: &Session<HealingConfig>) -> Html {

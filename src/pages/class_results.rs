@@ -176,7 +176,8 @@ fn class_view(class: &ClassResults) -> Html {
     });
     html! {
         <section key={class.exam.clone()}>
-            <h2>{ format!("Exam {}", class.exam) }</h2>
+            <h2>{ class.title() }</h2>
+            { hint(format!("Exam code: {}", class.exam)) }
             <p>{ format!("On average {}.{} of {} answers were right.", average / 10, average % 10, questions.len()) }</p>
             if mistakes.is_empty() {
                 <p>{ if n > 1 { "No mistake was common." } else { "It takes at least two reports to find common mistakes." } }</p>

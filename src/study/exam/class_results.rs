@@ -9,6 +9,8 @@ use crate::platform::file_import::mail::MailText;
 
 /// A mistake counts as common if at least one in this many students made it.
 const COMMON_MISTAKE_ONE_IN: usize = 5;
+/// An exam's title lists at most this many topics.
+const TITLE_TOPICS_MAX: usize = 3;
 /// Prefix of the line with the student's name.
 pub const NAME_PREFIX: &str = "Name:";
 /// Prefixes of the lines that describe an answer.
@@ -59,6 +61,8 @@ pub struct Submission {
     pub time: String,
     /// The exam's fingerprint, which identifies its questions.
     exam: String,
+    /// The titles of the topics that the exam asked about.
+    topics: Vec<String>,
     pub answers: Vec<ReportedAnswer>,
 }
 
@@ -260,10 +264,28 @@ fn parse_line(report: &mut Submission, line: &str) {
             let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
             answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
         }
+    } else if let Some(topic) = scored_topic(line) {
+        report.topics.push(topic.to_owned());
     }
 }
 
+/// Returns the topic of a line such as `CAP and consistency: 1 of 2`.
+fn scored_topic(line: &str) -> Option<&str> {
+    let (topic, score) = line.rsplit_once(": ")?;
+    let (n_right, n) = score.split_once(" of ")?;
+    [n_right, n].iter().all(|count| count.parse::<usize>().is_ok()).then_some(topic)
+}
+
 impl ClassResults {
+    /// Names the exam by its topics.
+    pub fn title(&self) -> String {
+        match self.submissions.first().map_or(&[][..], |submission| &submission.topics) {
+            [] => "Exam".to_owned(),
+            topics if topics.len() <= TITLE_TOPICS_MAX => format!("Exam: {}", topics.join(" · ")),
+            topics => format!("Exam on {} topics", topics.len()),
+        }
+    }
+
     /// Returns the mean number of correct answers per student, in tenths.
     pub fn average(&self) -> usize {
         let sum: usize = self.submissions.iter().map(|submission| submission.n_right).sum();
@@ -519,5 +541,12 @@ mod tests {
         for text in ["", "Faultline: all right", "Faultline: 9 of x right in 2 s", "1. Question (right)"] {
             assert_eq!(read_one(text), (Vec::new(), Vec::new()), "{text}");
         }
+    }
+
+    #[test]
+    fn an_exam_is_named_by_its_topics() {
+        let report = include_str!("../../../tests/samples/report-plain.txt");
+        let (classes, _) = parse_results(&[Source::from_text("", report.to_owned())]);
+        assert_eq!(classes[0].title(), "Exam: Leaderless replication and quorums · CAP and consistency");
     }
 }

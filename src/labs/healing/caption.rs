@@ -11,8 +11,14 @@ use crate::ui::format::percent_from_permille;
 /// Explains the run at time `at`. The text may link to the glossary.
 pub fn caption(settings: &Settings, outcome: &KubernetesOutcome, at: Tick) -> String {
     let second = (at.0 / Tick::SECOND.0) as u32;
-    if second < INCIDENT_S {
-        let (pods, busy) = (pods(settings.n_pods.into()), settings.busy_permille / 10);
+    if let Some(snapshot) = outcome.moments.get(second as usize).filter(|_| second < INCIDENT_S) {
+        // The autoscaler may add pods before the incident.
+        if snapshot.failed > 0 {
+            return "Without a [readiness probe](term:readiness-probe), the autoscaler’s new pods fail requests."
+                .to_owned();
+        }
+        let n_working = snapshot.n_working().max(1);
+        let (pods, busy) = (pods(n_working), snapshot.asked as usize / n_working / 10);
         return format!(
             "The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails."
         );
@@ -70,6 +76,8 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
         return no_recovery_reason(settings).to_owned();
     };
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
+    let unready =
+        format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.");
     let detected = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
     let detected_s = detected.map(|event| event.at_s).filter(|at_s| INCIDENT_S + errors_s > *at_s);
     let is_overloaded = detected_s.and_then(|at_s| outcome.moments.get(at_s as usize)).is_some_and(|it| it.failed > 0);
@@ -88,6 +96,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
             "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back after {pods_s}\u{a0}s."
         ),
         (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
+        (Incident::Load, _) if outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0) => unready,
         (Incident::Load, _) => format!("{failed}, when the [autoscaler](term:hpa) had added enough pods."),
         (Incident::Update, 0) => {
             "No request failed, because enough pods kept working throughout the update.".to_owned()
@@ -95,9 +104,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
         (Incident::Update, _) if settings.has_readiness => {
             format!("{failed}, because the update left too little capacity.")
         }
-        (Incident::Update, _) => {
-            format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.")
-        }
+        (Incident::Update, _) => unready,
         (Incident::Database, 0) => {
             "Responses were slow, but enough pods kept working, so no request failed.".to_owned()
         }
@@ -132,6 +139,13 @@ mod tests {
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
             ("pods=9&ready=off", "and again later"),
             ("trouble=update&ready=off", "readiness probe"),
+            ("trouble=update&version=broken&ready=off", "replace the old ones anyway"),
+            ("trouble=update&version=broken&ready=off&at=5m", "cannot serve requests"),
+            ("trouble=update&version=slow&busy=30&start=300&run=3", "The run ends while"),
+            ("trouble=load&times=2&busy=40&scale=50&ready=off", "readiness probe"),
+            ("busy=80&scale=50&at=50s", "16 pods, at 50"),
+            ("busy=80&scale=50&ready=off&at=30s", "new pods fail requests"),
+            ("busy=80&scale=50&at=75s", "has not detected the failure"),
             ("trouble=bug", "crash loop"),
             ("pods=9&nodes=10", "the node that failed held none"),
             ("nodes=1&at=5m", "Kubernetes evicts no pods"),

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::{Incident, KubernetesOutcome, Settings, run};
+use faultline_model::kubernetes::{Incident, KubernetesOutcome, PodPhase, Settings, run};
 
 use super::settings::seconds;
 use super::strings;
@@ -28,5 +28,6 @@ pub fn trace_index(settings: &Settings, outcome: &KubernetesOutcome) -> Rc<Trace
 
 /// Returns whether the incident is the failure of a node without pods, which harms nobody.
 pub fn fails_empty_node(settings: &Settings, outcome: &KubernetesOutcome) -> bool {
-    settings.trouble == Incident::Silent && outcome.n_working_min() >= usize::from(settings.n_pods)
+    let mut pods = outcome.moments.iter().flat_map(|snapshot| &snapshot.pods);
+    settings.trouble == Incident::Silent && pods.all(|pod| pod.stage != PodPhase::Unreachable)
 }

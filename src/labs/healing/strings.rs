@@ -129,7 +129,7 @@ pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
     match activity {
         Activity::Detecting => [format!("detects it after {long}"), short.clone(), short],
         Activity::Tolerating => [format!("waits {long} before evicting the pods"), format!("waits {long}"), short],
-        Activity::Creating { n } => [format!("starts {n} pods"), format!("+{n}"), String::new()],
+        Activity::Creating { n } => [format!("starts {}", pods(n as usize)), format!("+{n}"), String::new()],
         Activity::Restarting => ["restarts pods".to_owned(), "restarts".to_owned(), String::new()],
         Activity::BackingOff => [format!("backs off for {long} before a restart"), format!("waits {long}"), short],
         Activity::WaitingForReady => {
@@ -212,10 +212,13 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
         (Incident::Load, _) if settings.target_percent.is_none() => {
             "The load has risen beyond what the pods can carry, and no autoscaler adds more. You can choose one under Settings."
         }
+        (Incident::Update, Version::Broken) if !settings.has_readiness => {
+            "The new pods never work, but without a readiness probe they replace the old ones anyway."
+        }
         (Incident::Update, Version::Broken) => {
             "The new pods never become ready, so the update stalls. Kubernetes does not roll back by itself."
         }
-        (Incident::Update, Version::Slow) => {
+        (Incident::Update, Version::Slow) if 2 * settings.busy_permille > 1_000 * u16::from(settings.limit) => {
             "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
         }
         (Incident::Bug, _) => "Every restart hits the same bug, so the pods stay in a crash loop.",

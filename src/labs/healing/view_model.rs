@@ -131,7 +131,9 @@ pub fn activity_in(settings: &Settings, snapshot: &Snapshot) -> Option<Activity>
     match (find(PodPhase::Starting), find(PodPhase::Paused)) {
         (Some(_), _) => Some(match settings.trouble {
             Incident::Database | Incident::Bug => Activity::Restarting,
-            Incident::Update if settings.version == Version::Broken => Activity::WaitingForReady,
+            Incident::Update if settings.version == Version::Broken && settings.has_readiness => {
+                Activity::WaitingForReady
+            }
             _ => Activity::Creating { n: 0 },
         }),
         (None, Some(_)) => Some(Activity::BackingOff),

@@ -32,7 +32,7 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     let detection = metrics.detection_time.filter(|after| from + *after <= at);
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
         let (after, (also_fired, window)) = (short_duration(after), last_window(settings, outcome, until + reset));
-        return match at < until + reset {
+        return match at < until + reset || metrics.is_reset_pending {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(
                 "Ana was paged after {after}.{also_fired} The alert reset {} after the errors, once they had left {window}.",
@@ -57,14 +57,14 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         }
         Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
         Some((after, _)) => format!("{burn}. Ana is paged when it gets that high, after {after}."),
-        None if at < settings.end => format!("{burn}. No paging rule has reached its threshold yet."),
+        None if at < settings.end => format!("{burn}. No paging rule has fired yet."),
         None if outcome.counts.n_failed(at) == 0 => {
             "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()
         }
         None if settings.has_rule[..2] == [false; 2] => {
             format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
         }
-        None => format!("{burn}. No paging rule reaches its threshold in this run, so Ana sleeps on."),
+        None => format!("{burn}. No paging rule fires in this run, so Ana sleeps on."),
     }
 }
 
@@ -164,9 +164,11 @@ mod tests {
             ("at=5m", "Ana has not been paged"),
             ("errors=10m 1%25&load=10&run=1d", "chance decides when"),
             ("errors=10m 0.1%25", "has spent the whole error budget"),
-            ("at=620s", "has reached its threshold yet"),
+            ("at=620s", "has fired yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),
-            ("errors=10m 0.5%25", "of 5. No paging rule reaches"),
+            ("errors=10m 0.5%25", "of 5. No paging rule fires"),
+            ("load=10&least=10", "of 1,000. No paging rule fires"),
+            ("errors=10m 100%25; 20m 0%25&short=off", "still firing"),
             (
                 "errors=10m 0.2%25; 20m 0.5%25; 30m 1%25; 40m 2%25; 50m 5%25; 1h 10%25; 1h10m 20%25",
                 "A mean error rate of 1.442 % over an hour is a [burn rate](term:burn-rate) of 14.42",

@@ -23,6 +23,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
         "rings_on_max" => {
             // An alert has no reset time if it stopped early, but also if the errors never stop.
             let is_met = metrics.has_ended
+                && !metrics.is_reset_pending
                 && metrics.detection_time.is_some()
                 && metrics.reset_time.unwrap_or_default() <= minutes()?;
             (strings::goal_reset_time(value, minutes()?, metrics), is_met)
@@ -68,10 +69,12 @@ mod tests {
 
     #[test]
     fn an_alert_that_never_stops_has_not_reset() {
-        let config = AlarmConfig::from_query(&query::encode_query("errors=10m 100%")).0;
-        let metrics = metrics(&config.run, &outcome(&config.run));
-        assert!(metrics.detection_time.is_some());
-        assert_eq!(condition("rings_on_max", "10", &config.run, &metrics).map(|it| it.is_met), Some(false));
+        for scene in ["errors=10m 100%", "errors=10m 100%; 20m 0%&run=30m"] {
+            let config = AlarmConfig::from_query(&query::encode_query(scene)).0;
+            let metrics = metrics(&config.run, &outcome(&config.run));
+            assert!(metrics.detection_time.is_some());
+            assert_eq!(condition("rings_on_max", "10", &config.run, &metrics).map(|it| it.is_met), Some(false));
+        }
     }
 
     #[test]

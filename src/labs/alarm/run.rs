@@ -35,6 +35,8 @@ pub struct AlertMetrics {
     /// Time for which the alert kept firing after the incident. `None` if it had already stopped or the incident never
     /// ends.
     pub reset_time: Option<Tick>,
+    /// Whether the run ends before the alert resets, so that `reset_time` is only a lower bound.
+    pub is_reset_pending: bool,
     /// Whether the incident ends before the run does.
     pub has_ended: bool,
     /// Intervals during which a paging alert fired.
@@ -55,10 +57,21 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
         let last = pages.iter().find(|[from, to]| *from <= until && *to > until)?;
         Some(last[1] - until)
     });
+    let is_reset_pending = incident.zip(reset_time).is_some_and(|([_, until], after)| until + after == end)
+        && outcome.pages().last().is_some_and(|[_, to]| *to > end);
     let is_false_alert = |[at, _]: &&[Tick; 2]| incident.is_none_or(|[from, until]| *at < from || *at > until);
     let n_false_alerts = pages.iter().filter(is_false_alert).count();
     let [_, used_permille] = budget_used_permille(settings, outcome.counts.n_failed(end));
-    AlertMetrics { incident, detection_time, reset_time, has_ended, pages, n_false_alerts, used_permille }
+    AlertMetrics {
+        incident,
+        detection_time,
+        reset_time,
+        is_reset_pending,
+        has_ended,
+        pages,
+        n_false_alerts,
+        used_permille,
+    }
 }
 
 /// Returns the thousandths of the error budget that `n_failed` requests use: rounded down, and rounded to the nearest.

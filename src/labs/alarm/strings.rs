@@ -224,7 +224,8 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     };
     let reset = match metrics.reset_time {
         _ if metrics.detection_time.is_none() || !metrics.has_ended => VerdictStatus::NotTested,
-        Some(after) => status_of(after <= RESET_TIME_MAX),
+        Some(after) if metrics.is_reset_pending && after < RESET_TIME_MAX => VerdictStatus::NotTested,
+        Some(after) => status_of(after <= RESET_TIME_MAX && !metrics.is_reset_pending),
         None => VerdictStatus::Holds,
     };
     let false_alert_at = metrics.pages.iter().map(|[from, _]| *from).find(|_| metrics.n_false_alerts > 0);
@@ -235,6 +236,9 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
             reset,
             match (metrics.detection_time, metrics.reset_time) {
                 (None, _) => "No incident paged Ana.".to_owned(),
+                (_, Some(after)) if metrics.is_reset_pending => {
+                    format!("It is still firing after {}.", short_duration(after))
+                }
                 (_, Some(after)) => format!("The alert kept firing for {}.", short_duration(after)),
                 _ if metrics.has_ended => "The alert reset before the errors stopped.".to_owned(),
                 _ => "The errors have not stopped.".to_owned(),
@@ -390,7 +394,11 @@ pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> String 
 }
 
 pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
-    let now = now.reset_time.map_or_else(|| reset_time(now), |after| duration_against(after, limit, short_duration));
+    let now = match now.reset_time {
+        Some(_) if now.is_reset_pending => "still firing".to_owned(),
+        Some(after) => duration_against(after, limit, short_duration),
+        None => reset_time(now),
+    };
     format!("The alert keeps firing for at most {max} minutes after the errors (now: {now})")
 }
 

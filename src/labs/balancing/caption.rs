@@ -30,6 +30,9 @@ fn cause(workload: &Workload) -> &'static str {
         TwoChoices | Fewest | Quickest if setup.is_failing => {
             "Server 1 fails instantly, so it always looks idle and attracts extra requests."
         }
+        _ if workload.busy_permille() >= 1_000 && !setup.is_failing => {
+            "The load uses up the total capacity, so no algorithm can keep up."
+        }
         Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
         Random if workload.busy_permille() < 300 => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
@@ -39,6 +42,9 @@ fn cause(workload: &Workload) -> &'static str {
         Weighted if is_slow => "Weighted round robin gives the slow server fewer turns, in line with its speed.",
         Weighted => "All servers have the same weight here, so this is plain [round robin](term:round-robin).",
         Client => "Sticky sessions keep each client on one server, however busy that server is.",
+        TwoChoices if is_stale && setup.n_queues == 2 => {
+            "With two servers, every request compares the same pair on the same stale data."
+        }
         TwoChoices if is_stale => "Each request compares its own random pair, so stale load data causes no herd.",
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
         Fewest | Quickest if is_herding => {
@@ -74,5 +80,13 @@ mod tests {
         };
         assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
         assert!(!blames_herd("rule=fewest&news=1ms"));
+    }
+
+    #[test]
+    fn two_choices_need_a_third_server_and_spare_capacity() {
+        for (query, expected) in [("n=2&news=1s", "the same pair"), ("load=200", "no algorithm can keep up")] {
+            let text = cause(&BalancingConfig::from_query(query).0.workload(TwoChoices));
+            assert!(text.contains(expected), "{query}: {text}");
+        }
     }
 }

@@ -15,10 +15,11 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     }
     let (setup, mean, p99) = (&run.setup, run.mean.value, format::response_time(run.p99().0 as f64));
     let service = setup.service.0 as f64;
+    let has_waits = run.outcome.n_waited > 0;
     // With a slow server, the mean service time depends on how many requests that server takes.
     let parts = match setup.slowness {
         // The sample's own service times vary a little, so a short wait would not add up.
-        1 if mean < service * 1.01 => ", with hardly any wait in the queue".to_owned(),
+        1 if !has_waits || mean < service * 1.01 => ", with hardly any wait in the queue".to_owned(),
         1 => format!(
             ": {} in the queue plus {} of service",
             format::response_time(mean - service),
@@ -27,11 +28,11 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
         n => format!(", with one server {n} times slower than normal"),
     };
     let cause = match setup.work {
-        ServiceTimeDist::Uneven => " A few very slow requests hold up the rest.",
+        ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
         _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
         _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
         ServiceTimeDist::Even => " Constant service times halve the wait.",
-        ServiceTimeDist::Random => "",
+        ServiceTimeDist::Random | ServiceTimeDist::Uneven => "",
     };
     let verdict = match target {
         Some(target) if run.p99() <= target => ", which meets your target",
@@ -137,5 +138,12 @@ mod tests {
         let run = run("load=5");
         assert!(caption(&run, Some(run.p99())).contains("meets your target"));
         assert!(caption(&run, Some(Tick(run.p99().0 - 1))).contains("misses your target"));
+    }
+
+    #[test]
+    fn slow_requests_hold_up_nobody_while_servers_are_free() {
+        let config = QueuesConfig { n: 50, busy: 10, work: ServiceTimeDist::Uneven, ..QueuesConfig::default() };
+        let text = caption(&QueuesRun::compute(&config), None);
+        assert!(text.contains("hardly any wait") && !text.contains("hold up"), "{text}");
     }
 }

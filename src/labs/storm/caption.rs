@@ -21,7 +21,13 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         _ if at >= settings.end && !settings.reaches_incident() => {
             "The run ends before the incident starts. Under Settings, start it earlier or lengthen the run.".to_owned()
         }
-        ServerState::Impaired(Incident::Stopped) if at < settings.trouble_at + settings.timeout => {
+        ServerState::Impaired(_) if is_cut_off(outcome, at) => {
+            "The incident continues, but the [circuit breaker](term:circuit-breaker) is open and rejects the requests."
+                .to_owned()
+        }
+        ServerState::Impaired(Incident::Stopped)
+            if settings.queue_max.is_none() && at < settings.trouble_at + settings.timeout =>
+        {
             "The server has just stopped. New requests wait in its queue.".to_owned()
         }
         ServerState::Impaired(incident) => during(settings, incident),
@@ -40,6 +46,9 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         }
         ServerState::Healthy if sheds_when_healthy(settings, outcome) => {
             "The queue is so short that it rejects requests even while the server is healthy.".to_owned()
+        }
+        ServerState::Healthy if at <= settings.trouble_at && settings.asked_per_s == settings.capacity_per_s => {
+            format!("The load of {load} requests a second equals the capacity, so there is no headroom.")
         }
         ServerState::Healthy if at <= settings.trouble_at => {
             format!("The load of {load} requests a second fits the capacity of {capacity}, so the queue stays short.")
@@ -100,17 +109,20 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
 
 /// Names the setting that ended the overload.
 fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
+    let defers_retries = sends_retries(settings) && settings.pause != RetryBackoff::None;
     let has_shed = settings.queue_max.is_some_and(|max| outcome.slots.iter().any(|slot| slot.n_waiting >= max));
     match () {
         () if outcome.events.iter().any(|event| event.what == EventKind::Opened) => {
             "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded"
+        }
+        () if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries => {
+            "failed requests left no backlog"
         }
         () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
         () if settings.order == QueueDiscipline::NewestFirst => {
             "it serves the newest requests first, before they time out"
         }
         () if settings.drops_expired => "it drops requests that have timed out instead of working on them",
-        () if matches!(settings.trouble, Incident::Down | Incident::Shard) => "failed requests left no backlog",
         () => "it had enough spare capacity to drain the backlog",
     }
 }
@@ -145,6 +157,10 @@ mod tests {
             ("run=60s&queue=1", "even while the server is healthy"),
             ("run=60s&pause=jitter", "Back-off only delays"),
             ("run=60s&breaker=gobreaker", "is open and rejects"),
+            ("run=60s&breaker=gobreaker&at=28s", "The incident continues, but"),
+            ("run=60s&queue=10&at=20.5s", "rejected at once"),
+            ("run=60s&load=300&at=1s", "no headroom"),
+            ("run=60s&load=100&trouble=down&order=newest", "left no backlog"),
             ("load=140&run=240s", "spare capacity"),
         ] {
             let config = StormConfig::from_query(query).0;

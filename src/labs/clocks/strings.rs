@@ -252,6 +252,14 @@ fn cut_caption(scene: &Scene) -> Caption {
     Caption { verdict: "Consistent.", is_violation: false, reason }
 }
 
+/// Returns whether there are messages, and no receiver's clock leads its sender's by more than the delay.
+fn has_small_skews(scene: &Scene) -> bool {
+    let (diagram, arrows) = (scene.diagram, scene.diagram.arrows());
+    let skew = |event: usize| diagram.processes()[diagram.events()[event].process].skew_ms;
+    let time = |event: usize| scene.stamps[event].wall_ms - skew(event);
+    !arrows.is_empty() && arrows.iter().all(|&[send, receive]| skew(receive) - skew(send) <= time(receive) - time(send))
+}
+
 fn causality_caption(scene: &Scene) -> Caption {
     let (diagram, stamps) = (scene.diagram, &scene.stamps);
     if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
@@ -263,6 +271,7 @@ fn causality_caption(scene: &Scene) -> Caption {
     }
     let Some(centre) = scene.centre() else {
         return plain(match scene.stamp {
+            Stamp::Wall if !has_small_skews(scene) => "No message appears to arrive before it was sent.",
             Stamp::Wall => {
                 "No message appears to arrive before it was sent, but only because the skews are small compared with the delays."
             }
@@ -292,4 +301,24 @@ fn causality_caption(scene: &Scene) -> Caption {
     };
     let others: Vec<String> = others.iter().map(|other| diagram.name(*other)).collect();
     plain(format!("{name} is concurrent with {}. {why}", join_words(&others, "and")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::platform::query::encode_query;
+
+    #[test]
+    fn skews_are_called_small_only_if_the_delays_exceed_them() {
+        for (diagram, is_small) in [
+            ("A(-10): send(m)@1;B: recv(m)@5", true),
+            ("A(-40): send(m)@1;B: recv(m)@2", false),
+            ("A(-40): local@1;B:", false),
+        ] {
+            let config = ClocksConfig::from_query(&encode_query(&format!("stamp=wall&d={diagram}"))).0;
+            let reason = caption(&Scene::new(&config, true)).reason;
+            assert!(reason.starts_with("No message") && reason.contains("small") == is_small, "{diagram}: {reason}");
+        }
+    }
 }

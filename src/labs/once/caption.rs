@@ -27,12 +27,13 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
 fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
     let has = |kind| run.events.iter().any(|event| event.what == kind);
     let has_first = |kind| run.events.iter().any(|event| event.server == 0 && event.what == kind);
+    let payer = run.events.iter().find(|event| event.what == Kind::Did(Step::Pay)).map(|event| event.server);
     if has(Kind::PutAside) && has(Kind::Known { is_error: false }) {
         "later consumers find the key and skip the charge. None of them sends an ack in time, so the message ends up \
          in the [dead-letter queue](term:dead-letter-queue)"
     } else if has(Kind::PutAside) {
         "no ack arrives in time, so the message ends up in the [dead-letter queue](term:dead-letter-queue)"
-    } else if has(Kind::Undone) {
+    } else if run.events.iter().any(|event| event.what == Kind::Undone && Some(event.server) != payer) {
         "two consumers have the message at once, and the slower one gives way"
     } else if !has_first(Kind::Did(Step::Pay)) {
         "A never charges her, so the queue redelivers and another consumer does"
@@ -92,6 +93,7 @@ mod tests {
             ("crashes=0", "its ack makes the queue delete the message"),
             ("row=1", "another consumer does. Not every crash point is safe"),
             ("tie=pay-note&work=40s&crashes=0", "the slower one gives way"),
+            ("error=kept&work=40s&crashes=0", "A never charges her"),
             ("tie=pay-note&number=try", "has a new key"),
             ("tie=pay-note&wait=25h", "has expired"),
             ("tie=pay-note&error=kept", "the error was stored"),

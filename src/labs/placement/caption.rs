@@ -25,7 +25,9 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     let work = run.amplification(outcome, measure);
     if work > AMPLIFIED {
         let cause = match config.strategy {
-            Strategy::Random => "Nothing records where a key is stored, so each request must search every server",
+            Strategy::Random if run.nodes.n() > 1 => {
+                "Nothing records where a key is stored, so each request must search every server"
+            }
             _ => "Each read of a [salted](term:salting) key must fetch all its sub-keys",
         };
         return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(work));
@@ -55,23 +57,25 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
 
 fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
     let (n_nodes, n_shards) = (run.nodes.n() as u32, run.placed.placer.n_shards());
+    let (node, _) = busiest_node(run, outcome, measure);
     let hottest = u64::from(match measure {
         Measure::Data => 0,
         Measure::Reads => run.placed.hottest.reads,
         Measure::Writes => run.placed.hottest.writes,
     });
-    // A key counts as hot if it alone is enough to overload its server.
-    let has_hot_key =
-        hottest * u64::from(n_nodes) * 1_000 >= run.total(measure) * u64::from(HOT - 1_000) && hottest > 0;
+    // A key counts as hot if it alone is enough to overload its server, and gets over twice the mean load of a key.
+    let has_hot_key = hottest * u64::from(n_nodes) * 1_000 >= run.total(measure) * u64::from(HOT - 1_000)
+        && hottest * run.placed.n_keys as u64 > 2 * run.total(measure);
     // With many servers, such a key may still be a small part of the overload.
-    let excess = run.skew(outcome, measure, busiest_node(run, outcome, measure).0).saturating_sub(1_000);
+    let excess = run.skew(outcome, measure, node).saturating_sub(1_000);
     let explains_most = hottest * u64::from(n_nodes) * 2_000 >= run.total(measure) * u64::from(excess);
     // A remainder of shards explains a server that holds one more, but not several times that load.
     let is_beyond_remainder =
         u64::from(excess + 1_000) * u64::from(n_shards) > 2_000 * u64::from(n_shards.div_ceil(n_nodes) * n_nodes);
+    let shard_share = run.times_fair(run.n_shards_of(node) * n_nodes * 1_000 / n_shards, node);
     let is_salted = config.n_hot > 0;
     let cause = match outcome.strategy {
-        Strategy::RangeFixed if run.skew(outcome, Measure::Data, busiest_node(run, outcome, measure).0) >= HOT => {
+        Strategy::RangeFixed if run.skew(outcome, Measure::Data, node) >= HOT => {
             "the ranges were fixed in advance, and many keys fall into its range"
         }
         _ if has_hot_key && explains_most && !is_salted => {
@@ -100,6 +104,7 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
         }
         Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
         Strategy::Compound => "all keys with the same prefix stay on one shard",
+        Strategy::Hash | Strategy::Random if shard_share >= HOT => "it holds more than its share of the shards",
         Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
     };
     cause.to_owned()
@@ -129,6 +134,9 @@ mod tests {
             ("access=celebrity&show=compound&nodes=64", Measure::Writes, "the same prefix"),
             ("data=sensors&access=celebrity", Measure::Reads, "the celebrity has many keys"),
             ("access=uniform&nodes=64", Measure::Writes, "48 of the 64 servers"),
+            ("data=users&access=uniform&nodes=2&weights=8&shards=2", Measure::Data, "its share of the shards"),
+            ("data=users&access=uniform&n=1", Measure::Reads, "too few keys"),
+            ("data=users&access=celebrity&hot=1&show=random&nodes=1", Measure::Reads, "all its sub-keys"),
             ("nodes=1", Measure::Reads, "The only server gets all the reads."),
             ("data=users&access=celebrity", Measure::Reads, "hot key"),
             ("data=users&access=celebrity&hot=1&show=adapted", Measure::Writes, "adjacent and stay in one range"),

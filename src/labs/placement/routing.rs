@@ -126,6 +126,12 @@ mod tests {
     }
 
     #[test]
+    fn the_summary_claims_no_misrouting_if_nothing_moves() {
+        let text = strings::description(&RoutingRun::all(&PlacementConfig::from_query("rm=0").0));
+        assert!(text.starts_with("0 shards move. Requests misrouted meanwhile: 0"), "{text}");
+    }
+
+    #[test]
     fn closed_forms_match_the_simulation() {
         for run in RoutingRun::all(&PlacementConfig::from_query("shards=500&rr=10&rm=120&nodes=20&rc=1000").0) {
             let (predicted, simulated) = (run.predicted_hops() * 1_000.0, f64::from(run.before_moves().hops_milli()));

@@ -152,7 +152,7 @@ fn client(config: &PlacementConfig, run: &PlacementRun, measure: Measure, hot_ke
             _ => Client { queried: Vec::new(), expression: Expression::Bad, words: strings::overloaded_bubble(&name) },
         };
     }
-    if config.strategy == Strategy::Random && run.amplification(outcome, measure) > 1_000 {
+    if config.strategy == Strategy::Random && n > 1 && run.amplification(outcome, measure) > 1_000 {
         return calm((0..n).collect(), strings::broadcast_bubble(n));
     }
     let salted: Vec<usize> = (0..n).filter(|node| hot_key[*node] > 0).collect();

@@ -739,7 +739,7 @@ pub mod routing {
     pub fn description(all: &[RoutingRun; 3]) -> String {
         let [any, tier, client] = all;
         format!(
-            "{} shards move. Meanwhile, some requests are misrouted: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
+            "{} shards move. Requests misrouted meanwhile: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
             format_thousands(client.outcome.n_moves.into()),
             percent_from_ppm(10 * client.during_moves().wrong_milli_percent(), 1),
             percent_from_ppm(10 * tier.during_moves().wrong_milli_percent(), 1),

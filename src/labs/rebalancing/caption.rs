@@ -68,7 +68,7 @@ fn photo_lookup(vm: &ViewModel) -> String {
 fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> String {
     let Some((before, stage, after)) = result.stage(config.at) else {
         return match result.end() {
-            Some(state) => format!("{} {}", rule(result.kind), balance(state)),
+            Some(state) => format!("{} {}", rule(config, result.kind), balance(state)),
             None => strings::outcome(result, config.at),
         };
     };
@@ -77,7 +77,7 @@ fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> Strin
     let cause = match result.kind {
         SchemeKind::Dynamic if is_resizing => "Shards split or merge as their size changes.",
         _ if is_resizing => "The servers are the same, so every key keeps its owner.",
-        _ if stage.n_moved == 0 => "No shard or key changes its owner.",
+        _ if stage.n_moved == 0 => "No key changes its owner.",
         SchemeKind::ModN => "N has changed, so many hashes leave a different remainder.",
         SchemeKind::Fixed | SchemeKind::Dynamic => "Only whole shards change their owner.",
         SchemeKind::PerNode if is_joining => "A new server splits existing shards and takes half of each.",
@@ -96,8 +96,16 @@ fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> Strin
 }
 
 /// Says how a scheme assigns keys.
-fn rule(kind: SchemeKind) -> &'static str {
+fn rule(config: &RebalancingConfig, kind: SchemeKind) -> &'static str {
+    let is_weighted = config.nodes().iter().any(|node| node.weight > 1);
     match kind {
+        SchemeKind::ModN if is_weighted => {
+            "The remainder of a key’s hash picks its server. Servers get remainders by weight."
+        }
+        SchemeKind::PerNode if is_weighted => "A server’s weight sets its [shard](term:shard) count.",
+        SchemeKind::Ring if is_weighted || config.vnodes > 1 => {
+            "Each server owns the arcs that end at its [ring](term:ring) positions."
+        }
         SchemeKind::ModN => "The remainder of a key’s hash picks its server: 0 means A, 1 means B, and so on.",
         SchemeKind::Fixed => "Each key belongs to one of a fixed number of [shards](term:shard).",
         SchemeKind::Dynamic => "Each key belongs to a [shard](term:shard), which splits when it grows too large.",
@@ -130,7 +138,9 @@ mod tests {
             ("data=photos&pos=6", "No key lies on an arc that ends at E"),
             ("data=photos&pos=7", "1 of 20 keys moves, from B."),
             ("data=photos&scheme=fixed&do=remove+n3", "D hands over 3 of the 12, so 5 of 20 keys move."),
-            ("n=4&do=", "Each server owns the arc"),
+            ("n=4&v=1&do=", "Each server owns the arc that"),
+            ("n=4&do=", "Each server owns the arcs"),
+            ("scheme=mod&w=n0=2&do=", "remainders by weight"),
             ("scheme=jump&do=remove+n1", "Jump hashing cannot do this"),
         ] {
             let config = RebalancingConfig::from_query(query).0;

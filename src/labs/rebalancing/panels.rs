@@ -59,7 +59,7 @@ pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
 /// Renders each node's load under the selected scheme, and the transfers between nodes.
 pub fn loads(result: &SchemeResult, at: usize) -> Html {
     let Some((_, stage, _)) = result.stage(at) else {
-        return panel("loads", strings::LOADS, vec![hint(strings::NOTHING_CHANGES)]);
+        return panel("loads", strings::LOADS, vec![hint(strings::outcome(result, at))]);
     };
     let count = |n: Option<u32>| n.map_or_else(|| strings::NONE.to_owned(), |n| format_thousands(n.into()));
     let load = stage.loads.iter().take(strings::LOADS_MAX).map(|load| {

@@ -1,6 +1,6 @@
 //! The caption of the replication log lab: what the log has done to follower B, and why.
 
-use faultline_model::replication_log::{Entry, Replication, Term};
+use faultline_model::replication_log::{Entry, Replication, Statement, Term};
 
 use super::divergence::{Divergence, calls, divergences};
 use super::run::{self, n_differing_rows};
@@ -31,7 +31,8 @@ fn explanation(config: &LogConfig, run: &Replication) -> String {
         }
         Some(_) if is_bulk => {
             format!(
-                "One short entry updates {}. Because of an earlier entry, {}.",
+                "One short entry {} {}. Because of an earlier entry, {}.",
+                if matches!(last.statement, Statement::Delete(_)) { "deletes" } else { "updates" },
                 pluralise_large(n_changed, "row"),
                 strings::verdict(n_differing)
             )
@@ -105,6 +106,7 @@ mod tests {
             "lag=3s&script=insert author=ana at=NOW();insert author=ben",
             "lag=3s&script=insert author=ana at=NOW();delete",
             "lag=3s&older=100&script=insert author=ana at=NOW();update likes=0 where at<0",
+            "lag=3s&older=100&script=insert author=ana at=NOW();delete where at<0",
             "log=row&older=100&script=update likes=0",
             "log=values&script=T1: insert author=ana;rollback T1;insert author=ben",
             "log=ids&script=T1: insert author=ana likes=COUNT();T2: insert author=ben;commit T2;commit T1",
@@ -118,6 +120,7 @@ mod tests {
             B reruns NOW() later and stores 12:00:04, not 12:00:01: the replicas *diverge*.
             An entry has a different effect on B, but the tables happen to end up equal.
             One short entry updates 100 rows. Because of an earlier entry, 1 row differs on B.
+            One short entry deletes 100 rows. Because of an earlier entry, 1 row differs on B.
             Every changed row is an entry: 1.3 kB of log, where statements need 26 bytes.
             B assigns its own *auto-increment ids* in log order: A’s row 2 becomes row 1 on B.
             B reruns COUNT() and gets 1, not 0: the statement is *non-deterministic*.

@@ -195,6 +195,12 @@ fn bubbles_bars_and_caption_agree_at_every_stop() {
 }
 
 #[test]
+fn a_restarted_region_is_not_called_running_while_its_node_is_down() {
+    let epochs = config("regions=1&nodes=1&do=5 crash A;6 crash eu;7 restart eu").scenario.epochs();
+    assert_eq!(super::words::change(&epochs[2], &epochs[3]).unwrap(), "Europe has restarted, with 1 node still down.");
+}
+
+#[test]
 fn playback_spends_longer_on_a_millisecond_inside_a_region_than_on_the_ocean() {
     let playable = Playable::new(&config("").scenario, Tick::SECOND);
     let after_half_a_second = |ms: u64| playable.after(Tick(ms * 1_000), Tick(250_000)).0 / 1_000 - ms;

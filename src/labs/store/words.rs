@@ -127,7 +127,11 @@ pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
     Some(match &epoch.change {
         Some(Change::Crash(it)) => capitalised(format!("{} is down.", part(*it, topology))),
         Some(Change::Restart(it)) => {
-            capitalised(format!("{} is running again, with the data that it had before.", part(*it, topology)))
+            let name = capitalised(part(*it, topology));
+            match topology.all_nodes().filter(|node| node.parts().contains(it) && epoch.faults.is_down(node)).count() {
+                0 => format!("{name} is running again, with the data that it had before."),
+                n => format!("{name} has restarted, with {} still down.", pluralise(n, "node")),
+            }
         }
         Some(Change::Cut(it)) => format!("The network is partitioned: {} is cut off.", region(*it)),
         Some(Change::Heal(it)) => format!("The link to {} works again.", region(*it)),

@@ -166,10 +166,10 @@ pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
         (true, false, true) => {
             format!("With [salting](term:salting), the busiest server {takes}, but a read needs {n_parts} lookups.")
         }
-        (false, true, false) if is_appended => {
+        (false, true, false) if is_appended && index == N_SERVERS - 1 => {
             format!("New timestamps always sort last, so {name} {takes}: a [hot spot](term:hot-spot).")
         }
-        (false, true, true) if is_appended => {
+        (false, true, _) if is_appended => {
             let n = own().filter(|record| record.writes > 0).count();
             format!("{name}’s range holds {n} of the {N_NEWEST} newest keys and {takes}: a [hot spot](term:hot-spot).")
         }
@@ -259,6 +259,7 @@ mod tests {
             ("names&by=hash", "ignores the keys’ order. The busiest server takes 30 of 120"),
             ("names&by=hash&cuts=1 2 3", "D’s range holds 12 of the 12 keys"),
             ("times", "sort last, so D takes 120 of 120"),
+            ("times&cuts=15 30 51", "C’s range holds 2 of the 3 newest keys"),
             ("times&cuts=1 46 51", "works only for now"),
             ("times&by=hash&cuts=25 50 90", "C’s range holds 2 of the 3 newest keys and takes 80 of 120"),
             ("names&requests=scan&scan=fay tom", "from fay to tom asks 4 servers"),

@@ -27,10 +27,10 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
     let network = inconsistent.or(unavailable).or(verdicts.first()).map(|verdict| verdict.network);
     let keeps_both = |it: &Verdict| it.consistency == Corner::Kept && it.availability == Corner::Kept;
     match (inconsistent, unavailable, network.unwrap_or(Network::Connected)) {
-        (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system has refused and been wrong too."),
-        (Some(_), Some(_), _) => ("C or A", "One system has refused, and the other has answered wrongly."),
+        (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system was unavailable and wrong too."),
+        (Some(_), Some(_), _) => ("C or A", "One system was unavailable, and another answered wrongly."),
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
-        (None, Some(_), Network::Healed) => ("A lost", "The refused request had begun before the partition healed."),
+        (None, Some(_), Network::Healed) => ("A lost", "The failed request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {
             ("A lost", "To the servers that are left, crashes look like a partition.")
         }
@@ -61,5 +61,30 @@ fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
         (Corner::Lost(_, Reply::Conflicting), _) => "No single copy could have given all of these answers.",
         (_, Network::Partitioned | Network::Healed) => "A server answered without hearing from the other side.",
         _ => "A server answered before the write had reached it. That needs no partition.",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_timeout_is_not_called_a_refusal() {
+        let timed_out = Verdict {
+            network: Network::Healed,
+            consistency: Corner::Kept,
+            availability: Corner::Lost(0, Reply::TimedOut),
+            early_client: None,
+            unserved_client: None,
+            has_changed: true,
+            was_lost: [false; 2],
+            answers_alone: false,
+            is_lost_after_healing: false,
+        };
+        let both = Verdict { consistency: Corner::Lost(1, Reply::Stale), ..timed_out };
+        let stale = Verdict { availability: Corner::Kept, ..both };
+        for verdicts in [vec![timed_out], vec![both], vec![timed_out, stale]] {
+            assert!(!rule(&verdicts).1.contains("refused"), "{verdicts:?}");
+        }
     }
 }

@@ -6,6 +6,7 @@ use faultline_model::protocols::leaderless::Conflicts;
 use super::run::{AllRuns, CapRun, SideRun};
 use super::settings::{CapConfig, Show, Side, Story, Workload};
 use crate::lab_kit::sim::strings::{self, answered, duration, median, slowest};
+use crate::ui::format::pluralise;
 
 pub const EACH: &str = "Ana and Ben each withdraw";
 
@@ -330,7 +331,7 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
             counts.n_received,
             answered(&run.stats)
         ),
-        format!("{} messages lost to the partition", run.n_dropped()),
+        format!("{} lost to the partition", pluralise(run.n_dropped(), "message")),
     ]
 }
 

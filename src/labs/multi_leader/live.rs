@@ -8,11 +8,12 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::OpId;
+use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, Note, losses};
-use faultline_model::scenario::{Action, Step};
+use faultline_model::scenario::{Action, Step, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::trace::{DeliveryStatus, Trace};
 use faultline_model::world::Setup;
 use yew::Html;
 
@@ -105,9 +106,12 @@ impl LiveLab for MultiConfig {
     }
 
     fn explain_settings(&self) -> String {
-        let knows = match self.gap < Tick(10_000) {
-            true => "Replication takes 10 ms, so the writes are concurrent.",
-            false => "While the link works, Ana’s write reaches B before Cleo writes.",
+        let knows = match self.latency {
+            Latency::Constant(latency) if self.gap < latency => {
+                format!("Replication takes {} ms, so the writes are concurrent.", ms(latency))
+            }
+            Latency::Constant(_) => "While the link works, Ana’s write reaches B before Cleo writes.".to_owned(),
+            _ => "The writes are concurrent if Cleo’s reaches B before Ana’s.".to_owned(),
         };
         let then = match self.conflicts {
             Conflicts::LastWriteWins => "In a conflict, the later timestamp wins.",
@@ -207,10 +211,12 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, s
             _ => None,
         })
         .collect();
+    // A slow link delays an update too, although the leaders stay in contact.
+    let first_blocked = trace.journeys.iter().find(|it| matches!(it.fate, DeliveryStatus::Cut | DeliveryStatus::Down));
     let cause = |response: &CompletedOp| {
         let loss = loss(trace.operations[response.op].id)?;
-        let was_partitioned =
-            trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
+        let was_partitioned = first_blocked.is_some_and(|it| it.due <= loss.at)
+            && trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
         Some(LostWrite { by: written(loss.kept), was_partitioned, is_tie: ties.contains(&[loss.kept, loss.lost]) })
     };
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
@@ -365,5 +371,20 @@ mod tests {
             (0..model.results.len()).any(|nth| (model.explain)(nth).contains("server ID, B, breaks the tie"))
         };
         assert_eq!(["0ms", "5ms"].map(has_tie), [true, false]);
+    }
+
+    #[test]
+    fn the_explanations_follow_the_latency() {
+        let config = |more: &str| MultiConfig::from_query(&format!("live=200ms&followers=0&between=0ms&do=&{more}")).0;
+        for (more, start) in [
+            ("lat=15ms", "Replication takes 15 ms"),
+            ("lat=2ms&gap=5ms", "While the link works"),
+            ("lat=5ms..20ms", "The writes are concurrent if"),
+        ] {
+            assert!(config(more).explain_settings().starts_with(start), "{more}");
+        }
+        let model = MultiConfig::simulate(&[(Tick::ZERO, config("lat=15ms"))], Tick(200_000));
+        let text: String = (0..model.results.len()).map(|nth| (model.explain)(nth)).collect();
+        assert!(text.contains("wrote concurrently") && !text.contains("out of contact"), "{text}");
     }
 }

@@ -123,6 +123,7 @@ impl LiveLab for QuorumConfig {
 
     fn explain_settings(&self) -> String {
         match self.r + self.w > self.n {
+            true if self.is_sloppy() => strings::SLOPPY_OVERLAP.to_owned(),
             true => "Even in the worst case, writes and reads [overlap](term:quorum-overlap).".to_owned(),
             false => "In the worst case there is no overlap, and a read is [stale](term:stale-read).".to_owned(),
         }
@@ -366,5 +367,14 @@ mod tests {
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<QuorumConfig>();
+    }
+
+    #[test]
+    fn a_sloppy_quorum_promises_no_overlap() {
+        let warns = |query: &str| {
+            QuorumConfig::from_query(&format!("{query}&r=2&w=2")).0.explain_settings() == strings::SLOPPY_OVERLAP
+        };
+        assert_eq!(["hints=on&spares=2", "hints=on&sloppy=on", "live=1s&hints=on"].map(warns), [true; 3]);
+        assert_eq!(["hints=on", "spares=2", "live=1s"].map(warns), [false; 3]);
     }
 }

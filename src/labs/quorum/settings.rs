@@ -191,6 +191,12 @@ impl QuorumConfig {
         protocol
     }
 
+    /// Returns whether hints can count towards a quorum. A live run always has spares: its coordinators.
+    pub fn is_sloppy(&self) -> bool {
+        let has_spares = self.spares > 0 || self.scenario.live.until.is_some();
+        self.has_hints && (self.counts_own_hints || has_spares && self.counts_replicas())
+    }
+
     /// Returns how many replicas a read needs. With write-back, it also waits for a write quorum.
     pub fn replicas_per_read(&self) -> u8 {
         if self.repair == Repair::WriteBack { self.r.max(self.w) } else { self.r }

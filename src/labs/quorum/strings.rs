@@ -36,6 +36,7 @@ pub const CONFLICTS_LABEL: &str = "Conflicting values";
 pub const HINTS_LABEL: &str = "Hinted handoff";
 pub const SPARES_LABEL: &str = "Spare nodes (for a sloppy quorum)";
 pub const SLOPPY_LABEL: &str = "With hinted handoff, the coordinator’s own hints count (a sloppy quorum)";
+pub const SLOPPY_OVERLAP: &str = "Sloppy quorums need not [overlap](term:quorum-overlap).";
 pub const DETECT_LABEL: &str = "The coordinator knows who is down, and refuses requests without a quorum";
 pub const CAUSAL_LABEL: &str = "With last write wins, timestamps decide only between concurrent writes";
 pub const SYNC_LABEL: &str = "Anti-entropy every";

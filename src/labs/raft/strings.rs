@@ -78,7 +78,7 @@ pub fn commit_latency_hint(config: &RaftConfig) -> String {
     let round = 2.0 * config.latency.mean_ms(Leg::Write, false);
     let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round, k, n - 1), 1));
     format!(
-        "A write waits for the {} fastest of {} followers. If round trips took exponential times with the same mean, \
+        "A majority needs the {} fastest of {} followers. If round trips took exponential times with the same mean, \
          that would be {majority} ms, and {all} ms for all of them.",
         n / 2,
         n - 1
@@ -92,7 +92,12 @@ pub fn split_vote_hint(config: &RaftConfig) -> String {
         Latency::Uniform { min, max } => Tick((min.0 + max.0) / 2),
         _ => return String::new(),
     };
-    let probability = uncontested_probability(one_way.0 as f64, config.election_jitter.0 as f64, config.servers - 1);
+    // A is the leader that crashes, so it is no candidate in any case.
+    let n_candidates = config.servers - 1 - u8::from(config.bystander.is_some_and(|server| server != 0));
+    if n_candidates < 2 {
+        return String::new();
+    }
+    let probability = uncontested_probability(one_way.0 as f64, config.election_jitter.0 as f64, n_candidates);
     format!(
         "If the leader crashes, the first candidate has no rival in about {} % of cases. Otherwise there may be a split vote.",
         percent_number(probability, 0)
@@ -119,4 +124,17 @@ pub const GOAL_WRITES: &str = "Writes acknowledged";
 /// Labels the condition that only this safety rule is disabled.
 pub fn goal_missing(label: &str) -> String {
     format!("Only this rule is switched off: {label}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn a_bystander_is_no_rival() {
+        let hint = |query: &str| split_vote_hint(&RaftConfig::from_query(query).0);
+        assert_eq!(hint("never=r1"), "");
+        assert_eq!(hint("servers=5&never=r1"), hint("servers=4"));
+    }
 }

@@ -111,7 +111,10 @@ impl LiveLab for LeaderConfig {
 
     fn explain_settings(&self) -> String {
         match self.acks {
-            0 if self.followers == 1 => "Asynchronous, and no failover: one follower is no majority of two.".to_owned(),
+            0 if !self.has_failover => "Asynchronous: the leader acknowledges at once. Failover is off.".to_owned(),
+            0 if self.followers == 1 && self.failover.majority => {
+                "Asynchronous, and no failover: one follower is no majority of two.".to_owned()
+            }
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
             acks if acks < self.followers => {
                 format!(
@@ -351,5 +354,16 @@ mod tests {
         let old = model.panels[0].servers[0].at(until).expect("a state");
         assert_eq!(old.notes, ["stale leader"]);
         assert!(old.cards[0].is_some(), "{old:?}");
+    }
+
+    #[test]
+    fn the_summary_follows_the_failover_settings() {
+        for (query, end) in [
+            ("followers=1", "no majority of two."),
+            ("followers=1&majority=off", "A failover can lose the write."),
+            ("failover=off", "Failover is off."),
+        ] {
+            assert!(LeaderConfig::from_query(query).0.explain_settings().ends_with(end), "{query}");
+        }
     }
 }

@@ -47,7 +47,7 @@ pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
 pub const LOGS: &str = "Replication logs";
 pub const INDEX: &str = "Entry";
 pub const NO_ENTRY: &str = "The logs are still empty.";
-pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Acknowledged” means that the client was told that its write is saved.";
+pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Confirmed” means that the client was told that its write is saved.";
 
 pub const LOG_FORMATS_HINT: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
 pub const REPLICATION_LOG: &str = "replication logs";
@@ -120,7 +120,7 @@ fn followers(n: u8) -> String {
     if n == 1 { "its follower".to_owned() } else { format!("all {n} followers") }
 }
 
-/// Describes the status of a log entry: `term 1, stored, ✓ acknowledged`.
+/// Describes the status of a log entry: `term 1, stored, ✓ confirmed`.
 pub fn entry(cell: &EntryView) -> String {
     let status = match cell.status {
         EntryStatus::Applied => "applied",

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::super::analysis::Analysis;
 use super::super::settings::QuorumConfig;
+use super::super::strings::SLOPPY_OVERLAP;
 use super::{QuorumSession, scenes};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
@@ -33,6 +34,7 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
             format!("A read from {read} is [stale](term:stale-read) after a write to {write}.")
         }
         (Some((one, other)), true) => format!("Writes to {one} and {other} do not overlap."),
+        (None, _) if config.is_sloppy() => SLOPPY_OVERLAP.to_owned(),
         (None, _) if holds == Some(false) => "They still overlap: a replica’s votes cannot be split.".to_owned(),
         (None, false) => "Every read [overlaps](term:quorum-overlap) every write.".to_owned(),
         (None, true) => "Any two writes overlap.".to_owned(),

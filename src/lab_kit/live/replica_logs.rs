@@ -8,10 +8,10 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Request, RequestTarget, Round, RoundRequest};
 use faultline_model::history::Operation;
-use faultline_model::ids::OpId;
+use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::trace::{Payload, Trace};
 
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history};
@@ -46,6 +46,7 @@ impl LogState {
 /// The start of a leader's term, with the operations in its log at that time.
 struct LeaderTerm {
     from: Tick,
+    term: u16,
     leader: u8,
     logged: Vec<OpId>,
 }
@@ -56,10 +57,12 @@ pub struct LogRecorder {
     /// The last term in which each server was leader.
     terms: Vec<u16>,
     leaders: Vec<LeaderTerm>,
+    /// Whether a leader rejects the entries of earlier terms.
+    has_fencing: bool,
 }
 
-/// An operation to explain, when it returned, and when it was found to be lost, if it was.
-pub type OpToExplain<'a> = (&'a CompletedOp, Tick, Option<Tick>);
+/// An operation to explain, the server that answered it, when it returned, and when it was found to be lost, if it was.
+pub type OpToExplain<'a> = (&'a CompletedOp, u8, Tick, Option<Tick>);
 
 impl LogRecorder {
     /// Creates a recorder for servers with empty logs and no leader.
@@ -67,13 +70,18 @@ impl LogRecorder {
         let n = usize::from(n_servers);
         let mut empty = TimeSeries::default();
         empty.push(Tick::ZERO, LogState::default());
-        LogRecorder { logs: vec![empty; n], terms: vec![0; n], leaders: Vec::new() }
+        LogRecorder { logs: vec![empty; n], terms: vec![0; n], leaders: Vec::new(), has_fencing: true }
     }
 
     /// Creates a recorder in which server 0 is the leader of term 1 from the start.
-    pub fn with_initial_leader(n_servers: u8) -> LogRecorder {
-        let leadership = LeaderTerm { from: Tick::ZERO, leader: 0, logged: Vec::new() };
-        LogRecorder { terms: vec![1; usize::from(n_servers)], leaders: vec![leadership], ..LogRecorder::new(n_servers) }
+    pub fn with_initial_leader(n_servers: u8, has_fencing: bool) -> LogRecorder {
+        let leadership = LeaderTerm { from: Tick::ZERO, term: 1, leader: 0, logged: Vec::new() };
+        LogRecorder {
+            terms: vec![1; usize::from(n_servers)],
+            leaders: vec![leadership],
+            has_fencing,
+            ..LogRecorder::new(n_servers)
+        }
     }
 
     /// Records a server's state at `at`. `term` is set if the server is a leader, and `logged` lists the operations in
@@ -89,7 +97,7 @@ impl LogRecorder {
         let index = usize::from(server);
         if let Some(term) = term.filter(|term| *term > self.terms[index]) {
             self.terms[index] = term;
-            self.leaders.push(LeaderTerm { from: at, leader: server, logged: logged.collect() });
+            self.leaders.push(LeaderTerm { from: at, term, leader: server, logged: logged.collect() });
         }
         self.logs[index].push(at, log);
     }
@@ -104,10 +112,14 @@ impl LogRecorder {
         self.logs.get(usize::from(server))?.at(at)
     }
 
-    /// Returns when an acknowledged write was lost: the start of the next term, if its leader lacks the write.
-    fn write_lost_at(&self, operation: &Operation) -> Option<Tick> {
+    /// Returns when a write that `server` acknowledged at `sent` was lost: the start of the next term, if its leader
+    /// lacks the write. If `server` was a stale leader, that term began before the write arrived.
+    fn write_lost_at(&self, operation: &Operation, (server, sent): (u8, Tick)) -> Option<Tick> {
         let confirmed = operation.returned.filter(|_| operation.action.is_write() && operation.outcome.is_done())?;
-        let next = self.leaders.iter().find(|leadership| leadership.from >= operation.received.unwrap_or(confirmed))?;
+        let received = operation.received.unwrap_or(confirmed);
+        let own = self.leaders.iter().rposition(|it| it.leader == server && it.from <= sent)?;
+        let rejects = |it: &LeaderTerm| self.has_fencing && (it.term, it.leader) > (self.leaders[own].term, server);
+        let next = self.leaders[own + 1..].iter().find(|it| it.from >= received || rejects(it))?;
         (!next.logged.contains(&operation.id)).then_some(next.from)
     }
 
@@ -123,7 +135,8 @@ impl LogRecorder {
         committed_at: impl FnOnce(&[ClientResult]) -> BTreeMap<i64, Tick>,
         explain: fn(OpToExplain, &LogRecorder) -> String,
     ) -> LiveViewModel {
-        let lost_at = |op: usize| self.write_lost_at(&trace.operations[op]);
+        let responders = responders(&trace);
+        let lost_at = |op: usize| self.write_lost_at(&trace.operations[op], responders[op]);
         let ClientHistory { ops, results, requests, speech, .. } =
             client_history(&trace.operations, 2, |client| client, &lost_at);
         let mut leader = TimeSeries::default();
@@ -136,10 +149,23 @@ impl LogRecorder {
             panels: vec![panel],
             results,
             bands: Vec::new(),
-            explain: Rc::new(move |index| explain((&ops[index], times[index].0, times[index].1), &self)),
+            explain: Rc::new(move |index| {
+                explain((&ops[index], responders[ops[index].op].0, times[index].0, times[index].1), &self)
+            }),
             traces: vec![Rc::new(trace)],
         }
     }
+}
+
+/// Returns the server that first answered each operation and when, or else the server that was asked and when.
+fn responders<P: Protocol>(trace: &Trace<P>) -> Vec<(u8, Tick)> {
+    let mut responders: Vec<(u8, Tick)> = trace.operations.iter().map(|it| (it.replica, it.invoked)).collect();
+    for (record, payload) in trace.journeys.iter().zip(&trace.parcels).rev() {
+        if let (Endpoint::Replica(server), Payload::Answer(answer)) = (record.from, payload) {
+            responders[answer.op.0 as usize] = (server, record.sent);
+        }
+    }
+    responders
 }
 
 /// Returns the workload: Ana writes to the leader, then Ben reads from it once she has her response. A round takes at

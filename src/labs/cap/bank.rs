@@ -9,9 +9,9 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::network::NetworkSetup;
+use faultline_model::network::{NetworkSetup, for_each_link};
 use faultline_model::protocol::Protocol;
-use faultline_model::scenario::{Action, Step, ms, parse_steps, write_steps};
+use faultline_model::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -135,7 +135,8 @@ fn active_faults(steps: &[&Step]) -> Vec<Action> {
     for step in steps {
         match &step.deed {
             Action::Restart(server) => active.retain(|action| *action != Action::Crash(*server)),
-            Action::Heal(_) => active.retain(|action| !matches!(action, Action::Partition(_))),
+            Action::Heal(Some(links)) => active = after_repair(active, links),
+            Action::Heal(None) => active.retain(|action| !matches!(action, Action::Partition(_))),
             Action::Slow(server, by) => {
                 active.retain(|action| !matches!(action, Action::Slow(slow, _) if slow == server));
                 active.extend((*by > Tick::ZERO).then(|| step.deed.clone()));
@@ -145,6 +146,24 @@ fn active_faults(steps: &[&Step]) -> Vec<Action> {
         }
     }
     active
+}
+
+/// Returns the faults that outlast the repair of some links, with a partition for each directed link that is still cut.
+fn after_repair(faults: Vec<Action>, repaired: &Links) -> Vec<Action> {
+    let (mut remaining, mut handled) = (Vec::new(), Vec::new());
+    for_each_link(repaired, &mut |from, to| handled.push((from, to)));
+    for fault in faults {
+        match fault {
+            Action::Partition(links) => for_each_link(&links, &mut |from, to| {
+                if !handled.contains(&(from, to)) {
+                    handled.push((from, to));
+                    remaining.push(Action::Partition(Links::From(vec![from], vec![to])));
+                }
+            }),
+            other => remaining.push(other),
+        }
+    }
+    remaining
 }
 
 fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
@@ -309,5 +328,20 @@ impl MonthsBuilder {
             row.inspect(|row| result.row = *row as u8).is_some()
         });
         LiveViewModel::new(panels, results, traces)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn repairing_one_link_leaves_the_others_cut() {
+        let active = |text: &str| active_faults(&parse_steps(text).0.iter().collect::<Vec<_>>());
+        let still_cut = active("1 partition r0 > r2;2 partition r2 > r0");
+        assert_eq!(still_cut.len(), 2);
+        assert_eq!(active("1 partition r0 | r1;2 partition r0 | r2;3 heal r0 | r1"), still_cut);
+        assert_eq!(active("1 partition r0 | r1 r2;2 heal r0 | r1"), still_cut);
+        assert_eq!(active("1 crash r1;2 partition r0 | r1 r2;3 heal r0 | r1 r2"), [Action::Crash(1)]);
     }
 }

@@ -167,7 +167,12 @@ impl Verdict {
             let write = before.iter().rfind(is_latest);
             write.is_some_and(|it| was_split(it) || is_partitioned(actions, it.returned, n_servers))
         };
+        let missed_partition = |it: &Response| {
+            let mut meanwhile = actions.iter().filter(|action| (it.invoked..=it.returned).contains(&action.at));
+            !was_split(it) && !meanwhile.any(|action| is_partitioned(actions, action.at, n_servers))
+        };
         let is_healed = match looks_back {
+            true if inconsistent.is_none() && unanswered.is_some_and(missed_partition) => false,
             true => judged.iter().any(was_split),
             false => {
                 let met_partition = inconsistent.into_iter().chain(unanswered).any(was_split);
@@ -486,5 +491,13 @@ mod tests {
             assert_eq!(at(400, 0), (Network::Partitioned, Kept, after_read), "{query}");
             assert_eq!(at(400, 1), (Network::Partitioned, Lost(1, Reply::Stale), Kept), "{query}");
         }
+    }
+
+    #[test]
+    fn a_refusal_after_crashes_is_not_blamed_on_an_earlier_partition() {
+        let steps = "30 partition r0 r1 | r2;40 write c0 r0 x=1;100 heal;110 crash r1;110 crash r2;120 write c0 r0 x=2";
+        let run = super::super::view::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
+        assert_eq!(corners(&run, 105)[0].0, Network::Healed);
+        assert!(matches!(corners(&run, 300)[0], (Network::Crashed(2), _, Lost(0, _))));
     }
 }

@@ -248,4 +248,14 @@ mod tests {
             assert!(text.contains(cause), "{steps}: {text}");
         }
     }
+
+    #[test]
+    fn a_server_already_declared_dead_is_not_detected_at_once() {
+        let query = "live=3s&servers=3&way=timeout&every=100ms&silence=300ms";
+        for (cut_off, is_detected) in [("r0", true), ("r0 r1", false)] {
+            let text = report(&format!("{query}&do=500 partition {cut_off} | r2;1500 crash r2"));
+            assert!(!text.contains("after 0 ms"), "{text}");
+            assert_eq!(text.contains("Some had already declared it dead"), is_detected, "{text}");
+        }
+    }
 }

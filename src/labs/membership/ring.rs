@@ -18,12 +18,16 @@ use crate::viz::cluster::labels::Anchor;
 pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[MessageRecord], steps: &[Step]) -> Vec<Mark> {
     let mut all = Vec::new();
     for crash in &views.deaths {
-        let Some(known) = crash.known else { continue };
+        // There is nothing to detect if all had already declared the server dead.
+        let Some(known) = crash.known.filter(|known| *known > crash.at) else { continue };
         let [first, last] = [crash.declared.unwrap_or(known), known].map(|at| (at - crash.at).0 / 1_000);
-        let sentence = format!(
-            "{} crashed. The first server declared it dead after {first} ms, and the last after {last} ms.",
-            name(crash.replica)
-        );
+        let who = name(crash.replica);
+        let sentence = match crash.declared == Some(crash.at) {
+            true => format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms."),
+            false => format!(
+                "{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms."
+            ),
+        };
         all.push(detection(crash.at, known, sentence));
     }
     // Only the first accusation is marked, until all servers consider the accused alive again.

@@ -270,7 +270,7 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
             config.loss,
             format::rough_duration(every)
         ),
-        false => "no healthy server is suspected, because no message is lost".to_owned(),
+        false => "no healthy server is suspected if replies arrive in time".to_owned(),
     };
     format!(
         "By the formulas for {} servers: a crashed one is first probed after {} intervals on average, and {healthy}.",
@@ -286,5 +286,17 @@ pub fn messages(config: &MembershipConfig) -> String {
         _ if config.has_monitor() => "Each server sends the monitor one heartbeat in each interval.".to_owned(),
         DetectorKind::Swim => format!("{n} servers send {n} probes in each interval: one each."),
         _ => format!("{n} servers send {} heartbeats in each interval: {} each.", n * (n - 1), n - 1),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lossless_network_does_not_rule_out_false_suspicions() {
+        let config: MembershipConfig = crate::lab_kit::page_state::scene::parse("lat=2s");
+        assert!(MembershipRun::compute(&config).views.n_false_suspicions > 0);
+        assert!(closed_forms(&config).ends_with("if replies arrive in time."));
     }
 }

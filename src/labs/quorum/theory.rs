@@ -189,7 +189,10 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
     let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
     let paragraphs = match config.r + config.w > config.n {
         true => [
-            "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned(),
+            match config.is_sloppy() {
+                true => format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP),
+                false => "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned(),
+            },
             match config.n {
                 1 => String::new(),
                 _ => format!("With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.", stale(fastest, 0.0)),
@@ -336,5 +339,12 @@ mod tests {
             let own = trials.samples.evaluate(3, r, w).expect("it has been sampled");
             assert_eq!(stale_share(&own, 0.0) == 0.0, r + w > 3, "R = {r}, W = {w}");
         }
+    }
+
+    #[test]
+    fn a_sloppy_quorum_is_not_promised_fresh_reads() {
+        let config = QuorumConfig::from_query("n=3&r=2&w=2&hints=on&spares=2").0;
+        let trials = Trials::new(&(3, OWN_SAMPLE)).equal_quorums;
+        assert!(staleness(&config, &trials[1], &trials[0], false).paragraphs[0].ends_with(strings::SLOPPY_OVERLAP));
     }
 }

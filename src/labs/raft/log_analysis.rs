@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use faultline_model::protocols::raft::{EntryOutlook, ImpossibleLogs, InitialLogs};
+use faultline_model::protocols::raft::{EntryOutlook, ImpossibleLogs, InitialLogs, SafetyRules};
 
 use super::narration::name;
 use super::settings::EXAMPLES;
@@ -42,8 +42,12 @@ pub fn paper_name(logs: &InitialLogs, server: u8) -> Option<String> {
     })
 }
 
-/// Gives the paper's names for one of its figures, and otherwise says which checks the logs get.
-pub fn scope(logs: &InitialLogs) -> String {
+/// Gives the paper's names for one of its figures, and otherwise says which checks the logs get. A warning
+/// takes their place if the run will not follow the rules that the answers assume.
+pub fn scope(logs: &InitialLogs, rules: SafetyRules) -> String {
+    if rules != SafetyRules::ALL {
+        return "These answers assume all safety rules, but not all are on.".to_owned();
+    }
     let renamed = |server| Some(format!("{} is {}", name(server), paper_name(logs, server)?));
     match (0..logs.n_servers()).map(renamed).collect::<Option<Vec<_>>>() {
         Some(names) => format!("In the paper, {}.", join_words(&names, "and")),
@@ -113,7 +117,7 @@ mod tests {
 
     #[test]
     fn the_papers_figures_get_its_names_and_other_logs_the_limits_of_the_check() {
-        let scope_of = |text: &str| scope(&text.parse().expect(text));
+        let scope_of = |text: &str| scope(&text.parse().expect(text), SafetyRules::ALL);
         assert!(scope_of(EXAMPLES[1].0).starts_with("In the paper, A is the leader, B is (a), C is (b)"));
         assert!(scope_of(EXAMPLES[2].0).ends_with("and E is S5."));
         assert!(scope_of("1 2;1 3;1 4").contains("Not checked: whether elections"));
@@ -134,5 +138,12 @@ mod tests {
             A and B both have term 2 at index 3, yet they differ at index 2. By the log matching property, logs that share an entry are identical up to that entry.
         "#]]
         .assert_eq(&EXAMPLES.iter().map(answer).collect::<String>());
+    }
+
+    #[test]
+    fn the_answers_carry_a_warning_while_a_rule_is_off() {
+        let config: super::super::settings::RaftConfig = crate::lab_kit::page_state::scene::parse("newest=off");
+        let logs: InitialLogs = EXAMPLES[0].0.parse().expect("valid logs");
+        assert!(scope(&logs, config.rules).contains("assume all safety rules"));
     }
 }

@@ -123,7 +123,7 @@ impl Editor {
                 { for (0..self.logs.n_servers()).map(|server| self.row(server)) }
                 <ul class="outlooks">{ for OUTLOOKS.map(key) }</ul>
                 <p class="summary" role="status">{ caption }</p>
-                <p class="hint scope">{ dynamic_text(scope(&self.logs)) }</p>
+                <p class="hint scope">{ dynamic_text(scope(&self.logs, self.session.config.rules)) }</p>
             </div>
         }
     }

@@ -198,7 +198,7 @@ pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHis
         }
         (OpStatus::Failed, None) => {
             format!(
-                "{request} timed out: {leader} appended it as entry {index}, but could not commit it without a [majority](term:majority)."
+                "{request} timed out: {leader} appended it as entry {index}, but no [majority](term:majority) confirmed it in time."
             )
         }
         (OpStatus::Failed, Some(_)) => {
@@ -235,7 +235,10 @@ mod tests {
         let query = "live=300ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=167.2 crash r0";
         let config: RaftConfig = scene::parse(query);
         let report = live_report(&config).expect("the run is live");
-        assert!(report.contains("but crashed before it could commit it") && !report.contains("without a"), "{report}");
+        assert!(
+            report.contains("but crashed before it could commit it") && !report.contains("confirmed it"),
+            "{report}"
+        );
     }
 
     #[test]
@@ -255,5 +258,12 @@ mod tests {
         for term in [CANDIDATE, LEADER, STALE_LEADER, SPLIT_BRAIN, LOG_REPAIR] {
             assert!(glossary.terms.iter().any(|entry| entry.id == term.id), "{}", term.id);
         }
+    }
+
+    #[test]
+    fn a_slow_majority_is_called_late() {
+        let query = "live=300ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=160 slow r1 200;160 slow r2 200";
+        let report = live_report(&scene::parse::<RaftConfig>(query)).expect("the run is live");
+        assert!(report.contains("confirmed it in time"), "{report}");
     }
 }

@@ -80,7 +80,7 @@ impl LiveLab for LeaderConfig {
         let config = &phases[0].1;
         let phases: Vec<Phase<WithOptions<Batched>>> =
             phases.iter().map(|(from, config)| config.phase(*from)).collect();
-        let mut logs = LogRecorder::with_initial_leader(config.followers + 1);
+        let mut logs = LogRecorder::with_initial_leader(config.followers + 1, config.failover.fencing);
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
         let run = play(&setup, &phases, until, &mut |moment| {
             let replica = &moment.state.inner;
@@ -179,25 +179,30 @@ fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     }
 }
 
-fn explain((response, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
+fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
     let value = response.value();
-    let leader = |at| participant_name(Participant::Server(logs.leader_at(at)));
+    let name = participant_name(Participant::Server(server));
+    // A failover can happen while the reply is on its way.
+    let subject = |article: &str| match logs.leader_at(at) == server {
+        true => format!("{article} leader, {name},"),
+        false => name.to_owned(),
+    };
     if let Some(lost_at) = lost_at {
-        let (old, new) = (leader(Tick(lost_at.0 - 1)), leader(lost_at));
-        return format!("{old} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
+        let new = participant_name(Participant::Server(logs.leader_at(lost_at)));
+        return format!("{name} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
     }
     match (response.is_read, response.status) {
         (true, OpStatus::Ok) if value > response.newest => {
-            format!("Ben got {value}: that write timed out, but the leader, {}, had stored it.", leader(at))
+            format!("Ben got {value}: that write timed out, but {} had stored it.", subject("the"))
         }
-        (true, OpStatus::Ok) => format!("The leader, {}, gave Ben the latest value: {value}.", leader(at)),
+        (true, OpStatus::Ok) => format!("{} gave Ben the latest value: {value}.", subject("The")),
         (true, OpStatus::Anomaly) => format!(
             "The server that answered Ben did not have the {}, so he got {value}: a stale read.",
             response.newest
         ),
         (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
         (false, OpStatus::Failed) => format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs)),
-        (false, _) => format!("The leader, {}, acknowledged Ana’s write of {value}.", leader(at)),
+        (false, _) => format!("{} acknowledged Ana’s write of {value}.", subject("The")),
     }
 }
 
@@ -364,6 +369,30 @@ mod tests {
             ("failover=off", "Failover is off."),
         ] {
             assert!(LeaderConfig::from_query(query).0.explain_settings().ends_with(end), "{query}");
+        }
+    }
+
+    #[test]
+    fn a_write_during_a_failover_names_its_server_and_is_lost_unless_the_new_leader_gets_it() {
+        let until = Tick(250_000);
+        for cut_ms in 30..90 {
+            let model = simulate(&format!("do={cut_ms} partition r0 | r1 r2"), until);
+            let panel = &model.panels[0];
+            let successor = usize::from(*panel.leader.at(until).expect("a leader"));
+            for (index, write) in model.results.iter().enumerate() {
+                if write.is_read || write.status != OpStatus::Ok {
+                    continue;
+                }
+                let holds = |server: usize, at: Tick| {
+                    let cards = &panel.servers[server].at(at).expect("a state").cards;
+                    cards.iter().flatten().any(|card| Some(card.value) == write.values[0])
+                };
+                let sentence = (model.explain)(index);
+                let named = usize::from(sentence.trim_start_matches("The leader, ").as_bytes()[0] - b'A');
+                assert!(holds(named, write.returned), "cut at {cut_ms}: {sentence}");
+                let survives = panel.servers[successor].times().any(|at| holds(successor, at));
+                assert_eq!(write.lost_at.is_none(), survives, "cut at {cut_ms}: {sentence}");
+            }
         }
     }
 }

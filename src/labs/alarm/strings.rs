@@ -102,8 +102,11 @@ pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
         return DerivedMetrics { headline: "Nobody is paged.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
     };
     let hours = rule.long.0 / Tick::HOUR.0;
-    let failed = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
-    let headline = format!("{} failures in {} trigger a page.", format_thousands(failed), long_window(rule.long));
+    let tolerated = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
+    let headline = match (tolerated + 1).max(u64::from(settings.n_failed_min)) {
+        1 => format!("1 failure in {} triggers a page.", long_window(rule.long)),
+        n => format!("{} failures in {} trigger a page.", format_thousands(n), long_window(rule.long)),
+    };
     DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
@@ -261,6 +264,7 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
 
 fn reset_time(metrics: &AlertMetrics) -> String {
     match metrics.reset_time {
+        Some(after) if metrics.is_reset_pending => format!("over {}", short_duration(after)),
         Some(after) => short_duration(after),
         None if metrics.incident.is_some() && !metrics.has_ended => {
             "unknown, because the errors have not stopped".to_owned()
@@ -430,4 +434,28 @@ pub fn goal_objective(min: &str) -> String {
 
 pub fn goal_outage(min: &str) -> String {
     format!("The error rate exceeds the SLO limit for at least {min} minutes")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::alarm::run::{metrics, outcome};
+    use crate::labs::alarm::settings::AlarmConfig;
+
+    #[test]
+    fn a_page_needs_more_failures_than_the_threshold_and_at_least_the_minimum() {
+        for (query, expected) in
+            [("load=10", "1 failure in"), ("load=10&least=3", "3 failures"), ("load=10000", "145 failures")]
+        {
+            let headline = derived_metrics(&AlarmConfig::from_query(query).0.run).headline;
+            assert!(headline.starts_with(expected), "{query}: {headline}");
+        }
+    }
+
+    #[test]
+    fn the_end_of_the_run_is_not_a_reset() {
+        let settings = AlarmConfig::from_query("errors=10m 100%25; 20m 0%25&run=30m").0.run;
+        assert!(reset_time(&metrics(&settings, &outcome(&settings))).starts_with("over 10"));
+    }
 }

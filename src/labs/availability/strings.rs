@@ -652,8 +652,9 @@ pub fn same_as(config: &AvailabilityConfig, name: &Name, spec: &Spec) -> String 
     let probability = Probability::from_spec(spec);
     let mttr = spec.mttr().unwrap_or(config.mttr);
     let failure_text = match at_repair_time(probability, mttr) {
+        Some(_) if probability.up <= 0.0 => "never works".to_owned(),
         Some(failure_text) => format!("fails every {}, repaired in {mttr} on average", failure_text.mtbf),
-        None => "never fails".to_owned(),
+        None => return format!("{} · {} nines · never fails", format::probability(probability), nines(probability)),
     };
     let down = downtime(probability, Period::Year, config.calendar);
     format!("{} · {} nines · down {down} a year · {failure_text}", format::probability(probability), nines(probability))
@@ -881,4 +882,20 @@ pub fn goal_component(percent: &str) -> String {
 /// Describes the `beta_min` condition.
 pub fn goal_beta(percent: &str) -> String {
     format!("Common cause β of at least {percent}\u{a0}%")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn a_component_that_never_fails_or_never_works_has_no_mean_times() {
+        for (query, expected) in [("d=web 0%", "a year · never works"), ("d=web 100%", "nines · never fails")] {
+            let config: AvailabilityConfig = scene::parse(query);
+            let names = config.diagram.root().drawn_components();
+            let text = same_as(&config, &names[0], config.diagram.spec(&names[0]).expect("a rated component"));
+            assert!(text.ends_with(expected), "{query}: {text}");
+        }
+    }
 }

@@ -163,6 +163,7 @@ fn weakest(session: &Session<AvailabilityConfig>, system: Probability, stages: &
     let weak: Vec<&Stage> = stages.iter().filter(|stage| stage.availability.down >= worst * (1.0 - 1e-9)).collect();
     let here = match weak[..] {
         _ if stages.len() == 1 => "Your system has only one stage.".to_owned(),
+        _ if worst <= 0.0 => "Here no stage is ever down.".to_owned(),
         [only] => {
             format!("Here that is the *{}* stage, which is down for {} a year.", only.name(), yearly(only.availability))
         }

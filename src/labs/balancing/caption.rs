@@ -39,6 +39,9 @@ fn cause(workload: &Workload) -> &'static str {
         }
         Random => "Random assignment ignores load, so some queues grow while other servers are idle.",
         Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
+        Weighted if is_slow && setup.n_servers > 1 => {
+            "Only one of server 1’s slots is slow, so its low weight wastes capacity."
+        }
         Weighted if is_slow => "Weighted round robin gives the slow server fewer turns, in line with its speed.",
         Weighted => "All servers have the same weight here, so this is plain [round robin](term:round-robin).",
         Client => "Sticky sessions keep each client on one server, however busy that server is.",
@@ -87,6 +90,16 @@ mod tests {
         for (query, expected) in [("n=2&news=1s", "the same pair"), ("load=200", "no algorithm can keep up")] {
             let text = cause(&BalancingConfig::from_query(query).0.workload(TwoChoices));
             assert!(text.contains(expected), "{query}: {text}");
+        }
+    }
+
+    #[test]
+    fn weights_can_overload_the_healthy_servers() {
+        for (query, is_stable) in [("workers=20&busy=98", false), ("workers=20&busy=90", true), ("busy=98", true)] {
+            let config = BalancingConfig::from_query(&format!("trouble=slow&requests=20000&{query}")).0;
+            let text = caption(BalancingRun::compute(&config).result(Weighted));
+            assert_eq!(text.contains("without bound"), !is_stable, "{query}: {text}");
+            assert_eq!(text.contains("in line with its speed"), config.workers == 1, "{query}: {text}");
         }
     }
 }

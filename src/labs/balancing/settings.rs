@@ -8,11 +8,11 @@ use crate::lab_kit::arrivals::Arrivals;
 use crate::lab_kit::queue_settings::{self, QueueConfig};
 use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms};
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, fingerprint_field, lens, row,
-    state_row,
+    ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, SettingValue,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::QueryParams;
-use crate::platform::query_values::Choices;
+use crate::platform::query_values::{Choices, choice_name, parse_choice};
 
 /// Load-balancing policies, in the order of the comparison table.
 pub const RULES: Choices<BalancingPolicy> = &[
@@ -29,7 +29,7 @@ pub const RULES: Choices<BalancingPolicy> = &[
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServerFault {
     Healthy,
-    /// Takes three times as long as the other servers.
+    /// Its first worker takes three times as long as the others.
     Slow,
     /// Fails fast: returns an error immediately.
     Fails,
@@ -179,6 +179,24 @@ impl BalancingConfig {
     }
 }
 
+/// The fault of server 1, whose label depends on the number of workers.
+struct FaultSetting;
+
+impl SettingValue<BalancingConfig> for FaultSetting {
+    fn read(&self, config: &mut BalancingConfig, text: &str) -> Result<(), String> {
+        config.fault = parse_choice(text, FAULTS)?;
+        Ok(())
+    }
+
+    fn write(&self, config: &BalancingConfig) -> String {
+        choice_name(config.fault, FAULTS).to_owned()
+    }
+
+    fn control(&self, config: &BalancingConfig) -> Control {
+        Control::Choice(FAULTS.iter().map(|(word, fault)| (*word, strings::fault(*fault, config.workers))).collect())
+    }
+}
+
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
@@ -205,7 +223,7 @@ impl Config for BalancingConfig {
             strings::STALENESS,
             &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) },
         ),
-        row("trouble", strings::FAULT, &ChoiceSetting { lens: lens!(fault), choices: FAULTS, name: strings::fault }),
+        row("trouble", strings::FAULT, &FaultSetting),
         row("workers", strings::WORKERS, &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS }),
         queue_settings::distribution(),
         row("limit", strings::LIMIT, &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] }),
@@ -268,5 +286,11 @@ mod tests {
                 trouble: expected none, slow, fails, not `fire`; used none instead
                 limit: expected a whole number from 10 to 1000, not `5`; used 100 instead"#]],
         );
+    }
+
+    #[test]
+    fn only_one_of_several_workers_is_called_slow() {
+        let control = FaultSetting.control(&BalancingConfig::from_query("trouble=slow&workers=20").0);
+        assert!(matches!(control, Control::Choice(choices) if choices[1].1 == "One slot 3× slower"));
     }
 }

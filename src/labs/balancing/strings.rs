@@ -55,9 +55,10 @@ pub fn rule(rule: BalancingPolicy) -> &'static str {
     }
 }
 
-pub fn fault(fault: ServerFault) -> &'static str {
+pub fn fault(fault: ServerFault, n_workers: u16) -> &'static str {
     match fault {
         ServerFault::Healthy => "Healthy",
+        ServerFault::Slow if n_workers > 1 => "One slot 3× slower",
         ServerFault::Slow => "Three times slower",
         ServerFault::Fails => "Fails every request instantly",
     }

@@ -187,6 +187,7 @@ fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
     };
     let (class, heading) = match () {
         () if setup.is_failing => ("end red", "server 1: errors".to_owned()),
+        () if setup.slowness > 1 && setup.n_servers > 1 => ("end red", "server 1: slow slot".to_owned()),
         () if setup.slowness > 1 => ("end red", format!("server 1: {}× slower", setup.slowness)),
         () => ("end soft", "servers".to_owned()),
     };

@@ -6,7 +6,7 @@ use faultline_model::caching::hits::HitCounts;
 use faultline_model::caching::step_through::CacheStep;
 use faultline_model::tick::Tick;
 
-use super::run::{CacheRun, outage, warm_misses};
+use super::run::{CacheRun, is_healthy, outage, warm_misses};
 use super::settings::CacheConfig;
 use super::strings::{self, misses_per_thousand, n_hits, policy_name, since_emptied};
 use crate::ui::format;
@@ -51,6 +51,10 @@ fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> Stri
         return format!("The site recovered {}\u{a0}s after the restart, because {reason}.", since_emptied(end));
     }
     let text = match () {
+        // An outage may start late, or come and go with the scans.
+        () if run.seconds.get(second as usize).is_some_and(is_healthy) => {
+            "At the moment, requests are answered in time."
+        }
         () if remedies.has_short_queue => {
             "There are more misses than the database can handle, so it rejects the excess at once."
         }
@@ -128,6 +132,15 @@ mod tests {
             let config = CacheConfig::from_query(query).0;
             let text = caption(&config, &CacheRun::compute(&config), config.at);
             assert!(text.contains(expected), "{query}: {text}");
+        }
+    }
+
+    #[test]
+    fn no_overload_is_claimed_between_two_scans() {
+        let config = CacheConfig::from_query("asks=scan&queue=on").0;
+        let CacheRun::ColdStart(run) = CacheRun::compute(&config) else { panic!("not a cold start") };
+        for (second, _) in (0..).zip(&run.seconds).filter(|(_, stats)| is_healthy(stats)) {
+            assert!(!cold_start(&config, &run, second).contains("rejects the excess"), "{second}");
         }
     }
 }

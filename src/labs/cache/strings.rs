@@ -1,7 +1,7 @@
 //! UI strings of the caching lab: labels, descriptions of the visualisations and the text report.
 
 use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, SecondStats};
+use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, RATE_MAX, SecondStats};
 use faultline_model::caching::hits::HitCounts;
 use faultline_model::caching::step_through::CacheStep;
 use faultline_model::caching::workload::{AccessPattern, FAVOURITES, PERIOD, SCAN};
@@ -199,8 +199,11 @@ pub fn warm_hits(run: &ColdStartOutcome) -> String {
     format!("Before the restart, the hit ratio is {}.", format::percent_from_ppm(run.warm_ppm, 1))
 }
 
-/// Says that the traffic is derived from the hit ratio.
-pub fn traffic_follows(config: &CacheConfig) -> String {
+/// Says that the traffic is derived from the hit ratio, unless `traffic` has reached the model's cap.
+pub fn traffic_follows(config: &CacheConfig, traffic: u32) -> String {
+    if traffic >= RATE_MAX {
+        return format!("Here the traffic is at the simulation’s maximum of {}.", rate(RATE_MAX));
+    }
     format!("Here the traffic changes with the cache size, to keep the database {}\u{a0}% busy.", config.busy)
 }
 
@@ -313,7 +316,10 @@ pub fn queue_description(config: &CacheConfig, run: &ColdStartOutcome) -> String
     let longest = run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
     format!(
         "The longest wait at the database is {}\u{a0}s. Requests time out after one second.",
-        longest / config.capacity
+        format::fixed(
+            f64::from(longest) / f64::from(config.capacity),
+            if longest < 10 * config.capacity { 1 } else { 0 }
+        )
     )
 }
 
@@ -534,4 +540,22 @@ pub fn goal_recovers(max: &str) -> String {
 
 pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {
     format!("{} has more hits than LRU (now {hits} against {lru})", policy_name(rule))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn capped_traffic_is_not_said_to_keep_the_database_busy() {
+        assert!(traffic_follows(&CacheConfig::default(), RATE_MAX).contains("maximum of 30,000/s"));
+    }
+
+    #[test]
+    fn a_wait_below_a_second_is_not_zero() {
+        let config = CacheConfig::from_query("room=2000&queue=on").0;
+        let CacheRun::ColdStart(run) = CacheRun::compute(&config) else { panic!("not a cold start") };
+        assert!(queue_description(&config, &run).contains("is 0.5"));
+    }
 }

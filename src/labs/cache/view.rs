@@ -187,7 +187,7 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Html {
         return placeholder();
     };
     let is_locked = embed::locks("traffic") || embed::locks("busy");
-    let (note, session) = (strings::traffic_follows(&session.config), session.clone());
+    let (note, session) = (strings::traffic_follows(&session.config, rate), session.clone());
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
     html! { <div><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div> }
 }

@@ -120,7 +120,12 @@ pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<Strin
     let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
     let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
     let load = (busy * n).checked_div(n_left).filter(|_| settings.trouble == Incident::Silent)?;
-    Some(format!("With one node down: {busy}\u{a0}% × {n} ÷ {} = {load}\u{a0}%", pods(n_left)))
+    let spread = format!("{busy}\u{a0}% × {n} ÷ {}", pods(n_left));
+    // Utilisation is a share of the CPU request, but a pod's load is a share of its limit.
+    Some(match usize::from(settings.limit) {
+        0 | 1 => format!("With one node down: {spread} = {load}\u{a0}%"),
+        limit => format!("Node down: {spread} ÷ limit {limit} = {}\u{a0}%", load / limit),
+    })
 }
 
 #[cfg(test)]
@@ -155,5 +160,13 @@ mod tests {
             let caption = caption(&config.run, &outcome(&config.run), config.initial_time()).replace('\u{a0}', " ");
             assert!(caption.contains(expected), "{query}: {caption}");
         }
+    }
+
+    #[test]
+    fn the_working_and_the_caption_agree_under_a_higher_limit() {
+        let config = HealingConfig::from_query("pods=9&busy=80&limit=2&at=5m").0;
+        let outcome = outcome(&config.run);
+        assert!(caption(&config.run, &outcome, config.initial_time()).contains("run at 60\u{a0}%"));
+        assert!(working(&config.run, &outcome).is_some_and(|text| text.ends_with("÷ limit 2 = 60\u{a0}%")));
     }
 }

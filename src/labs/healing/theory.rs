@@ -21,7 +21,7 @@ pub fn theory(settings: &Settings) -> Html {
              difference. After a node fails, the time to recover ([MTTR](term:mttr)) is *detection + eviction delay + \
              start-up*."
                 .to_owned(),
-            "Until the failure is detected, the dead node’s share of the requests fails. After that, requests fail only \
+            "Until the failure is detected, the dead node’s share of the requests fails. After that, requests fail \
              if the other pods lack the headroom to take over."
                 .to_owned(),
         ],
@@ -34,7 +34,7 @@ pub fn theory(settings: &Settings) -> Html {
                 row("Time to recover", replaced_s(settings), "own"),
             ],
         ),
-        note: "By formula, for your settings. Detection depends on how long before the failure the last heartbeat was sent."
+        note: "By formula, if a node is left. Detection depends on how long before the failure the last heartbeat was sent."
             .into(),
     })
 }

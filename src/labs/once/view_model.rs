@@ -186,7 +186,12 @@ fn consumer(plan: &Plan, events: &[Event], index: u8) -> ConsumerVm {
     };
     let record = match () {
         () if has(Kind::Did(Step::Note)) => Some(strings::key(plan.numbered, index)),
-        () if has(Kind::Failed) && plan.first_try == FirstTry::FailsAndIsNoted => Some("error".to_owned()),
+        () if has(Kind::Failed)
+            && plan.first_try == FirstTry::FailsAndIsNoted
+            && plan.numbered != KeyScope::Nothing =>
+        {
+            Some("error".to_owned())
+        }
         () => None,
     };
     let redelivery = position(index + 1, Kind::Taken);
@@ -250,5 +255,12 @@ mod tests {
                 assert!(vm.points.iter().all(|point| point.label == "?"), "{query}");
             }
         }
+    }
+
+    #[test]
+    fn an_error_is_stored_only_with_a_key() {
+        let record = |query| picture(query, Reveal::Everything).first.record;
+        assert_eq!(record("error=kept&crashes=0").as_deref(), Some("error"));
+        assert_eq!(record("error=kept&crashes=0&number=none"), None);
     }
 }

@@ -73,6 +73,9 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
     let is_beyond_remainder =
         u64::from(excess + 1_000) * u64::from(n_shards) > 2_000 * u64::from(n_shards.div_ceil(n_nodes) * n_nodes);
     let shard_share = run.times_fair(run.n_shards_of(node) * n_nodes * 1_000 / n_shards, node);
+    // Where the keys' order or prefix is a rival cause, the extra shard must explain most of the overload.
+    let has_larger_cause = !matches!(outcome.strategy, Strategy::Hash | Strategy::Random)
+        && 2 * shard_share.saturating_sub(1_000) < excess;
     let is_salted = config.n_hot > 0;
     let cause = match outcome.strategy {
         Strategy::RangeFixed if run.skew(outcome, Measure::Data, node) >= HOT => {
@@ -84,7 +87,11 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
                 format::percent_of(hottest, run.total(measure))
             );
         }
-        _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) && !is_beyond_remainder => {
+        _ if n_shards < FEW_SHARDS * n_nodes
+            && !n_shards.is_multiple_of(n_nodes)
+            && !is_beyond_remainder
+            && !has_larger_cause =>
+        {
             return format!("{n_nodes} servers cannot share {} equally", pluralise_large(n_shards.into(), "shard"));
         }
         Strategy::RangeFixed | Strategy::RangeAdapted
@@ -137,6 +144,7 @@ mod tests {
             ("data=users&access=uniform&nodes=2&weights=8&shards=2", Measure::Data, "its share of the shards"),
             ("data=users&access=uniform&n=1", Measure::Reads, "too few keys"),
             ("data=users&access=celebrity&hot=1&show=random&nodes=1", Measure::Reads, "all its sub-keys"),
+            ("data=sensors&show=adapted&nodes=2&shards=3", Measure::Writes, "because new readings"),
             ("nodes=1", Measure::Reads, "The only server gets all the reads."),
             ("data=users&access=celebrity", Measure::Reads, "hot key"),
             ("data=users&access=celebrity&hot=1&show=adapted", Measure::Writes, "adjacent and stay in one range"),

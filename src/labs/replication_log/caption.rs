@@ -58,7 +58,7 @@ fn divergence(config: &LogConfig, cause: Divergence) -> String {
             )
         }
         Divergence::Match => {
-            "B reruns the WHERE clause and matches different rows than A: the replicas *diverge*.".to_owned()
+            "B reruns the statement and matches different rows than A: the replicas *diverge*.".to_owned()
         }
         Divergence::Call(set, rows) => {
             let [leader, follower] = rows.map(|row| row.cell(set.column).readable(set.column));
@@ -124,7 +124,7 @@ mod tests {
             Every changed row is an entry: 1.3 kB of log, where statements need 26 bytes.
             B assigns its own *auto-increment ids* in log order: A’s row 2 becomes row 1 on B.
             B reruns COUNT() and gets 1, not 0: the statement is *non-deterministic*.
-            B reruns the WHERE clause and matches different rows than A: the replicas *diverge*.
+            B reruns the statement and matches different rows than A: the replicas *diverge*.
             A *row-based* log carries results. B computes nothing, so it stores the same values. Note: T1 is never committed, and is rolled back."#]].assert_eq(&captions.join("\n"));
     }
 }

@@ -303,7 +303,7 @@ fn follower_effect(run: &Replication, entry: &Entry) -> Effect {
     let name = |cause| match cause {
         Divergence::Id(_) => "id",
         Divergence::Call(set, _) => strings::call(set.to),
-        Divergence::Match => "WHERE matches this row",
+        Divergence::Match => "SQL matches this row",
     };
     let cause = origin("B’s", divergences(entry).into_iter().map(name), Mark::Wrong);
     let note = more_rows(run, applied).or(cause).or_else(|| leaders_calls(entry));

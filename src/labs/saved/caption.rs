@@ -122,4 +122,13 @@ mod tests {
             assert!(caption.contains(expected), "{query}: {caption}");
         }
     }
+
+    #[test]
+    fn garbage_violates_durability_only_after_the_acknowledgement() {
+        for (query, is_durable) in [("order=pages-forcepages-saved-log&checksum=off", false), ("checksum=off", true)] {
+            let plan = SavedConfig::from_query(query).0.plan();
+            let [_, (_, durability)] = strings::guarantees(&plan, &power_cut::cuts(&plan));
+            assert_eq!(durability.is_none(), is_durable, "{query}");
+        }
+    }
 }

@@ -213,7 +213,10 @@ pub fn describe(snapshot: &Snapshot) -> String {
 pub fn guarantees(plan: &Plan, cuts: &[CrashPoint]) -> [(&'static str, Option<String>); 2] {
     let has = |cut: &CrashPoint, result| cut.disks.iter().any(|disk| disk.recovery_result(plan) == result);
     let violation = |result| cuts.iter().find(|cut| has(cut, result)).map(|cut| line(plan, cut));
-    [(ATOMICITY, violation(RecoveryResult::Half)), (DURABILITY, violation(RecoveryResult::Lost))]
+    // An acknowledged change that is torn has not survived either.
+    let is_damaged = |disk: &Disk| disk.is_told && disk.recovery_result(plan) == RecoveryResult::Half;
+    let damaged = || cuts.iter().find(|cut| cut.disks.iter().any(is_damaged)).map(|cut| line(plan, cut));
+    [(ATOMICITY, violation(RecoveryResult::Half)), (DURABILITY, violation(RecoveryResult::Lost).or_else(damaged))]
 }
 
 /// Counts the distinct disk states and those that violate a guarantee.

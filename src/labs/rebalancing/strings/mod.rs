@@ -339,6 +339,7 @@ pub fn flows_hint(stage: &Stage) -> String {
         n_listed if n_listed < n => {
             format!("These are the {n_listed} largest of {} transfers.", format_thousands(n.into()))
         }
+        1 => "1 transfer.".to_owned(),
         _ => format!("{n} transfers, the largest first."),
     }
 }
@@ -633,7 +634,7 @@ pub mod overload {
     /// Compares the failure rates under automatic and manual rebalancing.
     pub fn description(runs: &OverloadRuns) -> String {
         let [cluster, human] = &runs.0;
-        let better = match (cluster.n_failed, human.n_failed) {
+        let better = match (cluster.failed_permille(), human.failed_permille()) {
             (cluster, human) if cluster > human => "Here the operator does better.",
             (cluster, human) if cluster < human => "Here automation does better.",
             _ => "Both do equally well.",
@@ -683,5 +684,27 @@ pub mod overload {
             )
         };
         DECIDERS.iter().zip(&runs.0).map(line).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn a_single_transfer_is_singular() {
+        let config = RebalancingConfig::from_query("n=4&v=1&seed=7&do=add").0;
+        let run = RebalancingRun::compute(&config);
+        assert_eq!(flows_hint(&run.result(config.kind).stages()[0]), "1 transfer.");
+    }
+
+    #[test]
+    fn equal_percentages_are_a_tie() {
+        let mut runs = OverloadRuns::compute(&RebalancingConfig::default().overload());
+        for (outcome, n_failed) in runs.0.iter_mut().zip([101, 102]) {
+            (outcome.n_asked, outcome.n_failed) = (100_000, n_failed);
+        }
+        assert!(overload::description(&runs).ends_with("Both do equally well."));
     }
 }

@@ -13,7 +13,7 @@ const LABS = [
     "The capacity is 400 requests a second.",
   ],
   ["Empty the cache", /labs\/cache\/\?load=300&hits=90&db=400/, "The database gets 30 queries a second."],
-  ["Watch the alerts fire", /labs\/alarm\/\?load=300\/s/, "15,552 failures in an hour trigger a page."],
+  ["Watch the alerts fire", /labs\/alarm\/\?load=300\/s/, "15,553 failures in an hour trigger a page."],
 ];
 
 test("each lab opens with exactly the service's numbers", async ({ page }) => {

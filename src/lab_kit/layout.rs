@@ -206,6 +206,11 @@ impl LabLayout {
         *self.open_tab == Some(tab)
     }
 
+    /// Returns whether the story editor is open.
+    pub fn is_editing(&self) -> bool {
+        self.editor.is_some()
+    }
+
     /// Returns the playhead, if the picture is animated.
     pub fn playhead(&self) -> Option<Playhead> {
         self.playhead.borrow().clone()

@@ -11,7 +11,7 @@ use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
 use super::metrics::{availability, latencies, quorum_figures, staleness};
 use super::run::{self, ClosedForm};
-use super::sampling::use_samples;
+use super::sampling::{Demand, use_samples};
 use super::settings::QuorumConfig;
 use super::strings;
 use super::theory::{theory, voting_rules};
@@ -93,7 +93,12 @@ struct QuorumTabProps {
 /// settings never appear together.
 #[component]
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
-    let sampled = use_samples(page.config(), page.layout.is_open(Tab::Theory) || page.layout.mode.goal().is_some());
+    let demand = match (*page.layout.open_tab, page.layout.mode.goal()) {
+        (Some(Tab::Theory), _) | (_, Some(_)) => Demand::Ahead,
+        (None, None) if !page.layout.is_editing() => Demand::Idle,
+        _ => Demand::Now,
+    };
+    let sampled = use_samples(page.config(), demand);
     let memo_key = use_mut_ref(String::new);
     let outer = use_context::<RunStatus>().unwrap_or_default();
     if sampled.is_current || memo_key.borrow().is_empty() {

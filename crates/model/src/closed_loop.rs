@@ -111,8 +111,26 @@ pub fn play<P: Protocol>(
     until: Tick,
     watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
 ) -> Run<P> {
+    play_renumbered(setup, phases, until, std::convert::identity, watch)
+}
+
+/// Like [`play`], but each replica's links draw the latencies and losses of replica `stream_id(replica)`.
+///
+/// This lets a run keep its timing when its replicas get other ids. `stream_id` should be a permutation. It does not
+/// apply to links that a replica uses as it starts.
+///
+/// # Panics
+/// If there is no phase.
+pub fn play_renumbered<P: Protocol>(
+    setup: &Setup,
+    phases: &[Phase<P>],
+    until: Tick,
+    stream_id: fn(u8) -> u8,
+    watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
+) -> Run<P> {
     let [first, later @ ..] = phases else { panic!("a run needs at least one phase") };
     let mut world = World::new(&first.protocol, setup);
+    world.network.stream_id = stream_id;
     world.set_closed_loop(&first.protocol, &first.round);
     for phase in later.iter().filter(|phase| phase.from <= until) {
         // Events due at the same instant happen before the change.

@@ -118,6 +118,8 @@ pub(crate) struct Network {
     setup: NetworkSetup,
     seed: u64,
     n_replicas: usize,
+    /// Maps a replica to the id by which its links' RNG streams are named.
+    pub stream_id: fn(u8) -> u8,
     /// Links between replicas, indexed by sender and receiver, and created on first use.
     links: Box<[Option<Box<Link>>]>,
     /// For each sender, a bitmask of receivers.
@@ -134,6 +136,7 @@ impl Network {
             setup,
             seed,
             n_replicas,
+            stream_id: std::convert::identity,
             links: std::iter::repeat_with(|| None).take(n_replicas * n_replicas).collect(),
             partitioned: [0; Endpoint::COUNT],
             held: [0; Endpoint::COUNT],
@@ -150,7 +153,7 @@ impl Network {
         let (setup, seed, is_remote) = (&self.setup, self.seed, sender != receiver);
         let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
         let Link { latency, loss, duplication, last_arrival } = &mut **link.get_or_insert_with(|| {
-            let new_rng = |purpose| node_rng(seed, purpose, sender, Some(receiver));
+            let new_rng = |purpose| node_rng(seed, purpose, (self.stream_id)(sender), Some((self.stream_id)(receiver)));
             Box::new(Link {
                 latency: new_rng("latency"),
                 loss: (setup.loss_ppm > 0).then(|| new_rng("loss")),

@@ -143,7 +143,7 @@ pub struct World<'a, P: Protocol> {
     now: Tick,
     /// The time up to which the simulation has been advanced.
     until: Tick,
-    network: Network,
+    pub(crate) network: Network,
     nodes: Box<[Node]>,
     /// Each replica's protocol state and RNG, which are passed to its handlers.
     states: Vec<(P::Replica, SimRng)>,

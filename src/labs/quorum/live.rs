@@ -8,7 +8,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play_renumbered};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
@@ -56,6 +56,19 @@ impl Coordinators {
         Coordinators(if phases.iter().all(|(_, config)| config.n <= 9) { 9 } else { N_MAX })
     }
 
+    /// Returns the ids for the links' random numbers. If only a later N moves the coordinators, they take their links'
+    /// streams along, so that raising N does not change the past.
+    fn stream_ids(self, first_n: u8) -> fn(u8) -> u8 {
+        match self.0 == N_MAX && first_n <= 9 {
+            true => |replica| match replica {
+                0..9 => replica,
+                9..N_MAX => replica + 2,
+                _ => replica - N_MAX + 9,
+            },
+            false => std::convert::identity,
+        }
+    }
+
     fn n_replicas(self) -> u8 {
         self.0 + 2
     }
@@ -88,7 +101,8 @@ impl LiveLab for QuorumConfig {
         let key = parse_builtin("x");
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); N_MAX.into()];
         servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(0, true)));
-        let run = play(&config.live_setup(coordinators), &phases, until, &mut |snapshot| {
+        let (setup, stream_ids) = (config.live_setup(coordinators), coordinators.stream_ids(config.n));
+        let run = play_renumbered(&setup, &phases, until, stream_ids, &mut |snapshot| {
             if let Some(server) = servers[..coordinators.0.into()].get_mut(usize::from(snapshot.replica)) {
                 let value = snapshot.state.newest(key).map_or(0, |version| Value::number(Some(&version.value)));
                 server.push(snapshot.at, server_view(value, snapshot.is_up));
@@ -376,5 +390,21 @@ mod tests {
         };
         assert_eq!(["hints=on&spares=2", "hints=on&sloppy=on", "live=1s&hints=on"].map(warns), [true; 3]);
         assert_eq!(["hints=on", "spares=2", "live=1s"].map(warns), [false; 3]);
+    }
+
+    #[test]
+    fn changing_n_leaves_the_past_alone() {
+        let past = |first: u8, later: u8| {
+            let faults = "do=166.4+crash+r0;175.3+crash+r1;220+restart+r0;229+restart+r1";
+            let query = format!("live=400ms&n={first}&r=1&lat=6ms..7ms&timeout=24ms&{faults}&set=290ms+n={later}");
+            let phases = crate::lab_kit::sim::live_params::phases(&QuorumConfig::from_query(&query).0);
+            assert_eq!(phases.last().map(|(_, config)| config.n), Some(later));
+            let model = QuorumConfig::simulate(&phases, Tick(400_000));
+            let earlier = model.results.iter().filter(|result| result.returned < Tick(290_000));
+            earlier.map(|result| (result.returned, result.status)).collect::<Vec<_>>()
+        };
+        for (first, later) in [(3, 9), (3, 12), (9, 10), (12, 3)] {
+            assert_eq!(past(first, later), past(first, first), "from {first} to {later}");
+        }
     }
 }

@@ -108,13 +108,14 @@ fn ExamField(ExamFieldProps { handle, today, topics }: &ExamFieldProps) -> Html 
 
 /// Describes how an upcoming exam affects today's new cards.
 fn exam_plan(schedule: &Schedule) -> Option<String> {
-    let days = schedule.settings.exam?.since(schedule.today);
+    let exam = schedule.settings.exam?;
+    let days = exam.since(browser::local_time().calendar_day());
     let (when, n_new) = (format_interval(days), schedule.new_today);
     let left = match schedule.n_started() {
         0 => String::new(),
         n_started => format!(" ({} left)", n_new.saturating_sub(n_started)),
     };
-    (days > 0).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
+    (exam > schedule.today).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
         (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
         (None, true) => format!(
             "Your exam is {when}. That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics, or more new cards a day."

@@ -42,6 +42,11 @@ impl LocalTime {
         Day((local_ms - DAY_START_MS).div_euclid(DAY_MS))
     }
 
+    /// Returns the day on the calendar, which until 04:00 is one later than the study day.
+    pub fn calendar_day(self) -> Day {
+        LocalTime { at: self.at.saturating_add(DAY_START_MS as u64), ..self }.day()
+    }
+
     /// Returns the time 24 hours later.
     #[must_use]
     pub fn tomorrow(self) -> LocalTime {
@@ -183,5 +188,11 @@ mod tests {
         {
             assert_eq!(Day::parse(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn a_calendar_day_starts_at_midnight() {
+        let day = |at| LocalTime { at, utc_offset_min: 0 }.calendar_day().date().day;
+        assert_eq!([at(0, -1), at(0, 0), at(2, 52), at(23, 59)].map(day), [20, 21, 21, 21]);
     }
 }

@@ -10,7 +10,7 @@ use crate::platform::navigation::use_site;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
 use crate::ui::dialog::Dialog;
-use crate::ui::format::pluralise;
+use crate::ui::format::{format_interval, pluralise};
 use crate::ui::widgets::{dynamic_text, hint};
 
 /// The query that opens the dialog on arrival.
@@ -34,7 +34,7 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
     let status = upcoming.map(|(exam, now)| {
         let is_too_near = scope.schedule(&progress, now).is_exam_too_near();
         let advice = if is_too_near { " That is too soon for all of these cards, so choose fewer topics." } else { "" };
-        format!("Your exam is in {}.{advice}", pluralise(exam.since(now.day()) as usize, "day"))
+        format!("Your exam is {}.{advice}", format_interval(exam.since(now.calendar_day())))
     });
     let name = if upcoming.is_some() { "Change the plan" } else { "Plan my revision" };
     let on_close = {
@@ -46,7 +46,7 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
     };
     let dialog = now.filter(|_| *is_open).map(|now| {
         let n_started = scope.schedule(&progress, now).n_started();
-        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} today={now.day()} {n_started} /></Dialog> }
+        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} {now} {n_started} /></Dialog> }
     });
     html! {
         <div class="quiz-plan">
@@ -60,19 +60,22 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
 #[derive(Properties, PartialEq)]
 struct PlanFormProps {
     scope: StudyScope,
-    today: Day,
+    now: LocalTime,
     /// The number of cards first seen today.
     n_started: usize,
 }
 
 #[component]
-fn PlanForm(PlanFormProps { scope, today, n_started }: &PlanFormProps) -> Html {
-    let handle = use_progress();
+fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
+    let (handle, today) = (use_progress(), now.day());
     let typed = use_state(|| {
-        handle.progress.settings.exam.filter(|exam| exam > today).map_or_else(String::new, |exam| exam.to_string())
+        handle.progress.settings.exam.filter(|exam| *exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
     let selected = &scope.active;
-    let workload = workload(&handle.progress, selected, &typed, *today, *n_started);
+    let mut workload = workload(&handle.progress, selected, &typed, today, *n_started);
+    if today != now.calendar_day() && !typed.is_empty() {
+        workload += " Tonight, until 04:00, counts as a study day.";
+    }
     let onsubmit = {
         let (exam, selected) = (Day::parse(&typed), selected.clone());
         Callback::from(move |_: SubmitEvent| {

@@ -181,7 +181,8 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
     let count = |set: DailySet, unknown: usize| now.map_or(unknown, |now| set.cards(scope, progress, now).len());
     let plan = now.map(|now| scope.plan(progress, now)).unwrap_or_default();
     let (n_new, n_missed) = (count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH), count(DailySet::Mistakes, 0));
-    let days_left = progress.settings.exam.zip(now).map(|(exam, now)| exam.since(now.day())).filter(|days| *days > 0);
+    let upcoming = progress.settings.exam.zip(now).filter(|(exam, now)| *exam > now.day());
+    let days_left = upcoming.map(|(exam, now)| exam.since(now.calendar_day()));
     let exam_note = days_left.map(|days| format!("Exam {}. ", format_interval(days))).unwrap_or_default();
     let mut offers = Vec::new();
     if progress.reviews().is_empty() && (now.is_none() || !plan.queue.is_empty()) {

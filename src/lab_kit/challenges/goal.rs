@@ -94,7 +94,7 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
             _ if is_pending => ("open", "○", "Checking: "),
             (true, true) => ("kept", "✓", "Still true: "),
             (true, false) => ("met", "✓", "Done: "),
-            (false, true) => ("broken", "✗", "No longer true: "),
+            (false, true) => ("broken", "✗", "Must stay true: "),
             (false, false) => ("open", "○", "To do: "),
         };
         html! {

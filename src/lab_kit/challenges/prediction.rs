@@ -72,7 +72,7 @@ fn evidence_elsewhere(layout: &LabLayout, question: &Exercise) -> Html {
     let open_tab = layout.open_tab.setter();
     html! {
         <p>
-            { "The picture does not show this. " }
+            { "The evidence is not in the picture. " }
             <button type="button" class="plain" onclick={move |_| open_tab.set(Some(tab))}>{ name }</button>
         </p>
     }

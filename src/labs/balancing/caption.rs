@@ -37,7 +37,7 @@ fn cause(workload: &Workload) -> &'static str {
         Random if workload.busy_permille() < 300 => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
         }
-        Random => "Random assignment ignores load, so some queues grow while other servers are idle.",
+        Random => "Random assignment ignores load, so a request can join a long queue while another is short.",
         Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
         Weighted if is_slow && setup.n_servers > 1 => {
             "Only one of server 1’s slots is slow, so its low weight wastes capacity."

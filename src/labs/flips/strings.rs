@@ -10,6 +10,8 @@ use crate::ui::format::{format_thousands, percent_number, plain_percent, plurali
 pub const VISUALISATION: &str = "The message and the five codes";
 pub const CONTROLS: &str = "Story and controls";
 pub const BITS: &str = "Bits of the message. The arrow keys move, and Enter flips a bit.";
+pub const LONG_PROMPT: &str =
+    "Change the length of the message, and see how many flipped bits a CRC is sure to detect.";
 pub const RESTORE: &str = "Undo all flips";
 pub const SENT: &str = "Sent";
 pub const ARRIVES: &str = "Arrived";

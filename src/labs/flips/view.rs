@@ -50,6 +50,7 @@ pub fn FlipsLab() -> Html {
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(config)),
         stage,
+        play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
         controls,
         below: tabs.render(&props),
         ..PageSlots::default()

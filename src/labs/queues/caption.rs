@@ -67,7 +67,9 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
         (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),
     };
-    let present = decimal(rate * response / 1e6, 1);
+    let n_present = rate * response / 1e6;
+    // At least two significant figures.
+    let present = decimal(n_present, (1..7).find(|n| n_present * f64::from(10_u32.pow(*n)) >= 10.0).unwrap_or(7));
     vec![first, format!("[Little’s law](term:littles-law): L = {lambda}/s × {r} = {present}")]
 }
 
@@ -145,5 +147,10 @@ mod tests {
         let config = QueuesConfig { n: 50, busy: 10, work: ServiceTimeDist::Uneven, ..QueuesConfig::default() };
         let text = caption(&QueuesRun::compute(&config), None);
         assert!(text.contains("hardly any wait") && !text.contains("hold up"), "{text}");
+    }
+
+    #[test]
+    fn littles_law_keeps_two_figures_at_a_light_load() {
+        assert!(working(&run("busy=5"))[1].ends_with("= 0.053"));
     }
 }

@@ -161,12 +161,12 @@ pub fn server(server: ServerState, capacity_per_s: u32) -> String {
 
 /// Returns the legend that says how many requests a card represents.
 pub fn unit(unit: u32) -> String {
-    if unit == 1 { "= 1 request".to_owned() } else { format!("= {} requests", format_thousands(unit.into())) }
+    if unit == 1 { "= 1 request".to_owned() } else { format!("= up to {} requests", format_thousands(unit.into())) }
 }
 
 /// Says how many queued requests are not drawn.
 pub fn more(n: u32) -> String {
-    format!("and {} more", format_thousands(n.into()))
+    format!("{} more queued", format_thousands(n.into()))
 }
 
 /// Describes the visualisation at one instant for screen readers.

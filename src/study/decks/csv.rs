@@ -53,7 +53,7 @@ pub fn row_fields(
     if n_cells > columns.len() && !separator_name.is_empty() {
         let n = columns.len();
         let message = format!(
-            "it has {n_cells} cells and the first line {n}: put a text with a {separator_name} in quotes, `\"a{separator} b\"`"
+            "it has {n_cells} cells, but the first line has {n}: put a text with a {separator_name} in quotes, `\"a{separator} b\"`"
         );
         return (position, Err(ImportError { position, message }));
     }

@@ -60,7 +60,7 @@ pub fn queue(view: &QueueView) -> Html {
             aria-label={label(view, &vm)}>
             { links(&vm) }
             { servers(view.setup, &vm) }
-            { servers_label(&vm) }
+            { servers_label(view.setup, &vm) }
             <g>{ for vm.cards.iter().enumerate().map(card) }</g>
             { overflow_counts(&vm) }
             { legend(&vm, view.latency_target) }
@@ -131,10 +131,16 @@ fn servers(setup: &Setup, vm: &QueueViewModel) -> Html {
 }
 
 /// Names the servers, above the first of them.
-fn servers_label(vm: &QueueViewModel) -> Html {
+fn servers_label(setup: &Setup, vm: &QueueViewModel) -> Html {
     let Some((first, last)) = vm.servers.first().zip(vm.servers.last()) else { return Html::default() };
     let [x, y] = [(first.x + last.x + last.width) / 2.0, first.y - 9.0].map(|at| fixed(at, 0));
-    html! { <text class="soft" {x} {y} font-size="15">{ if vm.servers.len() == 1 { "server" } else { "servers" } }</text> }
+    let name = match (vm.servers.len(), usize::from(setup.n_queues * setup.n_servers)) {
+        (_, 1) => "server".to_owned(),
+        (n_drawn, n) if n_drawn < n && vm.layout.is_narrow => format!("{n_drawn} of {n}"),
+        (n_drawn, n) if n_drawn < n => format!("{n_drawn} of {n} servers"),
+        _ => "servers".to_owned(),
+    };
+    html! { <text class="soft" {x} {y} font-size="15">{ name }</text> }
 }
 
 /// Labels a faulty first server: inside it if slow, or in front of it if failing, since it then has no queue.

@@ -296,7 +296,7 @@ mod tests {
             ("question\tanswer\n\"Hello\" means what?\t\"two\nlines\"", "\"Hello\" means what? two/lines"),
             (
                 "What is it?,a\nWhy?,b, or c",
-                "What is it? a · line 2, column 1: it has 3 cells and the first line 2: put a text with a comma in quotes, \
+                "What is it? a · line 2, column 1: it has 3 cells, but the first line has 2: put a text with a comma in quotes, \
                  `\"a, b\"`",
             ),
             ("Is it?\tYes\tweek3", "Is it? → Yes? Yes → week3?"),
@@ -426,7 +426,7 @@ mod tests {
                 line 2, column 3: something follows its closing quote; write a quote within quotes twice
                 line 5, column 1: a card above has the same id, `b`; give this one another, or remove it
                 line 6, column 1: it has no answer; write one
-                line 7, column 1: it has 4 cells and the first line 3: put a text with a comma in quotes, `"a, b"`
+                line 7, column 1: it has 4 cells, but the first line has 3: put a text with a comma in quotes, `"a, b"`
                 line 8, column 1: it has no question; write one
                 line 9, column 3: something follows its closing quote; write a quote within quotes twice
             "#]],

@@ -57,7 +57,10 @@ pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
     let ([left, width], n) = (frame.lane_span(), slots.len() as i32);
     let (hash, n_columns) = (i32::from(hash), i32::from(N_POSITIONS) / n);
     let y = frame.lanes(5).y(slots[(hash % n) as usize].into());
-    Spot { at: [left + width * (hash / n * 2 + 1) / (n_columns * 2), y], width: CHIP[0].min(width / n_columns - 1) }
+    Spot {
+        at: [left + width * (hash / n * 2 + 1) / (n_columns * 2), y],
+        size: [CHIP[0].min(width / n_columns - 1), CHIP[1]],
+    }
 }
 
 /// Renders the hashes that no photo has, and arrows that show the order of dealing.
@@ -81,26 +84,26 @@ fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &Frame) -> S
     let n_columns = owners.iter().flatten().map(|id| row(*id).count()).max().unwrap_or(1) as i32;
     let ([left, width], id) = (frame.lane_span(), owners[shard][when]);
     let (pitch, column) = (width / n_columns, row(id).position(|other| other == shard).unwrap_or_default() as i32);
-    Spot { at: [left + pitch * column + pitch / 2, frame.lanes(5).y(id.into())], width: pitch - 4 }
+    Spot { at: [left + pitch * column + pitch / 2, frame.lanes(5).y(id.into())], size: [pitch - 4, CHIP[1]] }
 }
 
 /// Returns a photo's place in its shard, which has room for two.
 pub fn shard_spot(vm: &ViewModel, photo: &Photo, owners: &[[u16; 2]], frame: &Frame) -> Spot {
     let shard = photo.hash / SHARD_WIDTH;
-    let Spot { at: [x, y], width: box_width } = shard_box(shard.into(), 1, owners, frame);
+    let Spot { at: [x, y], size: [box_width, _] } = shard_box(shard.into(), 1, owners, frame);
     let is_second = vm.photos.iter().any(|other| other.hash / SHARD_WIDTH == shard && other.hash < photo.hash);
     let width = CHIP[0].min((box_width - 44) / 2);
-    Spot { at: [x + box_width / 2 - 4 - width / 2 - if is_second { 0 } else { width + 2 }, y], width }
+    Spot { at: [x + box_width / 2 - 4 - width / 2 - if is_second { 0 } else { width + 2 }, y], size: [width, CHIP[1]] }
 }
 
 fn shard_table(owners: &[[u16; 2]], frame: &Frame) -> Html {
     let is_moved = |shard: &usize| owners[*shard][0] != owners[*shard][1];
     let outline = |shard: usize| {
-        let Spot { at, width } = shard_box(shard, 0, owners, frame);
+        let Spot { at, size: [width, _] } = shard_box(shard, 0, owners, frame);
         chip(at, [width, SHARD_HEIGHT], Tone::Ghost, SMALL, &strings::shard_range(shard as u16))
     };
     let shard = |shard: usize| {
-        let Spot { at, width } = shard_box(shard, 1, owners, frame);
+        let Spot { at, size: [width, _] } = shard_box(shard, 1, owners, frame);
         let tone = if is_moved(&shard) { Tone::Wash } else { Tone::Plain };
         let range = text("start soft", [3 - width / 2, 4], SMALL, strings::shard_range(shard as u16));
         let outline = rect([-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT], tone);

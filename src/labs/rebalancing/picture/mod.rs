@@ -37,7 +37,7 @@ pub struct Handlers {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Spot {
     at: [i32; 2],
-    width: i32,
+    size: [i32; 2],
 }
 
 /// Renders the picture. Without `handlers`, it is a plain image.
@@ -88,17 +88,17 @@ fn rule_spots(vm: &ViewModel, frame: &Frame) -> Vec<Spot> {
 
 /// Renders each photo as a chip with its hash, filled if it has moved.
 fn photo_chips(vm: &ViewModel, spots: &[Spot]) -> Html {
-    let view = |(photo, Spot { at, width }): (&Photo, &Spot)| {
+    let view = |(photo, Spot { at, size }): (&Photo, &Spot)| {
         let is_selected = u64::from(photo.hash) == vm.lookup.hash;
         let tone = match () {
             () if photo.is_moved() => Tone::Pen,
             () if is_selected => Tone::Lit,
             () => Tone::Ink,
         };
-        let size = [width + 6, CHIP[1] + 6];
+        let outer = size.map(|length| length + 6);
         let has_halo = is_selected && tone != Tone::Lit;
-        let halo = has_halo.then(|| rounded_rect(size.map(|length| -(length / 2)), size, 6, Tone::Lit));
-        let chip = chip([0, 0], [*width, CHIP[1]], tone, SMALL, &photo.hash.to_string());
+        let halo = has_halo.then(|| rounded_rect(outer.map(|length| -(length / 2)), outer, 6, Tone::Lit));
+        let chip = chip([0, 0], *size, tone, SMALL, &photo.hash.to_string());
         gliding(photo.hash, *at, html! { <g class="photo"><g>{ for halo }</g>{ chip }</g> })
     };
     by_key(vm.photos.iter().zip(spots).map(view))
@@ -155,8 +155,9 @@ mod tests {
                 assert_eq!(spots.len(), 20, "{query}");
                 for (nth, spot) in spots.iter().enumerate() {
                     let gap = |other: &Spot, axis: usize| (spot.at[axis] - other.at[axis]).abs();
-                    let is_apart = |other: &Spot| gap(other, 0) >= spot.width - 1 || gap(other, 1) >= CHIP[1] - 1;
-                    assert!(spot.width >= 14 && spots[..nth].iter().all(is_apart), "{query}: {spot:?}");
+                    let is_apart =
+                        |other: &Spot| gap(other, 0) >= spot.size[0] - 1 || gap(other, 1) >= spot.size[1] - 1;
+                    assert!(spot.size[0] >= 14 && spots[..nth].iter().all(is_apart), "{query}: {spot:?}");
                     assert_eq!(photo_at(&vm, &frame, spot.at), Some(nth), "{query}");
                 }
             }

@@ -10,13 +10,15 @@ use crate::labs::rebalancing::view_model::{Photo, ViewModel};
 use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, falling, lines, pressable, straight, stroke};
 
 const N_ROWS: usize = NEWCOMER as usize + 1;
+/// The least room for a photo with two digits. A fuller row wraps onto a second line.
+const PITCH_MIN: i32 = 20;
 
 pub fn view(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
     let [before, after] = [0, 1].map(|when| spots(vm, frame, when));
     let moved = || (0..vm.photos.len()).filter(|nth| vm.photos[*nth].is_moved());
     let outline = |nth: usize| {
-        let Spot { at, width } = before[nth];
-        chip(at, [width, CHIP[1]], Tone::Ghost, SMALL, &vm.photos[nth].hash.to_string())
+        let Spot { at, size } = before[nth];
+        chip(at, size, Tone::Ghost, SMALL, &vm.photos[nth].hash.to_string())
     };
     let flows = if vm.index_of(NEWCOMER).is_some() && vm.kind != SchemeKind::ModN {
         flows_to_newcomer(vm, frame)
@@ -45,10 +47,13 @@ pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
         let id = photo.owners[when];
         let own = vm.photos.iter().filter(|other| other.owners[0] == id);
         let row: Vec<&Photo> = own.chain(vm.moved_photos().filter(|other| other.owners[1] == id)).collect();
-        let pitch = ((width - 80) / row.len() as i32).min(25);
-        let column = row.iter().position(|other| *other == photo).unwrap_or_default() as i32;
-        let at = [left + 28 + pitch * column + pitch / 2, frame.rows(N_ROWS).y(id.into())];
-        Spot { at, width: CHIP[0].min(pitch - 1) }
+        let (rows, room, n) = (frame.rows(N_ROWS), width - 80, row.len() as i32);
+        let n_lines = if room / n < PITCH_MIN { 2 } else { 1 };
+        let per_line = (n + n_lines - 1) / n_lines;
+        let (pitch, height) = ((room / per_line).min(25), CHIP[1].min((rows.pitch - 2).min(32) / n_lines));
+        let nth = row.iter().position(|other| *other == photo).unwrap_or_default() as i32;
+        let y = rows.y(id.into()) + nth / per_line * height - (n_lines - 1) * height / 2;
+        Spot { at: [left + 28 + pitch * (nth % per_line) + pitch / 2, y], size: [CHIP[0].min(pitch - 1), height] }
     };
     vm.photos.iter().map(spot).collect()
 }

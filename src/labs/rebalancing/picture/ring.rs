@@ -43,7 +43,7 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -
 /// Returns the place of a key's label outside the ring.
 pub fn spot(hash: u64, rule: &RingRule, frame: &Frame) -> Spot {
     let ring = frame.ring(rule.n_positions);
-    Spot { at: ring.point(hash, ring.radius + if frame.is_upright { 24 } else { 28 }), width: CHIP[0] }
+    Spot { at: ring.point(hash, ring.radius + if frame.is_upright { 24 } else { 28 }), size: CHIP }
 }
 
 /// Returns the tokens that are named, and the positions of the others: first those that change, then the rest.

@@ -10,7 +10,7 @@ use faultline_model::history::{Command, Value};
 use faultline_model::ids::OpId;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, Note, losses};
+use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, losses};
 use faultline_model::scenario::{Action, Step, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Trace};
@@ -181,8 +181,6 @@ struct LostWrite {
     by: i64,
     /// Whether the data centres were partitioned when the write was made.
     was_partitioned: bool,
-    /// Whether both writes have the same timestamp.
-    is_tie: bool,
 }
 
 /// Builds the view model of a live run.
@@ -203,21 +201,13 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, s
         Command::Write(value) => Value::number(Some(value)),
         _ => 0,
     };
-    let ties: Vec<[OpId; 2]> = trace
-        .notes
-        .iter()
-        .filter_map(|note| match note {
-            Note::Drops { kept, dropped, .. } if kept.stamp.clock == dropped.stamp.clock => Some([kept.op, dropped.op]),
-            _ => None,
-        })
-        .collect();
     // A slow link delays an update too, although the leaders stay in contact.
     let first_blocked = trace.journeys.iter().find(|it| matches!(it.fate, DeliveryStatus::Cut | DeliveryStatus::Down));
     let cause = |response: &CompletedOp| {
         let loss = loss(trace.operations[response.op].id)?;
         let was_partitioned = first_blocked.is_some_and(|it| it.due <= loss.at)
             && trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
-        Some(LostWrite { by: written(loss.kept), was_partitioned, is_tie: ties.contains(&[loss.kept, loss.lost]) })
+        Some(LostWrite { by: written(loss.kept), was_partitioned })
     };
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
         ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
@@ -234,11 +224,8 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
     let (value, here) = (response.value(), participant_name(Participant::Server(*server)));
     let there = participant_name(Participant::Server(1 - server));
     let (writer, other_writer) = if response.client == ANA { ("Ana", "Cleo") } else { ("Cleo", "Ana") };
-    if let Some(LostWrite { by, was_partitioned, is_tie }) = lost {
+    if let Some(LostWrite { by, was_partitioned }) = lost {
         return match (*by < value, was_partitioned) {
-            _ if *is_tie => format!(
-                "Both writes have the same timestamp. The higher server ID, {there}, breaks the tie, so {writer}’s {value} is lost."
-            ),
             (true, _) => format!(
                 "{other_writer}’s {by} is older than {writer}’s {value}. Clock skew gave it the later timestamp, so the {value} is lost."
             ),
@@ -360,17 +347,6 @@ mod tests {
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<MultiConfig>();
-    }
-
-    #[test]
-    fn only_equal_timestamps_are_called_a_tie() {
-        let has_tie = |gap| {
-            let config =
-                MultiConfig::from_query(&format!("live=200ms&followers=0&between=0ms&lat=10ms&do=&gap={gap}")).0;
-            let model = MultiConfig::simulate(&[(Tick::ZERO, config)], Tick(200_000));
-            (0..model.results.len()).any(|nth| (model.explain)(nth).contains("server ID, B, breaks the tie"))
-        };
-        assert_eq!(["0ms", "5ms"].map(has_tie), [true, false]);
     }
 
     #[test]

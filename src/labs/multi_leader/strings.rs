@@ -156,7 +156,9 @@ pub fn lost(lost: &LostWrite, operations: &[Operation], request: fn(&Operation) 
     };
     let LostWrite { loser, winner } = lost;
     let mut sentence = format!("{}, gave way to {}.", name(loser), name(winner));
-    if loser.at > winner.at {
+    if loser.version.stamp.clock == winner.version.stamp.clock {
+        sentence += " The timestamps tie, so the higher server ID wins.";
+    } else if loser.at > winner.at {
         sentence += " That one was written earlier:";
         sentence += &clock_skews(&[loser, winner]);
     }
@@ -292,6 +294,12 @@ mod tests {
             expect![[r#"
             c1 write x=2, stamped 11@r2, gave way to c0 write x=1, stamped 16@r0.
             That one was written earlier: the clock of r2 is 5 ms behind, the clock of r0 is 5 ms ahead."#]],
+        );
+        check(
+            "do=10 write c0 x=1;10 write c1 x=2",
+            expect![[r#"
+            c0 write x=1, stamped 11@r0, gave way to c1 write x=2, stamped 11@r2.
+            The timestamps tie, so the higher server ID wins."#]],
         );
         check("conflicts=siblings", expect![[""]]);
     }

@@ -56,6 +56,10 @@ impl NarratedNote for Note {
             Note::ReadFails { key, n_answers, r } => {
                 format!("{server} gives up on the read of {key}: {n_answers} of the {r} required replicas answered")
             }
+            // The note's own text claims a later timestamp even in a tie.
+            Note::Drops { key, kept, dropped } => {
+                format!("{server} drops {key}={dropped}: last write wins keeps {key}={kept}")
+            }
             Note::StandsIn { key, .. } => format!("{server} holds a hint of {key} for a replica that it cannot reach"),
             _ => return None,
         })

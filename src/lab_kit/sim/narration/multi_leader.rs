@@ -29,4 +29,14 @@ impl NarratedMessage for Message {
     }
 }
 
-impl NarratedNote for Note {}
+impl NarratedNote for Note {
+    fn sentence(&self, server: &str) -> Option<String> {
+        match self {
+            Note::Drops { key, kept, dropped } if kept.stamp.clock == dropped.stamp.clock => Some(format!(
+                "{server} drops {key}={}: the timestamps tie, and {key}={} has the higher server ID",
+                dropped.value, kept.value
+            )),
+            _ => None,
+        }
+    }
+}

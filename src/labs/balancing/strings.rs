@@ -276,7 +276,7 @@ pub fn goal_staleness(staleness: Tick) -> String {
 
 pub fn goal_fault(word: &str) -> String {
     match word {
-        "slow" => "Server 1 is three times slower".to_owned(),
+        "slow" => "Server 1 is slow".to_owned(),
         _ => "Server 1 fails every request".to_owned(),
     }
 }

@@ -89,35 +89,43 @@ pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'
 
 /// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
 fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    let gain = |a: &ModuleGroup, b: &ModuleGroup| {
-        let apart = weights.cost([&a.chunks], a.bytes) + weights.cost([&b.chunks], b.bytes);
-        apart.checked_sub(weights.cost([&a.chunks, &b.chunks], a.bytes + b.bytes)).filter(|gain| *gain > 0)
+    // Each group is paired with its cost.
+    type Priced<'a> = (ModuleGroup<'a>, u64);
+    let priced = |group: ModuleGroup<'a>| {
+        let cost = weights.cost([&group.chunks], group.bytes);
+        Some((group, cost))
     };
-    let mut groups: Vec<Option<ModuleGroup>> = groups.into_iter().map(Some).collect();
+    let gain = |(a, a_cost): &Priced, (b, b_cost): &Priced| {
+        (a_cost + b_cost).checked_sub(weights.cost([&a.chunks, &b.chunks], a.bytes + b.bytes)).filter(|gain| *gain > 0)
+    };
+    let mut groups: Vec<Option<Priced>> = groups.into_iter().map(priced).collect();
+    let gain_of =
+        |groups: &[Option<Priced>], from: usize, into: usize| gain(groups[from].as_ref()?, groups[into].as_ref()?);
     // The gain and index of a group's best partner among the groups before it.
-    let best_partner = |groups: &[Option<ModuleGroup>], index: usize| {
-        let group = groups[index].as_ref()?;
-        groups[..index].iter().enumerate().filter_map(|(i, other)| Some((gain(group, other.as_ref()?)?, i))).max()
+    let best_partner = |groups: &[Option<Priced>], from: usize| {
+        (0..from).filter_map(|into| Some((gain_of(groups, from, into)?, into))).max()
     };
     let mut partners: Vec<Option<(u64, usize)>> = (0..groups.len()).map(|index| best_partner(&groups, index)).collect();
     loop {
         let pairs = partners.iter().enumerate().filter_map(|(from, best)| best.map(|(gain, into)| (gain, from, into)));
-        let Some((_, from, into)) = pairs.max() else { return groups.into_iter().flatten().collect() };
-        let (Some(source), Some(target)) = (groups[from].take(), groups[into].as_mut()) else {
-            unreachable!("partners refer to live groups")
+        let Some((expected, from, into)) = pairs.max() else {
+            return groups.into_iter().flatten().map(|(group, _)| group).collect();
+        };
+        // An entry whose partner has changed is still an upper bound, so it is corrected only once it is the largest.
+        if gain_of(&groups, from, into) != Some(expected) {
+            partners[from] = best_partner(&groups, from);
+            continue;
+        }
+        let (Some((source, _)), Some((mut target, _))) = (groups[from].take(), groups[into].take()) else {
+            unreachable!("only live groups have a gain")
         };
         target.chunks |= source.chunks;
         target.bytes += source.bytes;
         target.modules.extend(source.modules);
-        for index in 0..groups.len() {
-            let is_stale = partners[index].is_some_and(|(_, partner)| partner == from || partner == into);
-            if index == from || index == into || is_stale {
-                partners[index] = best_partner(&groups, index);
-            } else if index > into
-                && let (Some(group), Some(target)) = (&groups[index], &groups[into])
-            {
-                partners[index] = partners[index].max(gain(group, target).map(|gain| (gain, into)));
-            }
+        groups[into] = priced(target);
+        (partners[from], partners[into]) = (None, best_partner(&groups, into));
+        for (later, partner) in partners.iter_mut().enumerate().skip(into + 1) {
+            *partner = (*partner).max(gain_of(&groups, later, into).map(|gain| (gain, into)));
         }
     }
 }

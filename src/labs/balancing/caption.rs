@@ -50,6 +50,9 @@ fn cause(workload: &Workload) -> &'static str {
         }
         TwoChoices if is_stale => "Each request compares its own random pair, so stale load data causes no herd.",
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
+        Fewest | Quickest if is_herding && workload.busy_permille() < 300 => {
+            "The load data is stale, but at such a light load most servers are idle."
+        }
         Fewest | Quickest if is_herding => {
             "Until the load data is refreshed, requests rush to the servers that looked best (the herd effect)."
         }
@@ -83,6 +86,7 @@ mod tests {
         };
         assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
         assert!(!blames_herd("rule=fewest&news=1ms"));
+        assert!(!blames_herd("rule=fewest&news=1s&busy=10"));
     }
 
     #[test]

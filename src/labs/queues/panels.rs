@@ -60,7 +60,7 @@ pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -
         is_narrow,
     };
     let overload = (!run.is_stable()).then(|| hint(strings::CURVE_OVERLOAD));
-    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&spec) }{ for overload }</section> }
+    html! { <section class="by-load" aria-label={strings::CURVE}><div>{ for overload }</div>{ chart(&spec) }</section> }
 }
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.

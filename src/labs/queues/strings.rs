@@ -29,6 +29,7 @@ pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Workload";
 pub const RESET: &str = "Start again";
 pub const ASKING: &str = "The response time stays hidden until you have made your prediction.";
+pub const ASKING_ALONE: &str = "The queue’s contents stay hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";

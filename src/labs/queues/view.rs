@@ -59,7 +59,13 @@ pub fn QueuesLab() -> Html {
         at,
         draw,
         step: None,
-        caption: if is_asking { strings::ASKING.to_owned() } else { caption(&run, arrivals.map(|_| slo)) },
+        caption: if hides_requests {
+            strings::ASKING_ALONE.to_owned()
+        } else if is_asking {
+            strings::ASKING.to_owned()
+        } else {
+            caption(&run, arrivals.map(|_| slo))
+        },
         fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: job.is_settled,
         progress_bar: bar,

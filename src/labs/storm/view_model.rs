@@ -147,7 +147,9 @@ pub fn snapshot(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout:
     let n_drawn = n_cards.min(layout.columns * layout.rows);
     let n_fresh = (slot.n_alive.div_ceil(unit) as i32).min(n_drawn);
     let server = server_state(settings, outcome, at);
-    let is_before_timeout = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
+    // An overload can cause timeouts before the incident does.
+    let is_early_in_incident = (settings.trouble_at..settings.trouble_at + settings.timeout).contains(&at);
+    let is_before_timeout = at < settings.timeout || is_early_in_incident && slot.n_alive == slot.n_waiting;
     // Under a light load, a second may pass without a request.
     let mut earlier = outcome.slots.iter().take((at.0 / SLOT.0) as usize + 1).rev();
     let latest = earlier.find(|slot| slot.n_sent + slot.n_answered + slot.n_cut_off > 0);
@@ -458,5 +460,12 @@ mod tests {
         let window = |middle| smoothing_window(&settings, middle, 10, 1_000);
         assert_eq!([window(from - 1), window(from)], [from - 11..from, from..from + 10]);
         assert_eq!([window(to - 1), window(to)], [to - 11..to, to..to + 10]);
+    }
+
+    #[test]
+    fn an_overload_times_out_from_the_first_timeout_on() {
+        let overload = Settings { asked_per_s: 2_000, ..Settings::DEFAULT };
+        let says = |time| at(&overload, time).speech[0];
+        assert_eq!([Tick::ZERO, Tick(5_000_000), overload.trouble_at].map(says), ["Waiting …", "Timeout", "Timeout"]);
     }
 }

@@ -129,7 +129,7 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
     let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
     let about = match is_available {
         true => "With the working, and random numbers. More topics give more variety.",
-        false => "The ticked topics have no calculations. Tick another, such as Reliability.",
+        false => "The ticked topics have no calculations. Tick another, or choose a lab below.",
     };
     let short =
         Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };
@@ -140,7 +140,12 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
             ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), problem::entry::from_seed(seed))
         }
     };
-    [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).collect()
+    let pictured = |lab: Lab| {
+        let (about, query) = ("Exam questions about a diagram, one at a time.", problem::entry::from_seed(seed));
+        Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) }
+    };
+    let diagrams = [content::rows::CLOCKS, content::rows::HISTORY].map(pictured);
+    [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).chain(diagrams).collect()
 }
 
 /// Returns the query of the latest exam, and whether it has been handed in.

@@ -75,4 +75,8 @@ test("the quiz offers a problem from each core lab", async ({ page }) => {
   await page.getByRole("combobox", { name: "Which problems" }).selectOption("CAP theorem");
   await page.getByRole("link", { name: "Start problems" }).click();
   await expect(page.getByRole("region", { name: "The problem" })).toContainText("partitioned as shown");
+  await page.goBack();
+  await page.getByRole("combobox", { name: "Which problems" }).selectOption("Consistency models");
+  await page.getByRole("link", { name: "Start problems" }).click();
+  await expect(page.getByRole("button", { name: "Skip this question" })).toBeVisible();
 });

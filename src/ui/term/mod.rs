@@ -19,15 +19,26 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 
 lazy_view! { static POPUP: Element = definition::definition_popup(popup::render); }
 
+/// How long playback waits for a press on a label under the pointer, in milliseconds. A label can also appear under a
+/// pointer that is at rest.
+const HOVER_WAIT_MS: f64 = 1_500.0;
+
 thread_local! {
+    /// The time of the first frame in which the pointer was on a label.
+    static HOVERED_SINCE_MS: Cell<Option<f64>> = const { Cell::new(None) };
     static IS_OPEN: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Returns whether a definition is open, or the user is about to press a label in the picture. Playback then waits.
-pub fn is_being_read() -> bool {
-    let pointed_at = || browser::document()?.query_selector(".term-label:is(:hover, :focus-visible)").ok()?;
+pub fn is_being_read(now_ms: f64) -> bool {
+    let label = browser::document().and_then(|it| it.query_selector(".term-label:is(:hover, :focus-visible)").ok()?);
     // On a touch screen, `:hover` lasts until the next tap.
-    IS_OPEN.get() || pointed_at().is_some() && browser::matches_media("(hover: hover)")
+    let label = label.filter(|_| browser::matches_media("(hover: hover)"));
+    let since_ms = HOVERED_SINCE_MS.get().unwrap_or(now_ms);
+    HOVERED_SINCE_MS.set(label.as_ref().map(|_| since_ms));
+    let is_awaited =
+        |label: Element| now_ms - since_ms < HOVER_WAIT_MS || label.matches(":focus-visible").unwrap_or(false);
+    IS_OPEN.get() || label.is_some_and(is_awaited)
 }
 
 /// Renders text in which each `[words](term:id)` is a button that opens the term's definition.

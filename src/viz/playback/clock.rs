@@ -315,7 +315,7 @@ impl PlaybackClock {
             return self.request_frame();
         }
         let before_ms = self.framed_ms.replace(now_ms);
-        let is_waiting = before_ms.is_nan() || term::is_being_read();
+        let is_waiting = before_ms.is_nan() || term::is_being_read(now_ms);
         let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
         let (at, end) =
             (self.at.get(), self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));

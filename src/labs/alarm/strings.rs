@@ -53,7 +53,6 @@ pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate thresh
 
 // Labels in the visualisation.
 pub const FAILING: &str = "Error rate (1 − SLI)";
-pub const MAY_FAIL: &str = "SLO limit";
 pub const BUDGET: &str = "Error budget";
 pub const LEFT: &str = "left";
 pub const ON_CALL: &str = "Ana, on call";
@@ -179,6 +178,11 @@ pub fn page_label(metrics: &AlertMetrics) -> String {
 
 pub fn error_rate_changed(ppm: u32) -> String {
     format!("the error rate changes to {}", exact_percent(ppm))
+}
+
+/// Labels the line of the highest error rate that the SLO allows.
+pub fn slo_limit(ppm: u32) -> String {
+    format!("SLO limit: {}", exact_percent(ppm))
 }
 
 /// Names a rule by its long window and burn rate.

@@ -186,7 +186,7 @@ impl AlertRenderer {
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }
-                { text("end soft haloed", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
+                { text("end soft haloed", [right - 6, allowed_y + 4], size, strings::slo_limit(self.settings.allowed_ppm)) }
                 { for levels.iter().map(level) }
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], size, strings::PAGE) }
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], size, ticket) }

@@ -31,7 +31,7 @@ fn explanation(config: &LogConfig, run: &Replication) -> String {
         }
         Some(_) if is_bulk => {
             format!(
-                "One short entry {} {}. Because of an earlier entry, {}.",
+                "One short entry {} {}. Because of earlier divergence, {}.",
                 if matches!(last.statement, Statement::Delete(_)) { "deletes" } else { "updates" },
                 pluralise_large(n_changed, "row"),
                 strings::verdict(n_differing)
@@ -119,8 +119,8 @@ mod tests {
             In place of a lag, B now has a [clock skew](term:clock-skew): NOW() gives 12:00:00.664 on B and 12:00:01 on A.
             B reruns NOW() later and stores 12:00:04, not 12:00:01: the replicas *diverge*.
             An entry has a different effect on B, but the tables happen to end up equal.
-            One short entry updates 100 rows. Because of an earlier entry, 1 row differs on B.
-            One short entry deletes 100 rows. Because of an earlier entry, 1 row differs on B.
+            One short entry updates 100 rows. Because of earlier divergence, 1 row differs on B.
+            One short entry deletes 100 rows. Because of earlier divergence, 1 row differs on B.
             Every changed row is an entry: 1.3 kB of log, where statements need 26 bytes.
             B assigns its own *auto-increment ids* in log order: A’s row 2 becomes row 1 on B.
             B reruns COUNT() and gets 1, not 0: the statement is *non-deterministic*.

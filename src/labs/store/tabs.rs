@@ -119,7 +119,7 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
     let note = match replication.placement == Placement::Zone && replication.n == n_zones {
         true => {
             "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
-                 their tokens are evenly spaced."
+                 that zone’s own tokens are evenly spaced round the ring."
         }
         false => "Each replica of a key counts, so a region’s shares add up to 100 % for each replica.",
     };

@@ -87,3 +87,11 @@ for (const [layout, query] of Object.entries({ page: "mode=play", embed: "embed=
     await expect(page.locator(".guide.goal .say")).toBeVisible();
   });
 }
+
+test("the run goes on while the pointer rests on a label", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const lab = await openLab(page, "raft", "challenge=new-leader");
+  await page.locator("#picture .hand.box").first().click();
+  await page.locator("#picture .term-label", { hasText: "crash fault" }).hover();
+  await expect(lab.terms.inPicture("leader-election").first()).toBeVisible({ timeout: 30_000 });
+});

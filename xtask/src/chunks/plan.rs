@@ -38,6 +38,8 @@ const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_00
 const MAX_ROUNDS: usize = 12;
 /// The precision with which rounds are compared by their largest lab, in gzipped bytes.
 const SAME_SIZE: u64 = 2_000;
+/// How many more gzipped bytes than a lab another page may load before it is as close to its own ceiling.
+const PAGE_HEADROOM: u64 = 35_000;
 /// The initial and minimum weight of a chunk that blocks a page's first load.
 const MIN_WEIGHT: u64 = 1_000;
 /// The maximum weight of a chunk at its allowance. At twice the allowance, it is four times that.
@@ -111,8 +113,9 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
 /// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Modules that a
 /// `precached` chunk needs are never merged with the others, which keeps deferred code out of the precache.
 ///
-/// The rounds differ by several kilobytes for one lab, and the largest of the `labs` are close to their ceiling. So the
-/// round that is kept is the best one of those in which the largest lab is smallest.
+/// The rounds differ by several kilobytes for one lab, and the largest of the `labs` are close to their ceiling. So each
+/// round gives its largest labs a lasting priority, and the round that is kept is the best one of those that
+/// stay furthest from the ceilings.
 fn fit_to_allowances<'a>(
     modules: &[Module<'a>],
     allowances: &[Option<u64>],
@@ -124,9 +127,11 @@ fn fit_to_allowances<'a>(
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| MIN_WEIGHT)).collect();
+    let mut priorities = vec![1; weights.len()];
     let mut best: Option<([u64; 2], Vec<ModuleGroup>)> = None;
     for _ in 0..MAX_ROUNDS {
-        let table = Weights::new(&weights, CACHE_WEIGHT);
+        let scaled: Vec<u64> = weights.iter().zip(&priorities).map(|(weight, priority)| weight * priority).collect();
+        let table = Weights::new(&scaled, CACHE_WEIGHT);
         let candidate = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
         let sizes: Vec<u64> = candidate.iter().map(&compressed_size).collect();
         let bytes_loaded_by = |chunk: usize| -> u64 {
@@ -146,7 +151,12 @@ fn fit_to_allowances<'a>(
             weights[chunk] = (weights[chunk] * factor / 1_000).clamp(MIN_WEIGHT, max_weight);
         }
         let largest_lab = labs.iter().map(|lab| bytes_loaded_by(*lab)).max().unwrap_or_default();
-        let score = [largest_lab / SAME_SIZE, excess];
+        for lab in labs.iter().filter(|lab| bytes_loaded_by(**lab) + SAME_SIZE > largest_lab) {
+            priorities[*lab] += 1;
+        }
+        let pages = (0..allowances.len()).filter(|chunk| allowances[*chunk].is_some());
+        let largest_page = pages.map(bytes_loaded_by).max().unwrap_or_default();
+        let score = [largest_lab.max(largest_page.saturating_sub(PAGE_HEADROOM)) / SAME_SIZE, excess];
         if best.as_ref().is_none_or(|(best_score, _)| score < *best_score) {
             best = Some((score, candidate));
         }

@@ -16,11 +16,11 @@ use anyhow::{Context, Result, bail, ensure};
 use std::{collections::BTreeMap, path::Path};
 
 /// The first-load ceiling of the home page and of [`CORE_ROUTES`].
-const CORE_CEILING: u64 = 350_000;
+pub const CORE_CEILING: u64 = 350_000;
 /// The route prefixes of the labs and the card pages.
 const CORE_ROUTES: [&str; 5] = ["labs/", "cards/", "quiz/", "study/", "tonight/"];
 /// The first-load ceiling of all other pages.
-const DEFAULT_CEILING: u64 = 400_000;
+pub const DEFAULT_CEILING: u64 = 400_000;
 /// The ceiling of everything that the service worker precaches, excluding fonts.
 const PRECACHE_CEILING: u64 = 2_300_000;
 const FONTS_CEILING: u64 = 80_000;

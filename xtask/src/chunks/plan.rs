@@ -6,6 +6,7 @@
 use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
 use super::table;
 use crate::gzip;
+use crate::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 use anyhow::Result;
 use std::collections::BTreeMap;
 
@@ -32,14 +33,14 @@ const CHUNK_TARGETS: [(&str, u64); 10] = [
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the content bundles of text-heavy pages, by chunk.
-const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_000)];
+const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 42_000), ("studying", 29_000)];
 
+/// The chunks whose pages have the same ceiling as the labs.
+const CORE_CHUNKS: [&str; 2] = ["opening", "studying"];
 /// The maximum number of rounds of weight adjustment.
 const MAX_ROUNDS: usize = 12;
-/// The precision with which rounds are compared by their largest lab, in gzipped bytes.
-const SAME_SIZE: u64 = 2_000;
-/// How many more gzipped bytes than a lab another page may load before it is as close to its own ceiling.
-const PAGE_HEADROOM: u64 = 35_000;
+/// The precision with which rounds are compared by their distance from the ceilings, in gzipped bytes.
+const SAME_SIZE: i64 = 2_000;
 /// The initial and minimum weight of a chunk that blocks a page's first load.
 const MIN_WEIGHT: u64 = 1_000;
 /// The maximum weight of a chunk at its allowance. At twice the allowance, it is four times that.
@@ -74,14 +75,14 @@ pub fn plan(
     let module =
         |(name, chunks)| Module { name, chunks: with_dependants(chunks, &names), bytes: contents[name].len() as u64 };
     let modules: Vec<Module> = chunks_by_module.into_iter().map(module).collect();
-    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
+    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, target(name), main_size)).collect();
     let compressed_size = |group: &ModuleGroup| {
         let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
     };
     let precached = (0..names.len()).filter(|bit| !table::is_deferred(names[*bit])).collect();
-    let labs: Vec<usize> = (0..names.len()).filter(|bit| table::is_lab(names[*bit])).collect();
-    let groups = fit_to_allowances(&modules, &allowances, &precached, &labs, compressed_size);
+    let limits: Vec<Option<u64>> = names.iter().map(|name| allowance(name, ceiling(name), main_size)).collect();
+    let groups = fit_to_allowances(&modules, &allowances, &precached, &limits, compressed_size);
     Ok((names, groups))
 }
 
@@ -100,12 +101,21 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
     chunks
 }
 
-/// Returns how many gzipped bytes a chunk may load within its pages' target, or `None` if it blocks no first load.
-fn allowance(name: &str, main_size: u64) -> Option<u64> {
+/// Returns the first-load target of a chunk's pages.
+fn target(name: &str) -> u64 {
     let default = if table::is_lab(name) || name == "reading" { LAB_TARGET } else { DEFAULT_TARGET };
-    let target = CHUNK_TARGETS.iter().find(|(chunk, _)| *chunk == name).map_or(default, |(_, bytes)| *bytes);
+    CHUNK_TARGETS.iter().find(|(chunk, _)| *chunk == name).map_or(default, |(_, bytes)| *bytes)
+}
+
+/// Returns the first-load ceiling of a chunk's pages.
+fn ceiling(name: &str) -> u64 {
+    if table::is_lab(name) || CORE_CHUNKS.contains(&name) { CORE_CEILING } else { DEFAULT_CEILING }
+}
+
+/// Returns how many gzipped bytes of a `first_load` are left for a chunk, or `None` if it blocks no first load.
+fn allowance(name: &str, first_load: u64, main_size: u64) -> Option<u64> {
     let content = CONTENT_SIZES.iter().find(|(chunk, _)| *chunk == name).map_or(0, |(_, bytes)| *bytes);
-    table::is_blocking(name).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
+    table::is_blocking(name).then(|| (first_load - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
 }
 
 /// Groups the modules so that chunks exceed their allowances as little as possible, by least squares.
@@ -113,14 +123,14 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
 /// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Modules that a
 /// `precached` chunk needs are never merged with the others, which keeps deferred code out of the precache.
 ///
-/// The rounds differ by several kilobytes for one lab, and the largest of the `labs` are close to their ceiling. So each
-/// round gives its largest labs a lasting priority, and the round that is kept is the best one of those that
-/// stay furthest from the ceilings.
+/// The rounds differ by several kilobytes for one chunk, and some chunks are close to the `limits` that the ceilings set.
+/// So each round gives the closest a lasting priority, and the round that is kept is the best one of those that leave
+/// them the most room.
 fn fit_to_allowances<'a>(
     modules: &[Module<'a>],
     allowances: &[Option<u64>],
     precached: &ChunkSet,
-    labs: &[usize],
+    limits: &[Option<u64>],
     compressed_size: impl Fn(&ModuleGroup) -> u64,
 ) -> Vec<ModuleGroup<'a>> {
     let (eager, deferred): (Vec<_>, Vec<_>) =
@@ -128,7 +138,7 @@ fn fit_to_allowances<'a>(
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| MIN_WEIGHT)).collect();
     let mut priorities = vec![1; weights.len()];
-    let mut best: Option<([u64; 2], Vec<ModuleGroup>)> = None;
+    let mut best: Option<((i64, u64), Vec<ModuleGroup>)> = None;
     for _ in 0..MAX_ROUNDS {
         let scaled: Vec<u64> = weights.iter().zip(&priorities).map(|(weight, priority)| weight * priority).collect();
         let table = Weights::new(&scaled, CACHE_WEIGHT);
@@ -150,13 +160,12 @@ fn fit_to_allowances<'a>(
             let max_weight = MAX_WEIGHT * permille.clamp(1_000, 2_000).pow(2) / 1_000_000;
             weights[chunk] = (weights[chunk] * factor / 1_000).clamp(MIN_WEIGHT, max_weight);
         }
-        let largest_lab = labs.iter().map(|lab| bytes_loaded_by(*lab)).max().unwrap_or_default();
-        for lab in labs.iter().filter(|lab| bytes_loaded_by(**lab) + SAME_SIZE > largest_lab) {
-            priorities[*lab] += 1;
+        let room = |chunk: usize| Some(limits[chunk]? as i64 - bytes_loaded_by(chunk) as i64);
+        let least_room = (0..limits.len()).filter_map(room).min().unwrap_or_default();
+        for chunk in (0..limits.len()).filter(|chunk| room(*chunk).is_some_and(|room| room < least_room + SAME_SIZE)) {
+            priorities[chunk] += 1;
         }
-        let pages = (0..allowances.len()).filter(|chunk| allowances[*chunk].is_some());
-        let largest_page = pages.map(bytes_loaded_by).max().unwrap_or_default();
-        let score = [largest_lab.max(largest_page.saturating_sub(PAGE_HEADROOM)) / SAME_SIZE, excess];
+        let score = (-least_room.div_euclid(SAME_SIZE), excess);
         if best.as_ref().is_none_or(|(best_score, _)| score < *best_score) {
             best = Some((score, candidate));
         }

@@ -88,6 +88,8 @@ for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
       for (const query of STATES[id] ?? ["seed=1"]) {
         await test.step(`${id}?${query}`, async () => {
           await lab.reopen(query);
+          // While no tab is open, the quorum lab updates its tabs only after a pause.
+          if (id === "quorum") await lab.tabs.open("Settings");
           await lab.tabs.showAll();
           await checkFields(page, seen);
         });

@@ -39,5 +39,6 @@
   if (/[?&]edit=|#(story|deck|course)=/.test(location.href)) root.own = "";
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
-  if (performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";
+  // On a 404 page, this file can arrive after the app has started.
+  if (!root.app && performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";
 }

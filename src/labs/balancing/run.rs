@@ -107,17 +107,7 @@ impl PolicyResult {
 
     /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn is_stable(&self) -> bool {
-        self.workload().is_stable() && !self.do_weights_overload()
-    }
-
-    /// Returns whether weighted round robin overloads the healthy servers. Its weights assume that all of server 1 is
-    /// slow, although only one of its workers is, and the model checks only the total capacity.
-    fn do_weights_overload(&self) -> bool {
-        let Setup { rule, n_queues, n_servers, slowness, service, .. } = self.setup;
-        let [n_queues, n_workers, weight] = [n_queues, n_servers, slowness].map(u128::from);
-        let round_ns = ((n_queues - 1) * weight + 1) * u128::from(self.workload().gap_ns());
-        let work_ns = weight * u128::from(service.0) * 1_000;
-        rule == BalancingPolicy::Weighted && weight > 1 && n_workers > 1 && work_ns >= n_workers * round_ns
+        self.workload().is_stable()
     }
 
     pub fn p99(&self) -> Tick {

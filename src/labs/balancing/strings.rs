@@ -188,7 +188,7 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",
         config.n,
         fixed(busy as f64 / 10.0, 1).trim_end_matches(".0"),
-        report_fault(config.fault),
+        report_fault(config),
         config.workers,
         report_work(config.work),
         report_staleness(config.staleness),
@@ -224,9 +224,10 @@ fn report_rule(rule: BalancingPolicy) -> &'static str {
     }
 }
 
-fn report_fault(fault: ServerFault) -> &'static str {
-    match fault {
+fn report_fault(config: &BalancingConfig) -> &'static str {
+    match config.fault {
         ServerFault::Healthy => "works like the others",
+        ServerFault::Slow if config.workers > 1 => "has one slot that takes three times as long",
         ServerFault::Slow => "takes three times as long",
         ServerFault::Fails => "fails at once",
     }

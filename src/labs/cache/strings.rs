@@ -139,7 +139,7 @@ pub fn filled(cached: u32, size: u32) -> String {
 
 /// Returns the legend that says how many requests a square in the queue represents.
 pub fn square_legend(unit: u32) -> String {
-    format!("1 square = {} queries", format_thousands(unit.into()))
+    format!("1 square = up to {} queries", format_thousands(unit.into()))
 }
 
 /// Describes the length of the database queue.

@@ -204,6 +204,8 @@ impl Setup {
         };
         match self.rule {
             BalancingPolicy::Turns | BalancingPolicy::Random => is_enough(0, 1, n as u64),
+            // The weights assume that all of the first queue's servers are slow, so the last queue fills up first.
+            BalancingPolicy::Weighted if n > 1 => is_enough(n - 1, slowness, (n as u64 - 1) * slowness + 1),
             // These policies send less to a slower queue, so only the total matters.
             BalancingPolicy::Weighted
             | BalancingPolicy::TwoChoices

@@ -562,7 +562,7 @@ pub mod overload {
     use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
     use super::super::overload::{DECIDERS, OverloadRuns};
-    use crate::ui::format::{format_thousands, percent_from_permille};
+    use crate::ui::format::{format_thousands, percent_from_permille, pluralise};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
     pub const INTRO: &str = "A failure detector declares a server dead if it replies too late, so it \
@@ -672,14 +672,14 @@ pub mod overload {
                 None => "no request failed".to_owned(),
             };
             format!(
-                "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {} transfers; longest wait {}\u{a0}s; {last}",
+                "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {}; longest wait {}\u{a0}s; {last}",
                 if *decider == Decider::Cluster { "the cluster decides" } else { "a human decides" },
                 percent_from_permille(outcome.failed_permille().into(), 1),
                 format_thousands(outcome.n_asked),
                 percent_from_permille(outcome.late_permille().into(), 1),
                 outcome.n_suspected_max,
                 outcome.n_false_alarms,
-                outcome.n_transfers,
+                pluralise(outcome.n_transfers as usize, "transfer"),
                 outcome.wait_max_ms() / 1_000
             )
         };

@@ -45,48 +45,54 @@ pub fn undetected_error(polynomial: Polynomial, n_flips: u32) -> Option<Vec<u32>
     if is_even && n_flips % 2 == 1 {
         return None;
     }
-    let positions = |n| search(&polynomial.remainders(n), n_flips);
-    (9..).find_map(|doublings| positions(1 << doublings))
-}
-
-/// Meet-in-the-middle search for the shortest pattern that includes position 0 and whose remainders XOR to zero.
-fn search(remainders: &[u32], n_flips: u32) -> Option<Vec<u32>> {
-    let mut table: Vec<(u32, [u32; 2])> = sums(remainders, if n_flips > 4 { 2 } else { 1 }).collect();
-    table.sort_unstable();
-    // A prefilter on the top 16 bits rejects most lookups without a binary search.
-    let mut filter = vec![false; 1 << 16];
-    for (sum, _) in &table {
-        filter[(sum >> 16) as usize] = true;
-    }
-    let mut best: Option<Vec<u32>> = None;
-    for (sum, others) in sums(remainders, if n_flips > 3 { 2 } else { 1 }) {
-        let wanted = sum ^ remainders[0];
-        if !filter[(wanted >> 16) as usize] {
-            continue;
-        }
-        let from = table.partition_point(|(sum, _)| *sum < wanted);
-        for (_, found) in table[from..].iter().take_while(|(sum, _)| *sum == wanted) {
-            let mut positions: Vec<u32> = [0].into_iter().chain(others).chain(*found).collect();
-            positions.sort_unstable();
-            positions.dedup();
-            if positions.len() as u32 == n_flips && best.as_ref().is_none_or(|best| positions.last() < best.last()) {
-                best = Some(positions);
-            }
-        }
-    }
-    best
-}
-
-/// Yields the remainder of each position after the first (`size` 1), or of each pair of them, with the positions.
-fn sums(remainders: &[u32], size: usize) -> impl Iterator<Item = (u32, [u32; 2])> {
-    (1..remainders.len()).flat_map(move |a| {
-        // A single position is listed twice but contributes once.
-        let others = if size == 1 { a..a + 1 } else { a + 1..remainders.len() };
-        others.map(move |b| {
-            let sum = if size == 1 { remainders[a] } else { remainders[a] ^ remainders[b] };
-            (sum, [a as u32, b as u32])
+    (1..).find_map(|doublings| {
+        let n: usize = 1 << doublings;
+        let table = RemainderTable::new(polynomial.remainders(n));
+        (n / 2..n).find_map(|last| {
+            let between = table.find(table.remainders[0] ^ table.remainders[last], n_flips.saturating_sub(2), last)?;
+            Some([0].into_iter().chain(between).chain([last]).map(|position| position as u32).collect())
         })
     })
+}
+
+/// The remainders of single-bit errors, indexed for finding the positions whose remainders XOR to a given value.
+struct RemainderTable {
+    remainders: Vec<u32>,
+    /// Each remainder with its position.
+    sorted: Vec<(u32, usize)>,
+    /// Which values of the top 20 bits occur. This rejects most lookups without a binary search.
+    filter: Vec<bool>,
+}
+
+impl RemainderTable {
+    fn new(remainders: Vec<u32>) -> RemainderTable {
+        let mut sorted: Vec<(u32, usize)> = remainders.iter().copied().zip(0..).collect();
+        sorted.sort_unstable();
+        let mut filter = vec![false; 1 << 20];
+        for remainder in &remainders {
+            filter[(remainder >> 12) as usize] = true;
+        }
+        RemainderTable { remainders, sorted, filter }
+    }
+
+    /// Finds `n` ascending positions in `1..end` whose remainders XOR to `wanted`.
+    fn find(&self, wanted: u32, n: u32, end: usize) -> Option<Vec<usize>> {
+        if n <= 1 {
+            let (_, position) = self.sorted[self.sorted.binary_search_by_key(&wanted, |(it, _)| *it).ok()?];
+            return (1..end).contains(&position).then(|| vec![position]);
+        }
+        let (remainders, filter) = (&self.remainders[..end], &self.filter[..]);
+        for (last, remainder) in remainders.iter().enumerate() {
+            let rest = wanted ^ remainder;
+            if (n > 2 || filter[(rest >> 12) as usize])
+                && let Some(mut positions) = self.find(rest, n - 1, last)
+            {
+                positions.push(last);
+                return Some(positions);
+            }
+        }
+        None
+    }
 }
 
 /// Returns the longest message, in bits, for which every error of `n_flips` bits (3 to 5) is detected, or `None` if

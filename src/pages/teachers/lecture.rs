@@ -19,8 +19,7 @@ pub fn LecturePicker() -> Html {
     let lab = content::lab(&chosen).unwrap_or(&LABS[0]);
     let options = labs().map(|lab| (lab.id.to_owned(), lab.title.to_owned())).collect();
     let time = format!("About {} minutes, with a vote and a short discussion.", lab.guide().minutes);
-    let [aim, terms, mistake, question] = notes(lab);
-    let facts = NOTE_HEADINGS.into_iter().zip([aim, terms, mistake]).chain([("Time", time)]);
+    let facts = NOTE_HEADINGS.into_iter().zip(notes(lab)).chain([("Time", time)]);
     let onclick = Callback::from(enter_fullscreen);
     html! {
         <div {onclick}>
@@ -38,7 +37,7 @@ pub fn LecturePicker() -> Html {
                     <dl>{ for facts.map(|(name, text)| html! { <><dt>{ name }</dt><dd>{ dynamic_text(text) }</dd></> }) }</dl>
                 </div>
                 <div class="lecture-slide">
-                    <p><span class="hidden-name">{ "Ask the class: " }</span>{ dynamic_text(question) }</p>
+                    <p>{ dynamic_text(lab.title.to_owned()) }</p>
                     { thumbnail(lab) }
                 </div>
             </section>

@@ -57,10 +57,10 @@ pub fn ProgressPage() -> Html {
             { activity_warning(*handle.status) }
             { course_totals(&activity) }
             { overview(&handle.progress, schedule.as_ref(), &topics) }
+            { misconceptions(&handle.progress) }
             { lessons_and_labs(&activity) }
             <h2>{ "Cards" }</h2>
             { topics_table(&handle.progress, &topics) }
-            { misconceptions(&handle.progress) }
             { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
             { settings_form(&handle, schedule.as_ref(), &scope) }
             <h2>{ "Back up your progress" }</h2>

@@ -65,7 +65,9 @@ fn refuted_claim(id: &str, content: &Content) -> Option<String> {
     let myth = content.myths.iter().find(|myth| myth.id.get_ref() == id);
     let misconception = content.misconceptions.iter().find(|misconception| misconception.id.get_ref() == id);
     let myth = myth.map(|myth| format!("A common myth: “{}”", one_line(&myth.says)));
-    myth.or_else(|| misconception.map(|misconception| format!("A common mistake: “{}”", one_line(&misconception.name))))
+    myth.or_else(|| {
+        misconception.map(|misconception| format!("A related misconception: “{}”", one_line(&misconception.name)))
+    })
 }
 
 fn goal(challenge: &Challenge) -> Exercise {

@@ -70,7 +70,7 @@ pub fn topics_sentence(topics: &[&str]) -> String {
         [] => String::new(),
         [only] => format!("Topic: {only}."),
         few if few.len() < 5 => format!("Topics: {}.", few.join("; ")),
-        all => format!("It covers {} topics.", all.len()),
+        all => format!("The questions are drawn from {} topics.", all.len()),
     }
 }
 
@@ -85,7 +85,7 @@ mod tests {
             (&["CAP"], "Topic: CAP."),
             (&["CAP", "Quorums"], "Topics: CAP; Quorums."),
             (&["A", "B", "C", "D"], "Topics: A; B; C; D."),
-            (&["A", "B", "C", "D", "E"], "It covers 5 topics."),
+            (&["A", "B", "C", "D", "E"], "The questions are drawn from 5 topics."),
         ] {
             assert_eq!(topics_sentence(topics), expected);
         }

@@ -127,7 +127,7 @@ fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: 
         None => format!("{cards} to learn. Without an exam date, you get {daily}."),
         Some(_) if forecast::exceeds_daily_cap(progress.settings, n_planned, n_days) => {
             format!(
-                "{cards} are too many for {days}, even with {daily}. Choose fewer topics, or more new cards a day under Progress."
+                "{cards} are too many for {days}, even with {daily}. Choose fewer topics, or save the plan to learn as many as you can."
             )
         }
         Some(_) => {

@@ -46,9 +46,11 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon has enough check characters to correct it.",
-        (false, false) => "None has enough check bits to correct it.",
+        (false, false) => "No code has enough check bits to correct it.",
     };
-    format!("With {damage}, every code detects the error. {correction}")
+    let detection =
+        if config.lost > 0 { "the bank sees the gap without any code" } else { "every code detects the error" };
+    format!("With {damage}, {detection}. {correction}")
 }
 
 fn cause_of_miss(code: Code) -> &'static str {

@@ -22,7 +22,7 @@ pub const CHECK_BITS: &str = "Check bits";
 pub const ANA_SENDS: &str = "Ana sends";
 pub const BANK_COMPUTES: &str = "Bank computes";
 /// Shown in place of check bits that cannot be recomputed, because characters are missing.
-pub const INCOMPLETE: &str = "cannot";
+pub const INCOMPLETE: &str = "gap";
 /// The key to the ring in the wide and in the narrow picture.
 pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory takes to be wrong, and flips", "ECC flips this"];
 pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
@@ -93,7 +93,7 @@ pub fn verdict(outcome: CheckOutcome) -> &'static str {
 
 /// Converts a byte for display. Flipped bits often make it unprintable, in which case it becomes a dot.
 pub fn character(byte: u8) -> char {
-    if is_printable(&byte) { char::from(byte) } else { '·' }
+    if is_printable(&byte) { char::from(byte) } else { '□' }
 }
 
 /// Formats a single character, making a space visible.

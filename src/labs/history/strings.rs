@@ -116,7 +116,19 @@ pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'s
         }
         (Verdict::Undecided(obstacle), _) => ("Not decided.", obstacle.sentence()),
     };
-    (verdict, reason.to_owned())
+    let is_linearizable = model == Model::Linearizable && reason == text.witness;
+    let note =
+        if is_linearizable && misses_a_touching_write(history) { " Bars that touch count as concurrent." } else { "" };
+    (verdict, format!("{reason}{note}"))
+}
+
+/// Returns whether a read in a short history starts just as another client's write ends, and returns another value.
+fn misses_a_touching_write(history: &History) -> bool {
+    let misses = |read: &Op, write: &Op| {
+        let touches = write.end == read.start && write.client != read.client;
+        touches && read.reads() && write.writes() && read.key == write.key && !read.can_read_from(write)
+    };
+    !history.is_long() && history.ops.iter().any(|read| history.ops.iter().any(|write| misses(read, write)))
 }
 
 /// Returns `failed`, `timed out` or nothing.

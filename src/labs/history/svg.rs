@@ -235,6 +235,7 @@ fn arrows(scene: &Scene) -> Vec<Html> {
 }
 
 /// Routes an arrow along the gutter beside the write, and then across the lanes where no other bar is in the way.
+/// If a bar shields the whole read, the arrow passes to its left and enters from the side.
 fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Option<Html> {
     let (geometry, ops) = (&scene.geometry, &scene.history.ops);
     let (from_y, to_y) = (scene.y(write)?, scene.y(read)?);
@@ -246,15 +247,25 @@ fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Optio
         between.all(|(op, _)| *x < extent(*op)[0] - 8 || *x > extent(*op)[1] + 8)
     };
     let ([read_start, read_end], [write_start, write_end]) = (extent(read), extent(write));
-    let to_x = (read_start + 14..read_end - 8).step_by(4).find(is_clear).unwrap_or((read_start + 14).min(read_end));
+    let direct = (read_start + 14..read_end - 8).step_by(4).find(is_clear);
+    let is_free = |x: &i32| {
+        let mut beside = scene.shown.iter().filter(|(_, row)| geometry.y(*row) == to_y);
+        is_clear(x) && beside.all(|(op, _)| *x < extent(*op)[0] || *x > extent(*op)[1])
+    };
+    let side = [12 + write as i32 % 2 * 6, 12].map(|gap| read_start - gap).into_iter().find(is_free);
+    let to_x = direct.or(side).unwrap_or((read_start + 14).min(read_end));
     let from_x = to_x.min(write_end - 10).max(write_start + 3);
     let (start, tip) = (from_y + down * geometry.bar / 2, to_y - down * (geometry.bar / 2 + 2));
     let gutter = start + down * (geometry.pitch - geometry.bar) * (3 + write as i32 % 2 * 2) / 14;
+    let (last_leg, head) = match (direct, side) {
+        (None, Some(_)) => (format!("V{to_y}H{}", read_start - 7), format!("M{} {to_y}l-8-4.5v9z", read_start - 1)),
+        _ => (format!("V{}", tip - down * 7), format!("M{to_x} {tip}l-4.5 {}h9z", -down * 9)),
+    };
     (down != 0).then(|| {
         html! {
             <g {class}>
-                { path("", format!("M{from_x} {start}V{gutter}H{to_x}V{}", tip - down * 7)) }
-                { path("arrow-head", format!("M{to_x} {tip}l-4.5 {}h9z", -down * 9)) }
+                { path("", format!("M{from_x} {start}V{gutter}H{to_x}{last_leg}")) }
+                { path("arrow-head", head) }
             </g>
         }
     })

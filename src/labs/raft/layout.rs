@@ -1,6 +1,7 @@
 //! The geometry of the Raft picture: clients on top, the servers in a ring, and the log table beside or below them.
 
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::Point;
 use crate::viz::cluster::recorded::routing::route;
@@ -111,6 +112,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         let curve = route(Rect::new(from, (0.0, 0.0)), *rect, &obstacles, layout.size);
         layout.label_spots.push((Anchor::Link(layout.links.len()), None));
         layout.ports.push(from);
+        layout.stems += &format!("M{} {}H{}", coord(from.0), coord(from.1), coord(slot.at.0));
         layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
     }
     layout

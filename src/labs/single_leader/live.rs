@@ -257,6 +257,9 @@ fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
             let curve = [(from, 99.0), (from, 150.0), (x, 190.0), (x, 231.0)];
             layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
         }
+        if leader != 0 {
+            layout.stems = "M20 80V158M370 80V158".to_owned();
+        }
         let to = layout.servers[leader_index].centre;
         let (left, right) = match leader {
             0 => (

@@ -22,8 +22,8 @@ pub struct ClusterLayout {
     pub links: Vec<LinkCurve>,
     /// The points at which the clients' links begin.
     pub ports: Vec<Point>,
-    /// SVG path data for the lines from speech bubbles to ports.
-    pub stems: &'static str,
+    /// SVG path data that joins clients to links which start beyond their speech bubbles.
+    pub stems: String,
     /// Boxes around groups of servers: the box, its name, and whether the name is right-aligned.
     pub sites: Vec<(Rect, &'static str, bool)>,
     /// The position of a round button that partitions the whole network.

@@ -84,7 +84,7 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
             <g>{ for layout.sites.iter().map(site) }</g>
-            <path class="cable" d={layout.stems} />
+            <path class="cable" d={layout.stems.clone()} />
             <g>{ for layout.links.iter().enumerate().map(line) }</g>
             <g>{ for layout.ports.iter().enumerate().map(|(key, (x, y))| {
                 html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }

@@ -93,7 +93,7 @@ pub fn verdict(outcome: CheckOutcome) -> &'static str {
 
 /// Converts a byte for display. Flipped bits often make it unprintable, in which case it becomes a dot.
 pub fn character(byte: u8) -> char {
-    if is_printable(&byte) { char::from(byte) } else { '□' }
+    if is_printable(&byte) { char::from(byte) } else { '•' }
 }
 
 /// Formats a single character, making a space visible.

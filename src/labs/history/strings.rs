@@ -146,3 +146,20 @@ pub fn describe(history: &History, op: &Op, label: &str) -> String {
     let parts = [&format!("{}: {label}", history.clients[op.client]), completion(op), &times];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::consistency::{QUICK_BUDGET, assess};
+
+    use super::*;
+
+    #[test]
+    fn touching_bars_are_explained_only_where_they_matter() {
+        for (read, is_explained) in [("R(x)0@3..5", true), ("R(x)1@3..5", false), ("R(x)0@2..5", false)] {
+            let history = format!("A: W(x)1@0..3; B: {read}").parse().unwrap();
+            let (_, reason) =
+                caption(&history, &assess(&history, Model::Linearizable, QUICK_BUDGET), Model::Linearizable);
+            assert_eq!(reason.contains("Bars that touch"), is_explained, "{read}: {reason}");
+        }
+    }
+}

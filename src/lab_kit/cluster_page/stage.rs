@@ -109,9 +109,14 @@ impl Stage {
     }
 
     fn tally(&self) -> Html {
-        let now = self.canvas.instant(self.playhead.at.max(self.rewind.get().from));
-        let part = |(text, is_bad): (String, bool)| html! { <span class={classes!(is_bad.then_some("bad"))}>{ with_terms(&text) }</span> };
-        html! { <p class="felt">{ for (self.summarise)(now.results(), now.at).into_iter().map(part) }</p> }
+        let (canvas, rewind, summarise) = (self.canvas.clone(), self.rewind.clone(), self.summarise);
+        animated(&self.playhead, move |at| {
+            let now = canvas.instant(at.max(rewind.get().from));
+            memo(summarise(now.results(), now.at), |parts| {
+                let part = |(text, is_bad): &(String, bool)| html! { <span class={classes!(is_bad.then_some("bad"))}>{ with_terms(text) }</span> };
+                html! { <p class="felt">{ for parts.iter().map(part) }</p> }
+            })
+        })
     }
 }
 

@@ -228,6 +228,13 @@ mod tests {
     }
 
     #[test]
+    fn a_detection_after_the_monitors_outage_says_so() {
+        let query = "live=2s&watch=monitor&every=100ms&silence=250ms&lat=20ms&loss=0&do=500 crash r0";
+        assert!(report(&format!("{query};510 crash r3;900 restart r3")).contains("only when it restarted"));
+        assert!(!report(query).contains("only when it restarted"));
+    }
+
+    #[test]
     fn a_monitor_that_is_down_notices_nothing() {
         let query = "live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&loss=30&do=500 crash r3";
         let (config, end) = (MembershipConfig::from_query(&encode_query(query)).0, Tick(2_000_000));

@@ -109,7 +109,9 @@ pub fn observe(
                     };
                     // A new timeout does not change a timer that is already running.
                     let [then, now] = [timer_set_at, at].map(|at| timeout.at(at).copied().unwrap_or_default());
-                    if then != now {
+                    if is_down && last_transition(steps, MONITOR, at).0 > crashed {
+                        mark.1 += " It began to count only when it restarted.";
+                    } else if then != now {
                         mark.1 += &format!(" Its timer still had the earlier timeout of {} ms.", then.0 / 1_000);
                     }
                     let sentence = mark.1.clone();

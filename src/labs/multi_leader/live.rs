@@ -26,6 +26,7 @@ use crate::lab_kit::live::{
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
 /// One-way latency between a client and a replica.
@@ -114,6 +115,7 @@ impl LiveLab for MultiConfig {
             _ => "The writes are concurrent if Cleo’s reaches B before Ana’s.".to_owned(),
         };
         let then = match self.conflicts {
+            Conflicts::LastWriteWins if self.gap == Tick::ZERO => "The later timestamp wins, and B wins a tie.",
             Conflicts::LastWriteWins => "In a conflict, the later timestamp wins.",
             Conflicts::Siblings => "A conflict leaves siblings until a writer has read both.",
             Conflicts::Merge => "Two overwrites cannot be merged, so both are kept.",
@@ -286,8 +288,8 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
             (Rect::new((96.0, 117.0), (182.0, 218.0)), "Oslo", false),
             (Rect::new((294.0, 117.0), (182.0, 218.0)), "Rome", true),
         ];
-        layout.add_link(ana, a, [(34.0, 80.0), (34.0, 92.0), (50.0, 100.0), (50.0, 118.0)], false);
-        layout.add_link(cleo, b, [(232.0, 80.0), (232.0, 92.0), (264.0, 100.0), (264.0, 118.0)], false);
+        layout.add_link(ana, a, [(56.0, 76.0), (66.0, 82.0), (66.0, 100.0), (66.0, 118.0)], false);
+        layout.add_link(cleo, b, [(254.0, 76.0), (268.0, 82.0), (268.0, 100.0), (268.0, 118.0)], false);
         layout.add_link(a, b, [(162.0, 160.0), (180.0, 160.0), (210.0, 160.0), (228.0, 160.0)], true);
         layout.add_link(ben, a, [(98.0, 270.0), (98.0, 250.0), (98.0, 220.0), (98.0, 194.0)], false);
         layout.add_link(ben, b, [(122.0, 270.0), (130.0, 240.0), (290.0, 256.0), (290.0, 194.0)], false);
@@ -319,6 +321,8 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
     ];
     layout.add_link(ana, a, [(146.0, 150.0), (160.0, 150.0), (174.0, 150.0), (188.0, 150.0)], false);
     layout.add_link(cleo, b, [(754.0, 150.0), (740.0, 150.0), (726.0, 150.0), (712.0, 150.0)], false);
+    // The gap between the servers is narrower than the label of a partition.
+    layout.label_spots.push((Anchor::Link(layout.links.len()), Some((450.0, 40.0))));
     layout.add_link(a, b, [(384.0, 132.0), (420.0, 132.0), (480.0, 132.0), (516.0, 132.0)], true);
     layout.add_link(ben, a, [(424.0, 258.0), (420.0, 214.0), (300.0, 262.0), (300.0, 186.0)], false);
     layout.add_link(ben, b, [(476.0, 258.0), (480.0, 214.0), (600.0, 262.0), (600.0, 186.0)], false);

@@ -213,8 +213,8 @@ fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
     let was_down = |at| logs.state(asked, at).is_some_and(|state| state.is_down);
     let is_stored = logs.state(asked, at).is_some_and(|state| state.entries.contains(&value));
     match (is_stored, was_down(at) || was_down(at - CLIENT_TIMEOUT)) {
-        (true, false) => format!("{name} stored it, but too few followers confirmed it. It may still take effect."),
-        (true, true) => format!("{name} stored it, but crashed before it answered. It may still take effect."),
+        (true, false) => format!("{name} stored it, but too few followers confirmed it. A timeout does not undo it."),
+        (true, true) => format!("{name} stored it, but crashed before it answered. A timeout does not undo it."),
         (false, true) => format!("the leader, {name}, was down."),
         (false, false) => format!("{name} could not accept it as leader in time."),
     }
@@ -345,7 +345,7 @@ mod tests {
     #[test]
     fn a_timeout_is_explained_by_its_cause() {
         for (more, expected) in [
-            ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. It may still take effect."),
+            ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. A timeout does not undo it."),
             ("acks=2&do=20 crash r2", "that write timed out, but the leader, A, had stored it."),
             ("do=25 crash r0", "timed out: the leader, A, was down."),
         ] {

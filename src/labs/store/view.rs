@@ -74,7 +74,8 @@ pub fn StoreLab() -> Html {
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, Reveal::new(mode)), scorecard);
     let (score_in_stage, score_under) =
         if layout.viewport.is_narrow { (None, Some(score)) } else { (Some(score), None) };
-    let tally = html! { <p class="felt">{ dynamic_text(tally(&playable, playhead.at)) }</p> };
+    let counted = playable.clone();
+    let tally = animated(&playhead, move |at| html! { <p class="felt">{ dynamic_text(tally(&counted, at)) }</p> });
     let player = transport(&playhead, Progress::Tally(tally), session_tools(&session, "Start again"), Callback::noop());
     let memo_key = current.memo_key();
     let props = StoreTabProps {

@@ -10,6 +10,8 @@ use super::view_model::{ClientResult, ClusterRun, OpStatus, Participant};
 
 /// How many of the latest results may still be the subject of the caption.
 const N_RECENT: usize = 8;
+/// Follows a problem that the settings on the screen may not explain.
+const EARLY: &str = " It began under the earlier settings.";
 
 /// How a lab's caption is worded.
 #[derive(Clone, Copy)]
@@ -49,7 +51,11 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
         .or_else(|| current(is_problem))
         .or_else(|| after.first().copied().filter(|nth| follows_results && instant.is_current(&results[*nth])));
     if let Some(subject) = subject {
-        return model.explain_at(subject, at);
+        let result = &results[subject];
+        let went_wrong = is_problem(result) || result.lost_at.is_some_and(|lost_at| lost_at <= at);
+        let mut meanwhile = actions.iter().filter(|action| result.invoked < action.at && action.at <= at);
+        let is_early = went_wrong && meanwhile.any(|action| matches!(action.kind, UserActionKind::Set(..)));
+        return model.explain_at(subject, at) + if is_early { EARLY } else { "" };
     }
     if let Some(request) = instant.latest_pending().filter(|_| is_retired || follows_results && !after.is_empty()) {
         return describe_request(request);
@@ -64,7 +70,7 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
             let more = match is_calm {
                 false => "",
                 true if later.any(is_problem) => " The latest requests have succeeded.",
-                true if is_fault(action) => " Every later request has succeeded.",
+                true if is_fault(action) => " So far, no later request has failed.",
                 true => "",
             };
             format!("{}{more}", describe_action_among(model.server_names(), action))
@@ -130,7 +136,7 @@ mod tests {
             let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Finite };
             caption(&Instant::at(&run, Tick(205_000), false), &OPTIONS)
         };
-        assert_eq!(after_crash(OpStatus::Ok), "A has crashed. Every later request has succeeded.");
+        assert_eq!(after_crash(OpStatus::Ok), "A has crashed. So far, no later request has failed.");
         assert_eq!(after_crash(OpStatus::Failed), "A has crashed. The latest requests have succeeded.");
     }
 
@@ -141,5 +147,19 @@ mod tests {
         let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
         let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &OPTIONS));
         assert_eq!(captions, ["hint", "result at 10", "result at 10", "result at 30"]);
+    }
+
+    #[test]
+    fn a_problem_under_earlier_settings_says_so() {
+        let with_change_at = |ms: u64| {
+            let (failed, text) = result(0, 30, OpStatus::Failed);
+            let results = vec![(ClientResult { invoked: Tick(10_000), ..failed }, text)];
+            let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
+            let actions =
+                vec![UserAction { at: Tick(ms * 1_000), kind: UserActionKind::Set("n", "1".to_owned()) }].into();
+            let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Finite };
+            caption(&Instant::at(&run, Tick(35_000), false), &OPTIONS)
+        };
+        assert_eq!([5, 20, 40].map(|ms| with_change_at(ms).ends_with(EARLY)), [false, true, false]);
     }
 }

@@ -154,7 +154,7 @@ fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, dat
     let tag = |(client, (class, letter)): (Client, (&'static str, &'static str))| {
         let at = (port.0 + (port.0 - x).signum() * 4.0, y + (client as u8 as f64 - 0.5) * (height / 2.0).max(17.0));
         let has_counted = frame.bubbles[client as usize].as_ref().is_some_and(|it| it.counted >> id & 1 == 1);
-        (has_counted && width > 58.0 && height > 22.0 && frame.values.len() > 1 && !is_down).then(
+        (has_counted && width > 58.0 && height > 22.0 && frame.values.len() > 1).then(
             || html! { <g {class}>{ disc("", at, (height / 4.0).clamp(9.0, 10.5)) }{ text("", at, 12.2, letter) }</g> },
         )
     };

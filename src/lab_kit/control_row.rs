@@ -22,6 +22,8 @@ const PROMOTED: &str = "data-promoted";
 #[derive(Properties)]
 pub struct ControlRowProps {
     pub is_medium: bool,
+    /// Whether the controls wait for an answer, which a similar run would give away.
+    pub is_frozen: bool,
     /// The element into which an open goal renders its own controls.
     pub goal_host: NodeRef,
     /// The keys of the settings that the open goal needs.
@@ -40,7 +42,7 @@ impl PartialEq for ControlRowProps {
 
 #[component]
 pub fn ControlRow(
-    &ControlRowProps { is_medium, ref goal_host, ref needed, place, ref children }: &ControlRowProps,
+    &ControlRowProps { is_medium, is_frozen, ref goal_host, ref needed, place, ref children }: &ControlRowProps,
 ) -> Html {
     let (row, n_further, is_open) = (use_node_ref(), use_state_eq(|| 0), use_state_eq(|| false));
     let measure = {
@@ -75,7 +77,7 @@ pub fn ControlRow(
     let is_shown = is_medium && (*n_further > 0 || *is_open);
     html! {
         <>
-            <div class="controls" ref={row} data-open={(is_shown && *is_open).then_some("")} {onfocusin} onkeydown={onkeydown.clone()}>
+            <div class="controls" ref={row} inert={is_frozen} data-open={(is_shown && *is_open).then_some("")} {onfocusin} onkeydown={onkeydown.clone()}>
                 <div class="goal-host" ref={goal_host}></div>
                 { children.clone() }
             </div>
@@ -93,10 +95,15 @@ fn arrange(row: &Element, wanted: &str) -> usize {
     let mut all = Vec::new();
     collect_cells(row, &mut all);
     let is_marked = |cell: &&Element| cell.closest(wanted).is_ok_and(|marked| marked.is_some());
-    if all.iter().filter(is_marked).any(|cell| is_above_row(cell, row)) {
-        for cell in &all {
-            // Cannot fail for a valid name.
-            let _ = cell.toggle_attribute_with_force(PROMOTED, is_marked(&cell));
+    let is_checkbox = |cell: &Element| cell.matches(".check").unwrap_or_default();
+    // One checkbox alone would give a goal's solution away, so the others come with it if they fit.
+    for with_checkboxes in [all.iter().filter(is_marked).any(is_checkbox), false] {
+        if all.iter().filter(is_marked).any(|cell| is_above_row(cell, row)) {
+            for cell in &all {
+                // Cannot fail for a valid name.
+                let _ = cell
+                    .toggle_attribute_with_force(PROMOTED, is_marked(&cell) || with_checkboxes && is_checkbox(cell));
+            }
         }
     }
     all.iter().filter(|cell| is_above_row(cell, row)).count()

@@ -265,6 +265,8 @@ impl LabLayout {
             Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
         let needed = self.mode.goal().filter(|_| self.viewport.is_medium).map(settings_to_change).unwrap_or_default();
+        // A visitor may use the first screen without following the story.
+        let is_frozen = self.is_asking() && matches!(self.mode, Mode::Story { index: 1.., .. }) && !self.is_editing();
         let under = Some(html! { <div class="under">{ page.under }</div> });
         let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
@@ -284,7 +286,7 @@ impl LabLayout {
                         { self.more_button() }
                         { guide }
                         <div class="challenge-host" ref={&self.challenge_host}></div>
-                        <ControlRow is_medium={self.viewport.is_medium} goal_host={&self.goal_host} {needed} place={self.n_cues}>
+                        <ControlRow is_medium={self.viewport.is_medium} {is_frozen} goal_host={&self.goal_host} {needed} place={self.n_cues}>
                             { page.controls }
                             { for under_in_row }
                         </ControlRow>

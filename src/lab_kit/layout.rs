@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 use super::challenges::{OwnGoal, RunStatus};
 use super::control_row::ControlRow;
-use super::controls::{BroughtControls, undo_keys};
+use super::controls::{BroughtControls, session_tools, undo_keys};
 use super::guest::{Guest, RunHandle};
 use super::medium_bar::bar_title;
 use super::page_state::{Cause, Mode, Move};
@@ -240,6 +240,13 @@ impl LabLayout {
     pub fn move_button(&self, class: &'static str, name: &str, pressed: Move) -> Html {
         let onclick = self.on_move.reform(move |_| pressed.clone());
         html! { <button type="button" {class} {onclick}>{ dynamic_text(name.to_owned()) }</button> }
+    }
+
+    /// Renders Undo and its neighbours for Play, in a lab that otherwise has them only under Settings.
+    pub fn play_tools<C: Config>(&self, session: &Session<C>) -> Html {
+        let is_shown =
+            !self.viewport.is_medium && !self.is_open(Tab::Settings) && (session.can_undo || session.can_redo);
+        html! { <p class="tools" hidden={!is_shown}>{ for is_shown.then(|| session_tools(session, "Start again")) }</p> }
     }
 
     /// Renders the page.

@@ -133,6 +133,7 @@ impl<C: Config, R> QueuePage<C, R> {
             is_stale: !spec.is_settled,
             stage: spec.other_stage.unwrap_or(stage),
             controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ spec.working }</> },
+            play: props.layout.play_tools(&props.session),
             under: spec.under,
             below: self.tabs.render(&props),
             ..self.page

@@ -113,6 +113,7 @@ pub fn CacheLab() -> Html {
         is_stale: !job.is_settled,
         stage,
         controls,
+        play: layout.play_tools(&session),
         below: tabs.render(&props),
         ..page
     };

@@ -40,6 +40,7 @@ pub fn CommitLab() -> Html {
         fingerprint: Some(&|| fingerprint(&runs(&session.config))),
         stage: html! { <>{ picture }<p class="stage-caption" role="status">{ with_emphasis(&caption(&vm)) }</p></> },
         controls: controls(&session),
+        play: layout.play_tools(&session),
         below: tabs.render(&props),
         ..PageSlots::default()
     };

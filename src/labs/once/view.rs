@@ -52,6 +52,7 @@ pub fn OnceLab() -> Html {
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,
+        play: layout.play_tools(&session),
         below: tabs.render(&props),
         ..PageSlots::default()
     };

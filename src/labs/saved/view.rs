@@ -47,6 +47,7 @@ pub fn SavedLab() -> Html {
         fingerprint: Some(&|| fingerprint(&snapshot.plan, &cuts)),
         stage: html! { <>{ picture }<p class="stage-caption" role="status">{ with_emphasis(&caption) }</p></> },
         controls,
+        play: layout.play_tools(&session),
         below: tabs.render(&props),
         ..PageSlots::default()
     };

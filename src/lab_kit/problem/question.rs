@@ -99,7 +99,10 @@ impl Question<'_> {
         };
         let mistake = wrong.last().and_then(|(_, mistake)| mistake.clone());
         if !is_done {
-            let text = mistake.unwrap_or_else(|| "Check your working, and try once more.".to_owned());
+            let text = mistake.unwrap_or_else(|| {
+                let given = wrong.last().map_or("", |(given, _)| given);
+                format!("You answered {given}. Check your working, and try once more.")
+            });
             let mistake = html! { <p class="mistake"><b>{ "Not quite. " }</b>{ dynamic_text(text) }</p> };
             return html! { <>{ for notice.clone().map(hint) }{ for (notice.is_none() && !wrong.is_empty()).then_some(mistake) }</> };
         }

@@ -115,7 +115,7 @@ pub fn working(settings: &Settings) -> Option<String> {
     let peak = Some(peak_ppm(settings, settings.end)).filter(|ppm| *ppm > 0)?;
     Some(format!(
         "{} = {} ÷ {} = {}",
-        if is_constant(settings) { "Burn rate" } else { "Peak burn rate" },
+        if is_constant(settings) { "Incident’s burn rate" } else { "Peak burn rate" },
         exact_percent(peak),
         exact_percent(settings.allowed_ppm),
         burn_rate(settings, peak)

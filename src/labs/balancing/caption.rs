@@ -27,7 +27,8 @@ fn cause(workload: &Workload) -> &'static str {
         Random | Turns | Weighted if setup.is_failing => {
             "This algorithm ignores the servers’ state, so the failing server still gets its share."
         }
-        TwoChoices | Fewest | Quickest if setup.is_failing => {
+        Quickest if setup.is_failing => "Server 1 fails instantly, so it looks fastest and attracts extra requests.",
+        TwoChoices | Fewest if setup.is_failing => {
             "Server 1 fails instantly, so it always looks idle and attracts extra requests."
         }
         _ if workload.busy_permille() >= 1_000 && !setup.is_failing => {

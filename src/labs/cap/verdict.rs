@@ -183,7 +183,10 @@ impl Verdict {
         let last_split = judged.iter().find(|it| answers_alone && looks_back && was_split(it)).map(|it| it.invoked);
         let is_read = answered().any(|it| it.is_read && last_split.is_none_or(|at| it.invoked >= at));
         let is_early = |it: &&Response| {
-            !looks_back && matches!(it.reply, Reply::Correct | Reply::TimedOut) && instant.has_changed_since(it.invoked)
+            !looks_back
+                && is_up(actions, at, it.server)
+                && matches!(it.reply, Reply::Correct | Reply::TimedOut)
+                && instant.has_changed_since(it.invoked)
         };
         let so_far = || responses.all.iter().take_while(|it| it.returned <= at).map(|it| it.reply);
         Some(Verdict {

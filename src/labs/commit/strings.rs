@@ -45,7 +45,7 @@ pub const FORCE_LABEL: &str = "Time per fsync";
 
 pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
 pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
-pub const AGREEMENT: &str = "Agreement: no bank contradicts the decision in the coordinator’s log";
+pub const AGREEMENT: &str = "The decision is followed: no bank contradicts the decision in the coordinator’s log";
 
 /// Returns the accessible name of bank B's vote in the picture.
 pub fn vote_button(vote: &str) -> String {

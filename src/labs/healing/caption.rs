@@ -115,10 +115,14 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
     }
 }
 
-/// Works out the load on the pods that survive a node failure. Returns `None` for other incidents.
+/// Works out the load on the pods that survive a node failure, or that meet a spike. Returns `None` for other incidents.
 pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<String> {
     let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
     let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
+    if settings.trouble == Incident::Load {
+        let times = usize::from(settings.load_times);
+        return Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times));
+    }
     let load = (busy * n).checked_div(n_left).filter(|_| settings.trouble == Incident::Silent)?;
     let spread = format!("{busy}\u{a0}% × {n} ÷ {}", pods(n_left));
     // Utilisation is a share of the CPU request, but a pod's load is a share of its limit.

@@ -19,7 +19,7 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     // With a slow server, the mean service time depends on how many requests that server takes.
     let parts = match setup.slowness {
         // The sample's own service times vary a little, so a short wait would not add up.
-        1 if !has_waits || mean < service * 1.01 => ", with hardly any wait in the queue".to_owned(),
+        1 if !has_waits || mean < service * 1.01 => ", with hardly any wait on average".to_owned(),
         1 => format!(
             ": {} in the queue plus {} of service",
             format::response_time(mean - service),

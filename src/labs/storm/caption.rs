@@ -2,7 +2,7 @@
 //!
 //! It uses no figure that fluctuates from second to second, because screen readers announce every change.
 
-use faultline_model::maths::storm::load_in_storm;
+use faultline_model::maths::storm::{ClosedForm, closed_form, load_in_storm};
 use faultline_model::retry_storm::{
     EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, ServiceOutcome, Settings,
 };
@@ -97,7 +97,13 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
             "{with} load is {} a second against a capacity of {capacity}, so the queue cannot drain.",
             format_thousands(sent.round() as u64)
         ),
-        false => "Goodput returns only when this backlog has drained.".to_owned(),
+        false => match closed_form(settings) {
+            Some(ClosedForm::Back(after)) if outcome.recovery == Recovery::StillDown => format!(
+                "The backlog is draining: by formula, goodput returns {}\u{a0}s after the outage.",
+                (after.0 + 500_000) / 1_000_000
+            ),
+            _ => "Goodput returns only when this backlog has drained.".to_owned(),
+        },
     };
     let only_delays = is_stuck && sends_retries(settings) && settings.pause != RetryBackoff::None;
     let backoff = if only_delays { " Back-off only delays the retries." } else { "" };

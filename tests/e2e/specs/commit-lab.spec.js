@@ -52,7 +52,7 @@ test("the picture's controls reach the URL and the tabs, and a drag is one undo 
   await lab.expectParameter("point", "tell-a");
 
   await lab.tabs.open("This run");
-  await expect(lab.verdicts.violated("Agreement")).toHaveCount(1);
+  await expect(lab.verdicts.violated("The decision is followed")).toHaveCount(1);
   await lab.button("Change bank B’s vote from YES").click();
   await lab.expectParameter("refuse", "on");
   await expect(lab.eventLog).toContainText("B votes NO and aborts.");

@@ -45,7 +45,7 @@ pub const FORCE_LABEL: &str = "Time per fsync";
 
 pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
 pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
-pub const AGREEMENT: &str = "The decision is followed: no bank contradicts the decision in the coordinator’s log";
+pub const FOLLOWS_LOG: &str = "The decision is followed: no bank contradicts the coordinator’s log";
 
 /// Returns the accessible name of bank B's vote in the picture.
 pub fn vote_button(vote: &str) -> String {
@@ -171,7 +171,7 @@ pub fn guarantees(runs: &[Execution]) -> [(&'static str, Option<String>); 3] {
     [
         (ATOMICITY, violation(|run| run.verdict() == Verdict::NotAtomic)),
         (NON_BLOCKING, violation(Execution::blocks)),
-        (AGREEMENT, violation(Execution::contradicts_log)),
+        (FOLLOWS_LOG, violation(Execution::contradicts_log)),
     ]
 }
 

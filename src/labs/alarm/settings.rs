@@ -149,13 +149,17 @@ const MIN_FAILURES: Lens<AlarmConfig, u8> =
     Lens { get: |config| config.run.n_failed_min as u8, set: |config, n| config.run.n_failed_min = n.into() };
 
 /// Codec for the error curve: a list of start times, each with an error rate. Setting the curve also picks a run length
-/// that is long enough to show its effect.
+/// that is long enough to show its effect. It never shortens a length that was chosen.
 struct ErrorCurve;
 
 impl SettingValue<AlarmConfig> for ErrorCurve {
     fn read(&self, config: &mut AlarmConfig, text: &str) -> Result<(), String> {
+        // Without an incident, the longest run fits, so only an example may take it for one that nobody chose.
+        let is_example = strings::CURVES.iter().any(|(example, _)| *example == text);
+        let is_chosen = config.run.end != fitting_length(&config.run) || config.run.end == LONGEST && !is_example;
         config.run.curve = parse_curve(text)?;
-        config.run.end = fitting_length(&config.run);
+        let fitting = fitting_length(&config.run);
+        config.run.end = if is_chosen { fitting.max(config.run.end) } else { fitting };
         Ok(())
     }
 
@@ -285,6 +289,15 @@ mod tests {
     fn every_example_curve_round_trips() {
         for (text, name) in strings::CURVES {
             assert_eq!(parse_curve(text).map(|curve| format_curve(&curve)), Ok((*text).to_owned()), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_new_error_rate_keeps_a_chosen_length() {
+        for (query, n_days) in [("run=5d", 5), ("errors=0s 0.05%25&run=5d", 5), ("errors=0s 0.05%25", 30), ("", 1)] {
+            let mut config = AlarmConfig::from_query(query).0;
+            ErrorCurve.read(&mut config, "0.5%").unwrap();
+            assert_eq!(config.run.end, Tick(n_days * Tick::DAY.0), "{query}");
         }
     }
 }

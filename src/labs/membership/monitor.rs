@@ -33,6 +33,8 @@ pub enum Verdict {
 pub struct Watched {
     /// The time from which the server's silence is counted.
     pub silent_since: TimeSeries<Tick>,
+    /// The timeout with which the server's timer was last set.
+    pub timeout: TimeSeries<Tick>,
     pub verdict: TimeSeries<Verdict>,
 }
 
@@ -75,7 +77,6 @@ pub fn observe(
     phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     for server in 0..MONITOR {
         let (mut watched, mut verdict, who) = (Watched::default(), Verdict::Alive, name(server));
-        let mut timer_set_at = Tick::ZERO;
         for (at, event) in events(server, views, messages, steps, (interval, until)) {
             let (next, sentence) = match (event, verdict) {
                 (Event::Reset, _) | (Event::Heard, Verdict::Alive) => (Verdict::Alive, None),
@@ -108,7 +109,8 @@ pub fn observe(
                         false => false_positive(change, &cause(change, messages, steps)),
                     };
                     // A new timeout does not change a timer that is already running.
-                    let [then, now] = [timer_set_at, at].map(|at| timeout.at(at).copied().unwrap_or_default());
+                    let [then, now] =
+                        [&watched.timeout, &timeout].map(|timeout| timeout.at(at).copied().unwrap_or_default());
                     if is_down && last_transition(steps, MONITOR, at).0 > crashed {
                         mark.1 += " It began to count only when it restarted.";
                     } else if then != now {
@@ -126,7 +128,7 @@ pub fn observe(
                 _ => {}
             }
             if matches!(event, Event::Heard | Event::Reset) {
-                timer_set_at = at;
+                watched.timeout.push(at, timeout.at(at).copied().unwrap_or_default());
             }
             verdict = next;
             watched.verdict.push(at, verdict);

@@ -88,12 +88,17 @@ pub fn overlay(monitor: &Monitor, &OverlayContext { layout, snapshot, at, .. }: 
         let class = ["silence", "silence suspected", "silence dead", "silence dead"][*verdict as usize];
         bar(geometry, row, class, (geometry.bars.0, geometry.x(Tick(at.0.saturating_sub(since.0)), interval)))
     };
+    let earlier = |(row, verdict): (u8, &Verdict)| {
+        let own = *monitor.servers[usize::from(row)].timeout.at(at)?;
+        (own != timeout && *verdict != Verdict::Alive).then(|| earlier_timeout(geometry, row, own, interval))
+    };
     html! {
         <g class="monitor">
             { memo((geometry, interval, timeout, monitor.loss), |&(geometry, interval, timeout, loss)| {
                 html! { <g>{ background(geometry, interval, timeout) }{ histogram(geometry, interval, timeout, loss) }</g> }
             }) }
             <g>{ for (0..).zip(&verdicts).map(bar) }</g>
+            <g>{ for (0..).zip(&verdicts).filter_map(earlier) }</g>
             { memo((geometry, interval, timeout, verdicts.clone()), |(geometry, interval, timeout, verdicts)| {
                 foreground(*geometry, geometry.x(*timeout, *interval), *timeout, verdicts)
             }) }
@@ -112,6 +117,18 @@ fn text(class: &'static str, (x, y): (f64, f64), font_size: f64, text: impl Into
 fn bar(geometry: Geometry, row: u8, class: &'static str, ends: (f64, f64)) -> Html {
     let (y, (top, bottom)) = (geometry.y(row), if geometry.is_narrow { (6.0, 20.0) } else { (-11.0, 11.0) });
     rect(class, ends, (y + top, y + bottom))
+}
+
+/// Marks the timeout that applies to a server which has been silent since before the timeout changed.
+fn earlier_timeout(geometry: Geometry, row: u8, timeout: Tick, interval: Tick) -> Html {
+    let (x, y) = (geometry.x(timeout, interval), geometry.y(row) + if geometry.is_narrow { 20.0 } else { 11.0 });
+    let (class, label_x) = if x > geometry.bars.1 - 110.0 { ("end soft", x - 4.0) } else { ("start soft", x + 4.0) };
+    html! {
+        <g>
+            <path class="cable" d={format!("M{} {}v26", coord(x), coord(y - 14.0))} />
+            { text(class, (label_x, y + geometry.font_size), geometry.font_size, "its timeout") }
+        </g>
+    }
 }
 
 fn background(geometry: Geometry, interval: Tick, timeout: Tick) -> Html {

@@ -202,7 +202,7 @@ fn action_markers(
         };
         let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 8.0 + 10.0 };
         let icon_x = x.min(next_icon_x - width);
-        let fits = x - icon_x < 42.0;
+        let fits = x - icon_x < width + 22.0;
         if fits {
             next_icon_x = icon_x;
         }

@@ -104,7 +104,12 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
         html! { <text key={nth} {class} x={coord(note_x)} y={coord(note_y)} font-size={coord(size)}>{ text.clone() }</text> }
     };
     let clear_of_name = name_x + font_size * 0.4 + height / 4.0;
-    let crack_x = clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 });
+    let (crack_x, crack_height) = match () {
+        () if height > 2.0 * width => (x, width),
+        // A log fills the box, and its entries are what the reader wants to see.
+        () if layout.n_cards > 1 && width >= 100.0 => (rect.right() - 2.0, height * 0.7),
+        () => (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height),
+    };
     let class = classes!("server", server.is_down.then_some("down"));
     html! {
         <g key={index} {class}>
@@ -128,7 +133,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
             <g>{ for notes.iter().enumerate().map(note) }</g>
             <g class="held">{ stored_values(server, rect, layout) }</g>
             if server.is_down {
-                { crack((crack_x, y), height / 50.0, 0.0) }
+                { crack((crack_x, y), crack_height / 50.0, 0.0) }
             } else {
                 <g></g>
             }

@@ -124,7 +124,7 @@ fn panel<C>(
             <div key={format!("{number} {}", choice.is_some())} class="moves">
                 { for question.choices.iter().enumerate().filter(|_| choice.is_none()).map(button) }
                 { action_button(class, next, go(number % EXAM_MAX + 1)) }
-                { action_button("plain", "Leave the exam", go(0)) }
+                { action_button("plain", "Leave the questions", go(0)) }
             </div>
         </div>
     }

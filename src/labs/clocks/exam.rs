@@ -71,7 +71,15 @@ impl Pair {
 fn relation(rng: &mut SimRng, answer: usize) -> Draft {
     let (pair, correct) = (Pair::draw(rng)?, answer % 3);
     let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| strings::vector(&it.vector)));
-    let words = [format!("How are {a} and {b} related?"), format!("Compare {first} with {second}, entry by entry.")];
+    let path = match correct {
+        0 => format!("Lines and messages lead from {a} to {b}."),
+        1 => format!("Lines and messages lead from {b} to {a}."),
+        _ => "No lines and messages lead from either to the other.".to_owned(),
+    };
+    let words = [
+        format!("How are {a} and {b} related?"),
+        format!("{path} To check, compare {first} with {second}, entry by entry."),
+    ];
     let choices = vec![format!("{a} → {b}"), format!("{b} → {a}"), "They are concurrent".to_owned()];
     let fits = pair.stamps[0].relation_to(&pair.stamps[1])
         == [Relation::Before, Relation::After, Relation::Concurrent][correct];

@@ -97,7 +97,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
                 order_row(history, String::new(), order, false),
             ]);
             let unused = names(&mut (0..history.ops.len()).filter(|op| !order.contains(op)));
-            parts.extend(note("Timed out and never took effect: ", unused, "."));
+            parts.extend(note("Left out of this order: ", unused, ". What times out may or may not take effect."));
         }
         Some(Evidence::Views { views, .. }) if !views.is_empty() => {
             parts.push(hint(match views[0].key {

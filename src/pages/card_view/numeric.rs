@@ -13,7 +13,7 @@ pub fn number_field(typed: &str, unit: Unit, reading: &Result<String, String>, o
     let (Ok(note) | Err(note)) = reading;
     let precision = match unit {
         Unit::Percent => " Give three significant figures, not counting any leading nines.",
-        Unit::Duration | Unit::Ms | Unit::Share => " Be accurate to within 1 %.",
+        Unit::Duration | Unit::Ms | Unit::Share => " Within 1 % is always close enough.",
         Unit::Count => "",
     };
     html! {

@@ -48,7 +48,7 @@ impl Stage<'_> {
             html! { <Link key={text} to={Route::Topic(topic)}>{ text }</Link> }
         });
         let lab = self.evidence.clone().filter(|_| is_answered).map_or_else(placeholder, |run| {
-            html! { <LabLink {run} pause_ms={self.card.picture.pause_ms} question={plain(self.prompt)} /> }
+            html! { <LabLink {run} pause_ms={self.card.picture.pause_ms} question={plain(self.prompt)} is_drawn={!self.card.picture.hidden} /> }
         });
         html! { <div class="card-links">{ lesson }{ lab }</div> }
     }
@@ -71,20 +71,26 @@ struct LabLinkProps {
     run: Evidence,
     pause_ms: Option<u32>,
     question: String,
+    /// Whether the lab's picture shows what the card is about.
+    is_drawn: bool,
 }
 
 /// A link that opens the run in its lab, where the card paused it. The lab repeats the question and links back.
 #[component]
-fn LabLink(LabLinkProps { run, pause_ms, question }: &LabLinkProps) -> Html {
+fn LabLink(LabLinkProps { run, pause_ms, question, is_drawn }: &LabLinkProps) -> Html {
     let site = use_site();
     let Some(lab) = content::lab(&run.lab) else { return placeholder() };
     let at = pause_ms.filter(|ms| *ms > 0).map(|ms| format!("&at={ms}ms")).unwrap_or_default();
-    let question = question.clone();
+    let (name, pointer) = match is_drawn {
+        true => ("Open this run in the lab", ""),
+        false => ("Look it up in the lab", " (The picture may not show this: see the tabs Theory and This run.)"),
+    };
+    let question = format!("{question}{pointer}");
     let onclick = Callback::from(move |_: MouseEvent| card_origin::remember(&site, lab, &question));
     html! {
         <span {onclick}>
             <Link to={Route::Lab(lab)} query={query::encode_scene(&(run.scenario.clone() + &at))}>
-                { "Open this run in the lab" }
+                { name }
             </Link>
         </span>
     }

@@ -52,13 +52,14 @@ pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], ov
 /// Renders a list of guarantees, each with a description of the row that violates it, if any.
 pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
     const HOLDS: &str = "Holds at every crash point.";
+    const FAILS: &str = "Of all crash points, this is the first that violates it.";
     let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
     let guarantee = |(name, violation): (&'static str, Option<String>)| {
         let (class, sign) = style(violation.is_some());
         html! {
             <li key={name} {class}>
                 <span class="sign" aria-hidden="true">{ sign }</span>
-                <div><strong>{ name }</strong><p>{ dynamic_text(violation.unwrap_or_else(|| HOLDS.to_owned())) }</p></div>
+                <div><strong>{ name }</strong><p>{ dynamic_text(violation.map_or_else(|| HOLDS.to_owned(), |case| format!("{FAILS} {case}"))) }</p></div>
             </li>
         }
     };

@@ -32,7 +32,7 @@ pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flip
 pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];
 pub const LONG: &str = "Long messages";
 pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC detects every error with that many flipped bits. \
-    Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C.";
+    Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C, which detects any odd number of flips.";
 pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
 pub const SETTINGS: &str = "Message and length";
 pub const GUARANTEES: &str = "Each code’s verdict";
@@ -185,7 +185,7 @@ pub fn goal_repaired(codes: &[Code]) -> String {
 }
 
 pub fn goal_detected(codes: &[Code]) -> String {
-    format!("Detected, but not corrected, by: {}", names(codes))
+    format!("Detects the error without correcting it: {}", names(codes))
 }
 
 pub fn goal_min_flips(n: u32) -> String {

@@ -116,6 +116,9 @@ impl LiveLab for LeaderConfig {
                 "Asynchronous, and no failover: one follower is no majority of two.".to_owned()
             }
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
+            _ if self.followers == 1 && self.failover.majority => {
+                "Synchronous, and no failover: one follower is no majority of two.".to_owned()
+            }
             acks if acks < self.followers => {
                 format!(
                     "Semi-synchronous: an acknowledged write is on {} servers, and survives if one of them leads next.",

@@ -306,7 +306,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     let [asked, answered, failed, rest @ ..] =
         measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
-    let waiting = ["Still waiting when the run ends".to_owned(), format_thousands(n_open)];
+    let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
@@ -326,7 +326,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
     };
     [
         ("New requests", "People who asked", sum(|slot| slot.n_asked)),
-        ("Replies in time (goodput)", "Requests answered in time", sum(|slot| slot.n_answered)),
+        ("Replies in time, in total", "Requests answered in time", sum(|slot| slot.n_answered)),
         ("Failed requests", "People who got no answer", sum(|slot| slot.n_failed)),
         ("Wasted work", "Work for nobody", percent_rounded_down(outcome.wasted_permille(), 1_000)),
         ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),

@@ -54,7 +54,11 @@ impl Round {
                 "Too few replicas confirmed the write-back (a second round trip) in time, so {client}’s read {failed}."
             );
         }
-        let few = if self.replies.is_empty() { "No replica".to_owned() } else { format!("Only {}", self.voters()) };
+        let few = match self.replies.len() {
+            0 => "No replica".to_owned(),
+            n @ 6.. if self.size.is_some() && self.votes.is_none() => format!("Only {n} replicas"),
+            _ => format!("Only {}", self.voters()),
+        };
         let (answered, letter, request) = match self.is_read() {
             true => ("replied".to_owned(), "R", "read"),
             false => (format!("confirmed the {}", self.value), "W", "write"),

@@ -125,7 +125,7 @@ fn earlier_timeout(geometry: Geometry, row: u8, timeout: Tick, interval: Tick) -
     let (class, label_x) = if x > geometry.bars.1 - 110.0 { ("end soft", x - 4.0) } else { ("start soft", x + 4.0) };
     html! {
         <g>
-            <path class="cable" d={format!("M{} {}v26", coord(x), coord(y - 14.0))} />
+            <path class="timeout-line" d={format!("M{} {}v26", coord(x), coord(y - 14.0))} />
             { text(class, (label_x, y + geometry.font_size), geometry.font_size, "its timeout") }
         </g>
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::delivery_semantics::table as runs_of;
-use faultline_model::delivery_semantics::{DeliveryRun, Kind, ORDERS, Plan, Step};
+use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, ORDERS, Plan, Step};
 use faultline_model::maths::delivery::{deliveries, redelivery_probability, sample_deliveries, sample_redeliveries};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -73,7 +73,7 @@ fn guarantees_tab(props: &OnceTabProps) -> Html {
     let plan = Plan { crashes: props.session.config.plan.crashes.max(1), ..props.session.config.plan };
     let runs = runs_of(&plan);
     let describe = |run: &&DeliveryRun| {
-        let is_parked = run.n_paid == 0 && run.events.iter().any(|event| event.kind == Kind::PutAside);
+        let is_parked = run.n_paid == 0 && run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside);
         strings::line(&plan, run) + if is_parked { ", until someone takes it from the dead-letter queue" } else { "" }
     };
     let all = strings::guarantees(&runs).map(|(name, violations)| (name, violations.first().map(describe)));

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
+use faultline_model::retry_storm::{EventKind, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::last_result::LastResult;
@@ -27,7 +27,10 @@ pub fn trace_index(outcome: &ServiceOutcome, end: Tick) -> Rc<TraceIndex> {
     let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
     for event in &outcome.events {
         let index = stops.partition_point(|(at, _)| *at <= event.at);
-        stops.insert(index, (event.at, event.what.to_string()));
+        // The model's wording is part of the fingerprint, and would claim a recovery.
+        let text =
+            if event.what == EventKind::TroubleOver { "the fault is over".to_owned() } else { event.what.to_string() };
+        stops.insert(index, (event.at, text));
     }
     event_list::index_from_events(stops, outcome.fingerprint(), end)
 }

@@ -169,7 +169,7 @@ impl fmt::Display for EventKind {
             EventKind::Trouble(Incident::Slow) => "the service needs twice as long for everything",
             EventKind::Trouble(Incident::Shard) => "one shard in ten fails",
             EventKind::Trouble(Incident::Down) => "the service refuses every request",
-            EventKind::TroubleOver => "the fault is over",
+            EventKind::TroubleOver => "the service works again",
             EventKind::FirstFailure => "the first caller gives up",
             EventKind::Recovered => "people get answers again",
             EventKind::Opened => "the circuit breaker opens",

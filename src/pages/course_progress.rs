@@ -45,7 +45,7 @@ pub fn lessons_and_labs(activity: &Activity) -> Html {
         <section>
             <h2 id="labs">{ "Lessons and labs" }</h2>
             <ol class="course-progress">{ for course_path::topics().map(topic) }</ol>
-            { hint("A lab is finished when you reach the end of its story, and a lesson when you scroll to its end.") }
+            { hint("A lab is finished when you reach its story’s summary, “What you learned”, and a lesson when you scroll to its end.") }
         </section>
     }
 }

@@ -9,6 +9,7 @@ use crate::content::{self, TextBundle};
 use crate::pages::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::{browser, embed};
+use crate::study::practice::unrepeated_seed;
 use crate::study::progress::{AnswerMode, ProgressHandle, use_progress};
 use crate::study::round::Answer;
 use crate::ui::widgets::dynamic_text;
@@ -80,7 +81,8 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
     let body = match (at, card) {
         (Some(at), Some(card)) => {
             let seed = if let RoundKind::Problems(first) = props.kind {
-                first.wrapping_add(at as u64)
+                let positions = (0..=at).filter(|other| round.cards[*other] == card.id);
+                unrepeated_seed(card, positions.map(|at| first.wrapping_add(at as u64)))
             } else {
                 round.seed_at(at)
             };

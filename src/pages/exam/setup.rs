@@ -163,7 +163,7 @@ fn ExamForm(props: &ExamFormProps) -> Html {
                 </button>
                 { copy_link(setup, &message.setter()) }
             </p>
-            { exam_link(&setup.site, &setup.config) }
+            <div hidden={n == Some(0)}>{ exam_link(&setup.site, &setup.config) }</div>
             <p class="message" role="status">{ &*message }</p>
         </div>
     }

@@ -186,3 +186,12 @@ fn every_exponent_in_a_working_is_a_number() {
         assert!(formula.working.split('^').skip(1).all(|rest| rest.starts_with('{')), "{}", formula.working);
     }
 }
+
+#[test]
+fn a_round_does_not_ask_for_the_same_answer_twice() {
+    let card = templates().into_iter().find(|card| card.id == "number-checkpoint-interval").unwrap();
+    let answer = |seed| NumericQuestion::from_card(card, seed).unwrap().answer;
+    assert_eq!(answer(387_567), answer(387_573));
+    assert_eq!(unrepeated_seed(card, [387_573].into_iter()), 387_573);
+    assert_ne!(answer(unrepeated_seed(card, [387_567, 387_573].into_iter())), answer(387_567));
+}

@@ -29,10 +29,12 @@ pub struct StepView<'a> {
 impl StepView<'_> {
     pub fn text_and_buttons(&self) -> (Html, Vec<Html>) {
         let StepView { layout, step, .. } = *self;
+        // No later step shows what the last one asks for, so its button must not look like the way on.
+        let is_last = self.index + 1 == layout.exercises.story.len();
         match (self.phase, layout.mode.outcome()) {
             (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
-            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() => {
+            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last => {
                 (self.plain_text(), vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))])
             }
             _ => (self.plain_text(), vec![self.next_button(step)]),

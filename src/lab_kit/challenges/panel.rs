@@ -76,7 +76,8 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
     // The sidebar's elements exist only after the first render.
     use_is_mounted();
-    let step_extras = use_step_extras(layout, &judgement, status.is_stale || status.is_estimating);
+    let is_pending = status.is_stale || status.is_estimating || status.is_playing;
+    let step_extras = use_step_extras(layout, &judgement, is_pending);
     let is_asking = layout.is_asking();
     let is_in_use = layout.mode.is_challenges() && layout.has_moved;
     let open_id = layout.mode.exercise().map(|(challenge, _)| challenge.id.clone());
@@ -105,7 +106,6 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         }
         (Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } }, None) => {
             let is_reached = is_reached || is_met;
-            let is_pending = status.is_stale || status.is_estimating;
             GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(if has_row {
                 placeholder()
             } else {

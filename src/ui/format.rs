@@ -84,6 +84,11 @@ pub fn rough_duration(seconds: f64) -> String {
     }
 }
 
+/// Formats a duration by the first two units of its exact form, without rounding: `1 h 58 min`.
+pub fn leading_units(span: Tick) -> String {
+    span.to_string().split(' ').take(4).collect::<Vec<_>>().join(" ")
+}
+
 /// Formats a duration with at most two units: `4.2 s`, `3 h 20 min`.
 pub fn two_unit_duration(span: Tick) -> String {
     let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];

@@ -264,7 +264,7 @@ pub fn headline_downtime(system: Probability, calendar: Calendar) -> String {
     if exact == Tick::ZERO && system.down > 0.0 {
         return "under 1 µs".to_owned();
     }
-    exact.to_string().split(' ').take(4).collect::<Vec<_>>().join(" ")
+    format::leading_units(exact)
 }
 
 /// Formats the downtime as a phrase: `down 17 h 31 min a year`.
@@ -574,7 +574,8 @@ fn join_names(names: &[Name]) -> String {
 }
 
 pub fn ask_members(members: &[String]) -> String {
-    format!("How many of {} must be up to carry the load?", join_words(members, "and"))
+    let names = if members.len() > 4 { format!("the {} branches", members.len()) } else { join_words(members, "and") };
+    format!("How many of {names} must be up to carry the load?")
 }
 
 pub fn ask_replicas(name: &str) -> String {

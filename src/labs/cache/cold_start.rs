@@ -125,13 +125,11 @@ impl Snapshot<'_> {
             let d = format!("M{from} {lane}h{length}");
             // Normalise the spacing of requests to 200 path units, so that one CSS animation fits every lane.
             let units = (length as u32 * 200 / spacing.max(1)).max(1);
-            let square = (self.square_size() as u32 * 200 / spacing.max(1)).max(1);
-            let is_empty = at == 1 && n_missed == 0;
+            let width = if at == 1 && n_missed == 0 { 0 } else { self.square_size() * 2 / 3 };
             html! {
                 <g key={at}>
                     <path class="way" d={d.clone()} />
-                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={self.square_size().to_string()}
-                        stroke-dasharray={if is_empty { "0 200".to_owned() } else { format!("{square} {}", 200 - square.min(199)) }} />
+                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={width.to_string()} />
                 </g>
             }
         };
@@ -160,7 +158,8 @@ impl Snapshot<'_> {
         let [x, y, width, height] = cache;
         let columns = (width - 16) / pitch;
         let rows = (height - 56) / pitch;
-        let (n, capacity) = (columns * rows, self.config.cache_size.max(1));
+        let capacity = self.config.cache_size.max(1);
+        let n = (columns * rows).min(capacity as i32);
         let n_full = (u64::from(self.second.cached) * n as u64).div_ceil(capacity.into()).min(n as u64) as i32;
         let left = x + (width - columns * pitch + 4) / 2;
         let position = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];

@@ -14,6 +14,7 @@ pub const SETTINGS: &str = "More settings";
 pub const RESET: &str = "Back to the first diagram";
 pub const VIEW_LABEL: &str = "View";
 pub const STAMP_LABEL: &str = "Timestamps";
+pub const BROADCAST_PROMPT: &str = "Drag the arrivals, and see which messages each delivery order holds back.";
 pub const ORDER_LABEL: &str = "Delivery order";
 pub const DIAGRAM_LABEL: &str = "Diagram";
 pub const BROADCASTS_LABEL: &str = "Broadcast diagram";
@@ -265,7 +266,7 @@ fn causality_caption(scene: &Scene) -> Caption {
     if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
         let (message, [sent, received]) = (scene.message(send), [send, receive].map(|event| stamps[event].wall_ms));
         let reason = format!(
-            "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the earlier one."
+            "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the send."
         );
         return violation("The timestamps contradict causality.", reason);
     }
@@ -273,7 +274,7 @@ fn causality_caption(scene: &Scene) -> Caption {
         return plain(match scene.stamp {
             Stamp::Wall if !has_small_skews(scene) => "No message appears to arrive before it was sent.",
             Stamp::Wall => {
-                "No message appears to arrive before it was sent, but only because the skews are small compared with the delays."
+                "No message appears to arrive before it was sent, but only because the skews do not exceed the delays."
             }
             _ => "Select an event to shade its causal past and future.",
         });

@@ -321,6 +321,7 @@ impl Picture<'_> {
     fn notes(&self) -> Vec<Html> {
         let (config, [width, height]) = (self.scene.config, self.geometry.size);
         let key = match config.view {
+            View::Cut if !self.scene.shows_results && config.has_markers => "",
             View::Cut => "inside the cut",
             View::Broadcast if self.scene.run.is_none() => "A filled circle is a broadcast.",
             View::Broadcast if self.geometry.is_narrow => "Circles: sent or arrived. Tags: delivered.",

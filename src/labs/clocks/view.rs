@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::settings::ClocksConfig;
+use super::settings::{ClocksConfig, View};
 use super::sheet::Sheet;
 use super::tabs::{self, ClocksTabProps};
 use super::{exam, fingerprint, strings};
@@ -36,6 +36,7 @@ pub fn ClocksLab() -> Html {
         stage: html! {
             <Sheet session={session.clone()} config={config.clone()} {is_asking} {marked} is_narrow={layout.viewport.is_narrow} />
         },
+        play_prompt: (config.view == View::Broadcast).then_some(strings::BROADCAST_PROMPT),
         play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),
         controls: html! {
             <>

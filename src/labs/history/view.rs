@@ -78,7 +78,7 @@ pub fn HistoryLab() -> Html {
         open_button: action_button(
             "plain open-history",
             "Open a history",
-            on_open.as_ref().map(|it| it.reform(|()| None)),
+            on_open.as_ref().filter(|_| !is_asking).map(|it| it.reform(|()| None)),
         ),
         history,
         judged,

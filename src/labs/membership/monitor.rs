@@ -136,17 +136,19 @@ pub fn observe(
         }
         servers.push(watched);
     }
-    sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(&step.deed)?.to_owned()))));
+    sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(step, steps)?.to_owned()))));
     sort_by_time(&mut sentences, |(at, _)| *at);
     let mut narration = TimeSeries::default();
     sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
     (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
 }
 
-/// Describes an action if it happens to the monitor itself.
-fn about_monitor(action: &Action) -> Option<&'static str> {
-    match action {
-        Action::Crash(MONITOR) => Some("The monitor itself is down, so it can detect nothing."),
+/// Describes an action if it happens to the monitor itself, or while the monitor is down.
+fn about_monitor(step: &Step, steps: &[Step]) -> Option<&'static str> {
+    match step.deed {
+        _ if last_transition(steps, MONITOR, step.at).1 => {
+            Some("The monitor itself is down, so it can detect nothing.")
+        }
         Action::Restart(MONITOR) => Some("The monitor has restarted, and listens for heartbeats again."),
         _ => None,
     }

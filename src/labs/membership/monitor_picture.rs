@@ -90,7 +90,10 @@ pub fn overlay(monitor: &Monitor, &OverlayContext { layout, snapshot, at, .. }: 
     };
     let earlier = |(row, verdict): (u8, &Verdict)| {
         let own = *monitor.servers[usize::from(row)].timeout.at(at)?;
-        (own != timeout && *verdict != Verdict::Alive).then(|| earlier_timeout(geometry, row, own, interval))
+        let silence = at.0.saturating_sub(monitor.servers[usize::from(row)].silent_since.at(at)?.0);
+        // Once the silence is longer than both timeouts, the difference explains nothing.
+        let matters = own != timeout && *verdict != Verdict::Alive && silence < own.max(timeout).0;
+        matters.then(|| earlier_timeout(geometry, row, own, interval))
     };
     html! {
         <g class="monitor">
@@ -126,7 +129,7 @@ fn earlier_timeout(geometry: Geometry, row: u8, timeout: Tick, interval: Tick) -
     html! {
         <g>
             <path class="timeout-line" d={format!("M{} {}v26", coord(x), coord(y - 14.0))} />
-            { text(class, (label_x, y + geometry.font_size), geometry.font_size, "its timeout") }
+            { text(class, (label_x, y + geometry.font_size), geometry.font_size, "earlier timeout") }
         </g>
     }
 }

@@ -162,7 +162,7 @@ pub fn scalability_summary(config: &QueuesConfig) -> String {
 pub fn fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
     let calls = u32::from(config.fan_out);
     format!(
-        "With a fan-out of {}, {} % of pages include a request that is slower than the p99. The median page takes {}.",
+        "If a web page has a fan-out of {}, then {} % of pages include a request that is slower than the p99. The median page takes {}.",
         format_thousands(calls.into()),
         slowest_of(Probability::from_up(0.01), calls).percent(),
         time_in_ms(run.outcome.times.quantile(median_of_slowest_ppm(calls))),

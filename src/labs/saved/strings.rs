@@ -225,7 +225,7 @@ pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
     let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
     format!(
-        "Distinct disk states over all power cuts: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
+        "Disk states over all power cuts, each counted once: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
         disks.len()
     )
 }

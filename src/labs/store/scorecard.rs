@@ -12,7 +12,7 @@ use crate::lab_kit::page_state::Mode;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
-use crate::ui::format::{pluralise, rough_duration};
+use crate::ui::format::{leading_units, pluralise};
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;
 
@@ -61,7 +61,7 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
     let figure_text = html! {
         <>{ dynamic_text(words::availability(available)) }<span class="hidden-name">{ ": open as a block diagram" }</span></>
     };
-    let downtime = format!("down {} a year", rough_duration(available.downtime(Period::Year).0 as f64 / 1e6));
+    let downtime = format!("down {} a year", leading_units(available.downtime(Period::Year)));
     let latency = |client| {
         let time = if reveal.is_asking { "?".to_owned() } else { words::ms(cluster.latency(client)) };
         html! { <span>{ words::client(client) }<span class="verb">{ format!(" {}s in", words::operation(client)) }</span>{ " " }<strong>{ dynamic_text(time) }</strong>{ " " }</span> }
@@ -73,7 +73,7 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
     };
     let cells = [
         cell("Cost", figure(dynamic_text(pluralise(n_nodes, "node")), copies)),
-        cell("Availability", figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)),
+        cell("Availability (crashes)", figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)),
         cell(
             "Survives any one",
             html! { <ul>{ for FaultKind::ALL.into_iter().filter_map(|kind| survival(cluster, kind, reveal)) }</ul> },

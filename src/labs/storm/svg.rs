@@ -52,7 +52,7 @@ impl StormRenderer {
         }
     }
 
-    /// Renders the network link and the requests in flight.
+    /// Renders the network link and its traffic. That is drawn as dots, because the legend counts squares.
     fn in_flight(&self, snapshot: &Snapshot, offset: i32, flow: NodeRef) -> Html {
         let Layout { port, top, rows, pitch, card, is_tall, server, .. } = *self.layout;
         let [end, gap] = snapshot.in_flight;
@@ -64,14 +64,15 @@ impl StormRenderer {
             (true, false) => format!("M{port} 104V{middle}H{end}"),
         };
         let length = (end - port).max(1);
-        let mut cards = (-1..length / gap + 1).map(|nth| [nth * gap, 1]);
+        let dots: String =
+            (-1..length / gap + 1).map(|nth| format!("M{} {}h0", nth * gap + card / 2, card / 2 + 1)).collect();
         let (height, view) = (card + 2, format!("0 0 {length} {}", card + 2));
         html! {
             <g>
                 <path class="cable" d={link} />
                 <svg x={port.to_string()} y={(middle - height / 2).to_string()} width={length.to_string()}
                     height={height.to_string()} viewBox={view}>
-                    <path ref={flow} class="fresh" d={squares(&mut cards, card)} transform={translate(offset, 0)} />
+                    <path ref={flow} class="traffic" d={dots} transform={translate(offset, 0)} />
                 </svg>
             </g>
         }

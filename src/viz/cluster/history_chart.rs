@@ -192,7 +192,7 @@ fn action_markers(
     server_names: &[&'static str],
     inside: &dyn Fn(Tick) -> bool,
 ) -> Vec<Html> {
-    let mut next_icon_x = f64::INFINITY;
+    let (mut next_icon_x, mut is_next_a_label) = (f64::INFINITY, false);
     let mut all = Vec::new();
     for (key, entry) in actions.iter().enumerate().rev().filter(|(_, entry)| inside(entry.at)) {
         let x = geometry.x(entry.at);
@@ -202,9 +202,11 @@ fn action_markers(
         };
         let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 8.0 + 10.0 };
         let icon_x = x.min(next_icon_x - width);
-        let fits = x - icon_x < width + 22.0;
+        // A label that is cut off, or that sits beside its replacement, would give a wrong value.
+        let is_replaced = !text.is_empty() && is_next_a_label && x - icon_x > 42.0;
+        let fits = x - icon_x < width + 22.0 && icon_x > geometry.left + 3.0 && !is_replaced;
         if fits {
-            next_icon_x = icon_x;
+            (next_icon_x, is_next_a_label) = (icon_x, !text.is_empty());
         }
         let y = geometry.row_height * (n_rows as f64 - 0.5) + 4.0;
         let icon = match &entry.kind {

@@ -117,7 +117,7 @@ impl LiveLab for LeaderConfig {
             }
             0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
             _ if self.followers == 1 && self.failover.majority => {
-                "Synchronous, and no failover: one follower is no majority of two.".to_owned()
+                "Synchronous: every follower must confirm. No failover: one follower is no majority of two.".to_owned()
             }
             acks if acks < self.followers => {
                 format!(

@@ -73,7 +73,7 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
     };
     let cells = [
         cell("Cost", figure(dynamic_text(pluralise(n_nodes, "node")), copies)),
-        cell("Availability (crashes)", figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)),
+        cell("Availability", figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)),
         cell(
             "Survives any one",
             html! { <ul>{ for FaultKind::ALL.into_iter().filter_map(|kind| survival(cluster, kind, reveal)) }</ul> },

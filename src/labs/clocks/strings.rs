@@ -311,7 +311,7 @@ mod tests {
     use crate::platform::query::encode_query;
 
     #[test]
-    fn skews_are_called_small_only_if_the_delays_exceed_them() {
+    fn skews_are_given_as_the_reason_only_if_they_are_within_the_delays() {
         for (diagram, is_small) in [
             ("A(-10): send(m)@1;B: recv(m)@5", true),
             ("A(-40): send(m)@1;B: recv(m)@2", false),
@@ -319,7 +319,7 @@ mod tests {
         ] {
             let config = ClocksConfig::from_query(&encode_query(&format!("stamp=wall&d={diagram}"))).0;
             let reason = caption(&Scene::new(&config, true)).reason;
-            assert!(reason.starts_with("No message") && reason.contains("small") == is_small, "{diagram}: {reason}");
+            assert!(reason.starts_with("No message") && reason.contains("skews") == is_small, "{diagram}: {reason}");
         }
     }
 }

@@ -2,6 +2,7 @@
 //! page from the URL that the reducer has produced, as a reload would.
 
 mod addresses;
+mod closed_tabs;
 mod goals;
 mod instants;
 mod live;

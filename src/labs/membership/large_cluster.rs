@@ -18,12 +18,14 @@ pub type Means = [Mean; 4];
 #[derive(Properties)]
 pub struct LargeClusterProps {
     pub session: Session<MembershipConfig>,
+    /// Whether the panel's tab is open. The runs wait for that.
+    pub is_open: bool,
 }
 
-/// Compares only the configuration, since the rest of the session does not affect the runs.
+/// The runs depend on no part of the session but its configuration.
 impl PartialEq for LargeClusterProps {
     fn eq(&self, other: &Self) -> bool {
-        self.session.config == other.session.config
+        self.session.config == other.session.config && self.is_open == other.is_open
     }
 }
 
@@ -44,10 +46,10 @@ pub fn sample_means(config: &MembershipConfig) -> Option<Means> {
 
 /// Panel that shows the detection time and the false-positive rate in a large cluster.
 #[component]
-pub fn LargeCluster(LargeClusterProps { session }: &LargeClusterProps) -> Html {
+pub fn LargeCluster(LargeClusterProps { session, is_open }: &LargeClusterProps) -> Html {
     let config = &session.config;
     let key = (config.detector, config.large_cluster_size, config.swim(), config.interval);
-    let job = use_job(key, || crash_trials(config));
+    let job = use_job((key, *is_open), || if *is_open { crash_trials(config) } else { None });
     let result = job.output.as_deref().map(Vec::as_slice).filter(|_| job.is_settled).and_then(means);
     let sentence = match (config.detector, result) {
         (DetectorKind::Swim, Some(means)) => strings::large_cluster(config.large_cluster_size, &means),

@@ -52,7 +52,8 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         dynamic_section(Tab::Run, "Who believes what", views_tab),
         section(Tab::Theory, "Gossip in larger clusters", |props| {
-            client_only(|| html! { <LargeCluster session={props.page.session.clone()} /> })
+            let is_open = props.page.layout.is_open(Tab::Theory);
+            client_only(|| html! { <LargeCluster session={props.page.session.clone()} {is_open} /> })
         }),
         section(Tab::Settings, "Who watches whom · Network", |props| settings_tab(&props.page)),
     ],

@@ -40,7 +40,7 @@ fn render_search(request: &SearchRequest<RaftConfig>) -> Html {
 /// Renders the fault-injection trials.
 fn trials(page: &RaftPage) -> Html {
     let session = page.session.clone();
-    client_only(|| html! { <TrialsPanel {session} /> })
+    client_only(|| html! { <TrialsPanel {session} is_open={page.layout.is_open(Tab::Run)} /> })
 }
 
 static TABS: TabSet<RaftPage> = TabSet {

@@ -22,21 +22,23 @@ const STEP: u32 = 8;
 #[derive(Properties)]
 pub struct TrialsPanelProps {
     pub session: Session<RaftConfig>,
+    /// Whether the panel's tab is open. The trials take seconds, so they wait for that.
+    pub is_open: bool,
 }
 
-/// Compares only the configuration, because the trials do not depend on the rest of the session.
+/// The trials depend on no part of the session but its configuration.
 impl PartialEq for TrialsPanelProps {
     fn eq(&self, other: &Self) -> bool {
-        self.session.config == other.session.config
+        self.session.config == other.session.config && self.is_open == other.is_open
     }
 }
 
 /// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
 #[component]
-pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
+pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
     let config = &session.config.for_trials();
     let (protocol, setup) = (config.protocol(), config.trials_setup());
-    let job = use_job((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
+    let job = use_job((protocol, setup.clone(), *is_open), || is_open.then(|| Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {

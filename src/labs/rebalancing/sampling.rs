@@ -3,6 +3,8 @@
 //!
 //! Sampling is debounced and runs in the background, so the page never waits for it.
 
+use std::rc::Rc;
+
 use faultline_model::job::Job;
 use faultline_model::maths::placement::{N_SEEDS, PlacementSample, SamplingJob};
 use faultline_model::placement::rebalance::{Change, Plan, RebalanceOutcome, Scheme, Setup, plan};
@@ -12,7 +14,7 @@ use yew::prelude::*;
 
 use super::run::setup;
 use super::settings::{RebalancingConfig, SchemeKind};
-use crate::platform::jobs::{JobState, use_job};
+use crate::platform::jobs::use_job;
 
 /// Cluster sizes at which the joining of one node is sampled.
 const CLUSTER_SIZES: [u16; 8] = [1, 2, 3, 5, 10, 20, 50, 100];
@@ -66,20 +68,21 @@ pub struct CurvesJob {
     curves: Curves,
 }
 
-/// Samples the curves for a configuration, debounced by [`DEBOUNCE_MS`].
+/// Samples the curves for a configuration, debounced by [`DEBOUNCE_MS`]. That takes seconds, so a closed tab passes `None`.
 #[hook]
-pub fn use_curves(config: &RebalancingConfig) -> JobState<Curves> {
-    let debounced = use_state_eq(|| None::<RebalancingConfig>);
+pub fn use_curves(config: Option<RebalancingConfig>) -> Option<Rc<Curves>> {
+    let (debounced, is_wanted) = (use_state_eq(|| None::<RebalancingConfig>), config.is_some());
     {
         let debounced = debounced.setter();
-        use_effect_with(config.scenario(), move |config| {
+        use_effect_with(config.map(|config| config.scenario()), move |config| {
             let config = config.clone();
-            let timer = Timeout::new(DEBOUNCE_MS, move || debounced.set(Some(config)));
+            let timer = Timeout::new(DEBOUNCE_MS, move || debounced.set(config));
             move || drop(timer)
         });
     }
     let key = (*debounced).clone();
-    use_job(key.clone(), || key.as_ref().map(CurvesJob::new))
+    let job = use_job(key.clone(), || key.as_ref().map(CurvesJob::new));
+    job.output.filter(|_| is_wanted && job.is_settled)
 }
 
 impl CurvesJob {

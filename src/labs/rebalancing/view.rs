@@ -17,6 +17,7 @@ use super::view_model::ViewModel;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout};
 use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_terms;
@@ -40,8 +41,8 @@ pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
     let config = &session.config;
     let job = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
-    let curves = use_curves(&config.with_keys(KeySet::Generated));
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let curves = use_curves(layout.is_open(Tab::Theory).then(|| config.with_keys(KeySet::Generated)));
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
@@ -68,7 +69,7 @@ pub fn RebalancingLab() -> Html {
         session: session.clone(),
         displayed: displayed.clone(),
         run: run.clone(),
-        curves: curves.output.clone(),
+        curves,
         layout: layout.clone(),
         offload: job.offload.clone(),
     };

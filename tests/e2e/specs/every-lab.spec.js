@@ -190,6 +190,8 @@ async function checkAllTabsFit(lab) {
   await lab.reopen(TAB_QUERIES[lab.id] ?? "seed=1");
   await lab.tabs.showAll();
   await expect(lab.tabs.panels.first()).toBeVisible();
+  const { computedTab } = labChecks(lab.id);
+  if (computedTab) await lab.tabs.open(computedTab);
   if (CORE_LABS.includes(lab.id)) {
     await lab.tabs.open("Theory");
     await expect(lab.tabs.chapters).toHaveCount(3, { timeout: 30_000 });

@@ -35,6 +35,7 @@ test("the settings of a gossip scenario drive the picture and the large-cluster 
 
   await test.step("the estimate follows the cluster size", async () => {
     await lab.reopen("seed=1");
+    await lab.tabs.open("Theory");
     const estimate = lab.region("Gossip in larger clusters");
     await estimate.getByRole("slider").fill("4");
     await lab.expectParameter("crowd", "1000");

@@ -50,6 +50,7 @@ test("the thousand runs follow the rules, and a run that lost a write can be ope
   test.slow();
   const lab = await openLabWithAllTabs(page, "raft", "live=on");
   const runs = lab.region("A thousand runs");
+  await lab.tabs.open("This run");
   await expect(runs).toContainText("No acknowledged write was lost in 1,000 runs", { timeout: 40_000 });
   await lab.setting("The term and vote survive a crash").click();
   await expect(runs).toContainText(/Acknowledged writes were lost in \d\.\d % of 1,000 runs/, { timeout: 40_000 });

@@ -73,6 +73,7 @@ test("the scheme and the link drive the summary, the tables and the charts", asy
   const { summary, row } = lab;
   await expect(summary).toContainText(/A server joins: 10\.\d\s% of 10,000 keys move\. A new server takes keys only/);
   await expect(row(/^Hash mod N/)).toContainText(/90\.\d\s%/);
+  await lab.tabs.open("Theory");
   const spread = page.getByRole("img", { name: /coefficient of variation of the loads of 10 servers/ });
   await expect(spread).toBeVisible({ timeout: 15_000 });
   await expect(page.getByRole("img", { name: /move when one server joins/ })).toBeVisible();

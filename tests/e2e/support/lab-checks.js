@@ -6,6 +6,8 @@ const DEFAULTS = {
   checksExport: true,
   /** Whether the lab has a field for a typed number. */
   hasNumberFields: true,
+  /** The name of a tab that computes its figures only while it is open. */
+  computedTab: "",
   /** The sections whose pictures the lab must offer besides its stage, by their `hide=` names. */
   pictures: [],
   /** Queries that draw something the default state does not. They get their own accessibility and layout check. */

@@ -77,10 +77,10 @@ pub fn ControlRow(
     let is_shown = is_medium && (*n_further > 0 || *is_open);
     html! {
         <>
-            <div class="controls" ref={row} inert={is_frozen} data-open={(is_shown && *is_open).then_some("")} {onfocusin} onkeydown={onkeydown.clone()}>
+            <fieldset class="controls" ref={row} disabled={is_frozen} data-open={(is_shown && *is_open).then_some("")} {onfocusin} onkeydown={onkeydown.clone()}>
                 <div class="goal-host" ref={goal_host}></div>
                 { children.clone() }
-            </div>
+            </fieldset>
             <button type="button" class="further-controls" hidden={!is_shown} aria-expanded={is_open.to_string()} {onclick} {onkeydown}>
                 <span class="count">{ dynamic_text(format!("+{}", *n_further)) }{ " " }<small>{ "more" }</small></span>
                 <span class="hidden-name">{ " controls" }</span>

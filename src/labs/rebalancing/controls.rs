@@ -23,8 +23,6 @@ type RebalancingSession = Session<RebalancingConfig>;
 pub fn photo_controls(session: &RebalancingSession) -> Html {
     let config = &session.config;
     let schemes = photos::SCHEMES.map(|kind| (choice_name(kind, KINDS), strings::scheme_short(kind)));
-    // A similar run would give a prediction's answer away. A lecturer's own question can be adjusted.
-    let is_frozen = session.mode().is_asking() && session.mode().own_prompt().is_none();
     let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
     let changes = [&[][..], &[photos::JOIN], &[Change::Remove(leaving)]].map(write_changes);
     let names = strings::photo_changes(leaving);
@@ -32,7 +30,7 @@ pub fn photo_controls(session: &RebalancingSession) -> Html {
         changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
     html! {
         <div class="photo-controls inline-switches">
-            <fieldset class="fields" disabled={is_frozen}>
+            <fieldset class="fields">
                 { setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)) }
                 <div class="deeds">{ setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes)) }</div>
                 <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset>

@@ -12,11 +12,10 @@ use crate::platform::embed;
 use crate::platform::query_values::{Choices, choice_name};
 use crate::ui::widgets::select;
 
-/// Renders the controls. They are disabled during a question, because another setting would reveal its outcome.
 pub fn controls(session: &Session<LogConfig>) -> Html {
     let LogConfig { format, is_upgraded, .. } = session.config;
     html! {
-        <fieldset class="log-controls" disabled={session.mode().is_asking()}>
+        <fieldset class="log-controls">
             { choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button) }
             { basic_fields(session, "", &["lag"]) }
             // `log=upgrade` sets the version too, so a lock on `log` covers it.

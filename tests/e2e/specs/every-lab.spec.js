@@ -102,6 +102,7 @@ async function walkStory(lab, press, check = () => {}) {
   const expectVerdict = () => expect(story.verdict).toContainText(/You predicted it: |Correct: /, { timeout: 20_000 });
   for (const [index, answer] of answers.entries()) {
     await checkStep(index + 1);
+    if (answer === "prediction" && index > 0) await expect(lab.controls.locator("input:enabled, select:enabled")).toHaveCount(0);
     if (answer) await story.answer(press, () => checkStep(index + 1));
     if (answer === "prediction") await expectVerdict();
     const isAnsweredByNextStep = !answer && (await story.choices.count()) > 0;

@@ -9,14 +9,13 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
 
-/// Renders the controls. They are disabled while the story asks a question, since a change would show its answer.
 pub fn controls(session: &Session<PlacementConfig>) -> Html {
-    let (example, mode) = (&session.config.example, session.mode());
+    let example = &session.config.example;
     let strategies = [("range", strings::shard_by(false)), ("hash", strings::shard_by(true))];
     let key_sets = [("names", strings::KEY_SET_NAMES[0]), ("times", strings::KEY_SET_NAMES[1])];
     let is_timestamps = example.keys == KeySet::Timestamps;
     html! {
-        <fieldset class="fields example-controls inline-switches" disabled={mode.is_story() && mode.is_asking()}>
+        <fieldset class="fields example-controls inline-switches">
             { setting_switch(session, ["by", strings::SHARD_BY], &strategies, strategies[usize::from(example.is_hashed())].0) }
             { setting_switch(session, ["example", strings::KEYS], &key_sets, key_sets[usize::from(is_timestamps)].0) }
             { field(session, "requests") }

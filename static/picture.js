@@ -95,7 +95,7 @@ function drawPage({ isWhite, hasCaption }) {
       const text = hasCaption ? withCaption({ box, title, shows }, origin).text : bare({ box, title });
       return { title, shows, src: SVG_PREFIX + encodeURIComponent(text), name: fileName(link, title) };
     });
-  const checks = [...document.querySelectorAll(".checks > li > span > span:nth-child(2)")].map((text) => text.textContent);
+  const checks = [...document.querySelectorAll(".checks .goal-text")].map((text) => text.textContent);
   return { pictures: isWhite ? onWhite(drawAll) : drawAll(), settings: settings(".beside .controls"), checks };
 }
 

@@ -31,6 +31,7 @@ fn check_goal<C: LabSpec>(goal: &Exercise, start: &PageState<C>, live: Option<&L
     }
     let (page, is_reached) = judged(start);
     require(!is_reached, || "is reached at its start".to_owned())?;
+    let before = page.goal_texts();
     let solved = match (&goal.answer, live) {
         (Answer::Count { .. }, Some(live)) => {
             require(!judged(&(live.wait)(start)).1, || "is reached by waiting".to_owned())?;
@@ -44,7 +45,10 @@ fn check_goal<C: LabSpec>(goal: &Exercise, start: &PageState<C>, live: Option<&L
         }
     };
     require(solved.mode().goal() == Some(goal), || "is left by its own solution".to_owned())?;
-    require(judged(&solved).1, || format!("is not reached by {}", solved.to_query()))
+    let (page, is_reached) = judged(&solved);
+    let after = page.goal_texts();
+    require(after == before, || format!("has a measured value that cannot be hidden: {before:?}, {after:?}"))?;
+    require(is_reached, || format!("is not reached by {}", solved.to_query()))
 }
 
 fn require(holds: bool, problem: impl FnOnce() -> String) -> Result<(), String> {

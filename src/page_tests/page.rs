@@ -77,6 +77,11 @@ impl Page {
         checks.collect()
     }
 
+    /// Returns the open goal's conditions without their measured values.
+    pub fn goal_texts(&self) -> Vec<String> {
+        self.0.windows(2).filter(|pair| pair[0].has_class("goal-text")).map(|pair| pair[1].text.clone()).collect()
+    }
+
     /// Returns the SVG text within each element that has a class.
     pub fn texts_of_each(&self, class: &str) -> Vec<String> {
         let text = |outer: usize| {

@@ -97,15 +97,13 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
             (false, true) => ("broken", "✗", "Must stay true: "),
             (false, false) => ("open", "○", "To do: "),
         };
-        let text = &condition.text;
-        let (wanted, measured) =
-            text.split_at(text.find(" (now").or_else(|| text.find(" (this run")).unwrap_or(text.len()));
+        let (wanted, measured) = Condition::split(&condition.text);
         html! {
             <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span>
                     <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>
-                    { dynamic_text(wanted.to_owned()) }<span class="measured">{ dynamic_text(measured.to_owned()) }</span>
+                    <span class="goal-text">{ dynamic_text(wanted.to_owned()) }</span><span class="measured">{ dynamic_text(measured.to_owned()) }</span>
                 </span>
             </li>
         }

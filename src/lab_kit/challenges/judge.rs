@@ -7,8 +7,16 @@ use crate::content::{Answer, Exercise, Requirement};
 /// One condition of a goal, evaluated against the current run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Condition {
+    /// What is wanted, and then any measured value in brackets that begin with `now` or `this run`.
     pub text: String,
     pub is_met: bool,
+}
+
+impl Condition {
+    /// Splits a condition's text into what is wanted and what was measured.
+    pub fn split(text: &str) -> (&str, &str) {
+        text.split_at(text.find(" (now").or_else(|| text.find(" (this run")).unwrap_or(text.len()))
+    }
 }
 
 /// What a lab can say about the run on screen. Each function returns `None` for a name that it does not know.

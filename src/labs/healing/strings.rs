@@ -337,7 +337,7 @@ pub fn pods(n: usize) -> String {
 pub fn goal_downtime(max: u32, now_ms: u32) -> String {
     let now = downtime_against(now_ms, max);
     match max {
-        0 => format!("No request fails (the failures now equal {now} of downtime)"),
+        0 => format!("No request fails (now as many as in {now} of downtime)"),
         _ => format!("No more requests fail than in {max} s of downtime (now {now})"),
     }
 }

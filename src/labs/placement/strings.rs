@@ -11,6 +11,7 @@ use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
+use crate::lab_kit::challenges::Condition;
 use crate::ui::format::{self, fixed_against, format_thousands, pluralise_large};
 use crate::viz::strings::display_name;
 
@@ -549,7 +550,7 @@ pub fn before_and_after(
 
 /// Describes a challenge goal that is about another picture than the one on screen.
 pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
-    let goal = goal.split(" (now").next().unwrap_or(goal);
+    let (goal, _) = Condition::split(goal);
     format!("{goal}, in {} (see Settings)", if needs_example { "the example with twelve keys" } else { "a large run" })
 }
 

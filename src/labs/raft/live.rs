@@ -24,8 +24,7 @@ use crate::lab_kit::live::{
     with_clients,
 };
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::view_model::AnyTrace;
-use crate::viz::cluster::view_model::LabData;
+use crate::viz::cluster::view_model::{AnyTrace, LabData, Participant};
 
 const CLIENT_TIMEOUT: Tick = Tick(40_000);
 /// The interval between rounds of requests.
@@ -74,8 +73,14 @@ impl LiveLab for RaftConfig {
 
     fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
         let panel = &model.panels[0];
-        let routes = panel.leader.at(at).map(|leader| [(0, *leader), (1, *leader)]);
-        cluster_layout(panel.servers.len() as u8, 2, routes.as_ref().map_or(&[], |routes| routes), is_narrow)
+        let sent = &panel.hops[..panel.hops.partition_point(|hop| hop.sent <= at)];
+        // A client's bubble is about its latest request, which may have gone to an earlier leader.
+        let route =
+            |client: u8| match sent.iter().rfind(|hop| hop.from == Participant::Client(client)).map(|hop| hop.to) {
+                Some(Participant::Server(server)) => Some((client, server)),
+                _ => panel.leader.at(at).map(|leader| (client, *leader)),
+            };
+        cluster_layout(panel.servers.len() as u8, 2, &(0..2).filter_map(route).collect::<Vec<_>>(), is_narrow)
     }
 
     fn report_details(&self, model: &LiveViewModel, now: Tick) -> String {
@@ -290,5 +295,16 @@ mod tests {
         };
         assert!(is_lost(""));
         assert!(!is_lost(";240 crash r2;240 crash r0;250 stand r1"));
+    }
+
+    #[test]
+    fn a_client_stays_wired_to_the_stale_leader_that_it_asked() {
+        let query = "live=131ms&logs=-;-;-;-;-&beat=8ms&wait=20ms&spread=16ms&lat=4ms&seed=22&do=72.1 partition r0 | r1 r2 r3 r4";
+        let (config, at) = (RaftConfig::from_query(query).0, Tick(131_000));
+        let model = RaftConfig::simulate(&phases(&config), at);
+        assert_eq!(model.panels[0].leader.at(at), Some(&4));
+        assert!(
+            config.layout(&model, 0, at, false).find_link(Participant::Client(1), Participant::Server(0)).is_some()
+        );
     }
 }

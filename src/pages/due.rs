@@ -114,7 +114,7 @@ impl StudyScope {
         let others: Vec<&str> = others.flat_map(|topic| content::card_ids(topic.id)).copied().collect();
         let masteries = progress.masteries(&others);
         let seen = others.iter().zip(masteries).filter(|(_, mastery)| *mastery != Mastery::New).map(|(id, _)| *id);
-        Schedule::new(self.interleaved().into_iter().chain(seen), progress, now)
+        Schedule::with_reviews(self.interleaved(), &seen.collect::<Vec<_>>(), progress, now)
     }
 
     /// Returns the queue for the day of `now`.
@@ -180,5 +180,15 @@ mod tests {
         let plan =
             scope(&[], &Activity::default(), &progress).limited_to(content::topic("sharding")).plan(&progress, NOW);
         assert_eq!(plan.queue, content::card_ids("sharding")[..10]);
+    }
+
+    #[test]
+    fn a_card_of_another_topic_does_not_use_up_the_quota() {
+        let (card, mut progress) = (content::card_ids("sharding")[0], Progress::default());
+        progress.merge(&[Review::parse(&format!("{card},{},again,choice,,0", NOW.at - 1)).expect("a review")]);
+        let n_started = |topic: &str| {
+            scope(&[topic.to_owned()], &Activity::default(), &progress).schedule(&progress, NOW).n_started()
+        };
+        assert_eq!(["cap", "sharding"].map(n_started), [0, 1]);
     }
 }

@@ -15,6 +15,8 @@ pub struct Schedule<'a> {
     pub today: Day,
     /// The cards in the order they are introduced. Unseen ones have no memory state.
     pub(super) cards: Vec<(&'a str, Option<CardMemory>)>,
+    /// How many of `cards` share the quota of new cards. The rest are only reviewed.
+    n_planned: usize,
     /// Cards overdue since a break, in the order they will be asked.
     pub(super) backlog: Vec<&'a str>,
     /// Number of backlog cards scheduled for today.
@@ -43,9 +45,14 @@ pub struct DailyPlan<'a> {
 impl<'a> Schedule<'a> {
     /// Replays the review log for `cards`, given in the order they are introduced.
     pub fn new(cards: impl Iterator<Item = &'a str>, progress: &Progress, now: LocalTime) -> Schedule<'a> {
-        let (settings, today) = (progress.settings, now.day());
+        Schedule::with_reviews(cards.collect(), &[], progress, now)
+    }
+
+    /// Like [`Self::new`], and also reviews the `seen` cards of other topics, which do not use up the quota.
+    pub fn with_reviews(mut ids: Vec<&'a str>, seen: &[&'a str], progress: &Progress, now: LocalTime) -> Schedule<'a> {
+        let (settings, today, n_planned) = (progress.settings, now.day(), ids.len());
         let scheduler = Scheduler::new(settings.retention_percent);
-        let ids: Vec<&str> = cards.collect();
+        ids.extend(seen);
         let mut histories: Vec<Vec<ReviewStep>> = ids.iter().map(|_| Vec::new()).collect();
         let order = sorted_indices(&ids);
         for review in progress.reviews().iter().filter(|review| !now.is_far_before(review)) {
@@ -60,14 +67,23 @@ impl<'a> Schedule<'a> {
             returned_on.map_or_else(Vec::new, |returned_on| overdue_cards(&scheduler, &ids, &histories, returned_on));
         let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
         let (backlog, n_backlog_today, new_today) = (Vec::new(), 0, 0);
-        let mut schedule =
-            Schedule { scheduler, settings, new_today, today, cards, backlog, n_backlog_today, returned_on: None };
+        let mut schedule = Schedule {
+            scheduler,
+            settings,
+            new_today,
+            today,
+            cards,
+            n_planned,
+            backlog,
+            n_backlog_today,
+            returned_on: None,
+        };
         if let Some(returned_on) = returned_on.filter(|_| overdue.len() > BACKLOG_PER_DAY_MAX) {
             schedule.catch_up(returned_on, overdue);
         }
         if schedule.returned_on.is_none() {
-            let n_seen = schedule.memories().filter(|memory| memory.first < today).count();
-            schedule.new_today = new_card_quota(settings, today, schedule.cards.len() - n_seen);
+            let (n_seen, n_cards) = schedule.n_seen();
+            schedule.new_today = new_card_quota(settings, today, n_cards - n_seen + schedule.n_started());
         }
         schedule
     }
@@ -90,9 +106,10 @@ impl<'a> Schedule<'a> {
         self.cards.iter().filter_map(|(_, memory)| memory.as_ref())
     }
 
-    /// Counts the cards first seen today.
+    /// Counts the planned cards first seen today.
     pub fn n_started(&self) -> usize {
-        self.memories().filter(|memory| memory.first == self.today).count()
+        let memories = self.cards[..self.n_planned].iter().filter_map(|(_, memory)| memory.as_ref());
+        memories.filter(|memory| memory.first == self.today).count()
     }
 
     /// Builds today's queue from the cards that pass `filter`. The quota of new cards is shared by all cards.

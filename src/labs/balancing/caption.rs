@@ -49,7 +49,9 @@ fn cause(workload: &Workload) -> &'static str {
         TwoChoices if is_stale && setup.n_queues == 2 => {
             "With two servers, every request compares the same pair on the same stale data."
         }
-        TwoChoices if is_stale => "Each request compares its own random pair, so stale load data causes no herd.",
+        TwoChoices if is_stale => {
+            "Each request compares its own random pair, which limits the herds that stale data causes."
+        }
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
         Fewest | Quickest if is_herding && workload.busy_permille() < 300 => {
             "The load data is stale, but at such a light load most servers are idle."

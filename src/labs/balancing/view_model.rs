@@ -94,6 +94,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
             let pair = format!("Draws servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
                 true => format!("{pair}: a tie, so it takes {server}."),
+                false if decision.age > Tick::ZERO => format!("{pair}: {server} seems emptier."),
                 false => format!("{pair}, and takes the emptier: {server}."),
             }
         }

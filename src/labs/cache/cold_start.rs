@@ -183,7 +183,7 @@ impl Snapshot<'_> {
     }
 
     fn n_squares(&self) -> i32 {
-        ((self.second.waiting + self.requests_per_square() / 2) / self.requests_per_square()) as i32
+        self.second.waiting.div_ceil(self.requests_per_square()) as i32
     }
 
     fn columns_in_queue(&self) -> i32 {

@@ -274,7 +274,7 @@ fn causality_caption(scene: &Scene) -> Caption {
         return plain(match scene.stamp {
             Stamp::Wall if !has_small_skews(scene) => "No message appears to arrive before it was sent.",
             Stamp::Wall => {
-                "No message appears to arrive before it was sent, but only because the skews do not exceed the delays."
+                "No message appears to arrive before it was sent, but only because the skews differ by at most the delay."
             }
             _ => "Select an event to shade its causal past and future.",
         });
@@ -314,12 +314,16 @@ mod tests {
     fn skews_are_given_as_the_reason_only_if_they_are_within_the_delays() {
         for (diagram, is_small) in [
             ("A(-10): send(m)@1;B: recv(m)@5", true),
+            ("A(50): send(m)@1;B(50): recv(m)@2", true),
             ("A(-40): send(m)@1;B: recv(m)@2", false),
             ("A(-40): local@1;B:", false),
         ] {
             let config = ClocksConfig::from_query(&encode_query(&format!("stamp=wall&d={diagram}"))).0;
             let reason = caption(&Scene::new(&config, true)).reason;
-            assert!(reason.starts_with("No message") && reason.contains("skews") == is_small, "{diagram}: {reason}");
+            assert!(
+                reason.starts_with("No message") && reason.contains("skews differ") == is_small,
+                "{diagram}: {reason}"
+            );
         }
     }
 }

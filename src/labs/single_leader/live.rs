@@ -115,7 +115,7 @@ impl LiveLab for LeaderConfig {
             0 if self.followers == 1 && self.failover.majority => {
                 "Asynchronous, and no failover: one follower is no majority of two.".to_owned()
             }
-            0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
+            0 => "Asynchronous: the leader acknowledges at once, and replicates later.".to_owned(),
             _ if self.followers == 1 && self.failover.majority => {
                 "Synchronous: every follower must confirm. No failover: one follower is no majority of two.".to_owned()
             }
@@ -371,7 +371,7 @@ mod tests {
     fn the_summary_follows_the_failover_settings() {
         for (query, end) in [
             ("followers=1", "no majority of two."),
-            ("followers=1&majority=off", "A failover can lose the write."),
+            ("followers=1&majority=off", "and replicates later."),
             ("failover=off", "Failover is off."),
         ] {
             assert!(LeaderConfig::from_query(query).0.explain_settings().ends_with(end), "{query}");

@@ -180,7 +180,13 @@ pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
         (false, false, false) if is_appended => {
             format!("That works only for now: every later timestamp will fall in {}’s range.", server(N_SERVERS - 1))
         }
-        (false, false, false) => format!("The boundaries fit the keys, so the busiest server {takes}."),
+        (false, false, false) => match outcome.servers.iter().position(|load| load.n_records == 0) {
+            Some(idle) => format!("No server is overloaded, but {} is idle while {name} {takes}.", server(idle)),
+            None if outcome.servers.iter().all(|other| other.n_records == load.n_records) => {
+                format!("The boundaries fit the keys, so each server {takes}.")
+            }
+            None => format!("No server is overloaded, but the load is uneven: {name} {takes}."),
+        },
         (false, false, true) => format!("The hash ignores the keys’ order. The busiest server {takes}."),
     }
 }
@@ -255,7 +261,7 @@ mod tests {
     fn caption_names_the_cause_in_every_kind_of_run() {
         for (query, expected) in [
             ("names", "A’s range holds 6 of the 12 keys and takes 60 of 120 writes"),
-            ("names&cuts=5 12 19", "fit the keys, so the busiest server takes 50 of 120"),
+            ("names&cuts=5 12 19", "but C is idle"),
             ("names&by=hash", "ignores the keys’ order. The busiest server takes 30 of 120"),
             ("names&by=hash&cuts=1 2 3", "D’s range holds 12 of the 12 keys"),
             ("times", "sort last, so D takes 120 of 120"),

@@ -9,6 +9,7 @@ use super::super::strings::SLOPPY_OVERLAP;
 use super::{QuorumSession, scenes};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::cluster::actions::UserActionKind;
 
 /// Renders the rule for reads and writes and, if `has_second`, the one for two writes.
 pub fn rules(session: &QuorumSession, has_second: bool) -> Html {
@@ -29,6 +30,8 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
         let (left, values) = if is_for_writes { ("2W", format!("2 × {w}")) } else { ("R + W", format!("{r} + {w}")) };
         html! { <b>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}")) }</b> }
     });
+    let has_older_writes =
+        session.actions_so_far().iter().any(|it| matches!(it.kind, UserActionKind::Set("n" | "w", _)));
     let sentence = match (disjoint.map(|(one, other)| (letters(one), letters(other))), is_for_writes) {
         (Some((write, read)), false) => {
             format!("A read from {read} is [stale](term:stale-read) after a write to {write}.")
@@ -36,7 +39,9 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
         (Some((one, other)), true) => format!("Writes to {one} and {other} do not overlap."),
         (None, _) if config.is_sloppy() => SLOPPY_OVERLAP.to_owned(),
         (None, _) if holds == Some(false) => "They still overlap: a replica’s votes cannot be split.".to_owned(),
+        (None, false) if has_older_writes => "Reads [overlap](term:quorum-overlap) every new write.".to_owned(),
         (None, false) => "Every read [overlaps](term:quorum-overlap) every write.".to_owned(),
+        (None, true) if has_older_writes => "Any two new writes overlap.".to_owned(),
         (None, true) => "Any two writes overlap.".to_owned(),
     };
     let play = disjoint.map(|quorums| {

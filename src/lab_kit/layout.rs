@@ -25,7 +25,7 @@ use super::control_row::ControlRow;
 use super::controls::{BroughtControls, session_tools, undo_keys};
 use super::guest::{Guest, RunHandle};
 use super::medium_bar::bar_title;
-use super::page_state::{Cause, Mode, Move};
+use super::page_state::{Cause, Mode, Move, scene};
 use super::presenter::{self, PresenterMode};
 use super::problem;
 use super::session::Session;
@@ -244,8 +244,10 @@ impl LabLayout {
 
     /// Renders Undo and its neighbours for Play, in a lab that otherwise has them only under Settings.
     pub fn play_tools<C: Config>(&self, session: &Session<C>) -> Html {
-        let is_shown =
-            !self.viewport.is_medium && !self.is_open(Tab::Settings) && (session.can_undo || session.can_redo);
+        // A reload keeps the settings, but not their history.
+        let is_changed =
+            || session.can_undo || session.can_redo || session.config != scene::parse(&self.exercises.play.scene.query);
+        let is_shown = !self.viewport.is_medium && !self.is_open(Tab::Settings) && is_changed();
         html! { <p class="tools" hidden={!is_shown}>{ for is_shown.then(|| session_tools(session, "Start again")) }</p> }
     }
 

@@ -204,7 +204,9 @@ pub fn use_session<C: Config>() -> Session<C> {
         Mode::Story { step, .. } if state.mode().exercise().is_some() => Some(step),
         _ => None,
     };
-    let steps = step.into_iter().chain(state.next_step().map(|(_, next)| next).filter(|next| !next.is_task()));
+    let has_open_goal = state.mode().goal().is_some() && !state.mode().is_goal_reached();
+    let next = state.next_step().map(|(_, next)| next).filter(|next| !next.is_task() && !has_open_goal);
+    let steps = step.into_iter().chain(next);
     Session {
         config: state.scene().clone(),
         can_undo: state.can_undo(),

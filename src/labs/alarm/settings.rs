@@ -149,7 +149,7 @@ const MIN_FAILURES: Lens<AlarmConfig, u8> =
     Lens { get: |config| config.run.n_failed_min as u8, set: |config, n| config.run.n_failed_min = n.into() };
 
 /// Codec for the error curve: a list of start times, each with an error rate. Setting the curve also picks a run length
-/// that is long enough to show its effect. It never shortens a length that was chosen.
+/// that is long enough to show its effect. It keeps a longer length that differs from the one it had picked.
 struct ErrorCurve;
 
 impl SettingValue<AlarmConfig> for ErrorCurve {

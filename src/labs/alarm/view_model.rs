@@ -181,13 +181,18 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
     dedup_segments(curve)
 }
 
-/// Returns time-axis ticks for both ends of the run and of the incident, skipping any that would overlap.
+/// Returns time-axis ticks for the ends of the run and of the incident, and for the run's quarters,
+/// skipping any that would overlap.
 fn time_ticks(settings: &Settings, metrics: &AlertMetrics, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
     let min_gap = if layout.is_tall { 56 } else { 72 };
     let incident = metrics.incident.into_iter().flatten();
-    for at in [settings.end, Tick::ZERO].into_iter().chain(incident) {
+    for at in [settings.end, Tick::ZERO]
+        .into_iter()
+        .chain(incident)
+        .chain([2, 1, 3].map(|quarters| Tick(settings.end.0 / 4 * quarters)))
+    {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
             times.push((short_duration(at), x));

@@ -104,7 +104,7 @@ fn compare_for_b(other: &Execution, shown: &Execution) -> (&'static str, Mark) {
     match other.seen_by(Participant::B) == shown.seen_by(Participant::B) {
         true if other == shown => ("this\nrun", Mark::LookAlike),
         true => ("same\nfor B", Mark::LookAlike),
-        false => ("B can\ntell", Mark::Unknown),
+        false => ("differs\nfor B", Mark::Unknown),
     }
 }
 
@@ -126,7 +126,7 @@ mod tests {
         for (query, expected) in [
             ("", "both abort | A blocked | both blocked | both blocked | B blocked | both commit"),
             ("silence=abort", "both abort | both abort | both abort | against the log | banks disagree | both commit"),
-            ("view=b", "B can tell | B can tell | same for B | same for B | this run | B can tell"),
+            ("view=b", "differs for B | differs for B | same for B | same for B | this run | differs for B"),
             ("crash=off", "crash here | crash here | crash here | crash here | crash here | both commit"),
         ] {
             assert_eq!(labels(&picture(query, Reveal::Everything)), expected, "{query}");

@@ -177,7 +177,7 @@ pub fn up_to(length: Option<u32>) -> String {
 
 /// Describes the challenge condition that `codes` accept a corrupt message.
 pub fn goal_fooled(codes: &[Code]) -> String {
-    format!("Missed or miscorrected by: {}", names(codes))
+    format!("A wrong message gets past: {}", names(codes))
 }
 
 pub fn goal_repaired(codes: &[Code]) -> String {

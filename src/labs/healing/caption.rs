@@ -106,7 +106,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
         }
         (Incident::Update, _) => unready,
         (Incident::Database, 0) => {
-            "Responses were slow, but enough pods kept working, so no request failed.".to_owned()
+            "The database was slow, but enough pods kept working, so no request failed.".to_owned()
         }
         (Incident::Database, _) => {
             format!("{failed}, because the [liveness probe](term:liveness-probe) restarted healthy pods.")

@@ -15,7 +15,7 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
     let is_skipped = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
     let elsewhere = match () {
         () if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) => {
-            " Then the queue gives up, and moves it to the [dead-letter queue](term:dead-letter-queue)."
+            " At its delivery limit, the queue moves it to the [dead-letter queue](term:dead-letter-queue)."
         }
         () if run.n_paid != 1 || runs.len() == 1 => "",
         () if runs.iter().all(|other| other.n_paid == 1) => " Every crash point is safe.",

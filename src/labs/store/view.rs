@@ -75,7 +75,9 @@ pub fn StoreLab() -> Html {
     let (score_in_stage, score_under) =
         if layout.viewport.is_narrow { (None, Some(score)) } else { (Some(score), None) };
     let counted = playable.clone();
-    let tally = animated(&playhead, move |at| html! { <p class="felt">{ dynamic_text(tally(&counted, at)) }</p> });
+    let tally = animated(&playhead, move |at| {
+        memo(tally(&counted, at), |text| html! { <p class="felt">{ dynamic_text(text.clone()) }</p> })
+    });
     let player = transport(&playhead, Progress::Tally(tally), session_tools(&session, "Start again"), Callback::noop());
     let memo_key = current.memo_key();
     let props = StoreTabProps {

@@ -12,7 +12,7 @@ use crate::ui::format::fixed;
 
 const A_REQUEST: &str = "= 1 request";
 /// The second line of Ana's speech bubble, below a mean response time.
-pub const RESPONSE_TIME: &str = "response time";
+pub const RESPONSE_TIME: &str = "on average";
 const ERRORS: &str = "returns errors";
 
 /// Inputs of the queue visualisation.

@@ -181,18 +181,16 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
     dedup_segments(curve)
 }
 
-/// Returns time-axis ticks for the ends of the run and of the incident, and for the run's quarters,
-/// skipping any that would overlap.
+/// Returns ticks for the ends of the run and of the incident, and for round times, skipping any that would overlap.
 fn time_ticks(settings: &Settings, metrics: &AlertMetrics, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
     let min_gap = if layout.is_tall { 56 } else { 72 };
     let incident = metrics.incident.into_iter().flatten();
-    for at in [settings.end, Tick::ZERO]
-        .into_iter()
-        .chain(incident)
-        .chain([2, 1, 3].map(|quarters| Tick(settings.end.0 / 4 * quarters)))
-    {
+    let steps = [5, 20, 120, 360, 1_440, 7_200].map(|minutes| minutes * Tick::MINUTE.0);
+    let step = steps.into_iter().find(|step| settings.end.0 / step <= 6).unwrap_or(settings.end.0);
+    let round = (1..settings.end.0 / step).map(|nth| Tick(nth * step));
+    for at in [settings.end, Tick::ZERO].into_iter().chain(incident).chain(round) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
             times.push((short_duration(at), x));

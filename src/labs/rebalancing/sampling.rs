@@ -82,7 +82,7 @@ pub fn use_curves(config: Option<RebalancingConfig>) -> Option<Rc<Curves>> {
     }
     let key = (*debounced).clone();
     let job = use_job(key.clone(), || key.as_ref().map(CurvesJob::new));
-    job.output.filter(|_| is_wanted && job.is_settled)
+    job.output.filter(|_| is_wanted)
 }
 
 impl CurvesJob {

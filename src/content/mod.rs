@@ -162,6 +162,15 @@ pub fn has_problems(topic: &'static Topic) -> bool {
     }
 }
 
+/// Counts the cards of a topic or an own deck that an exam can ask.
+pub fn n_gradable(topic: &'static Topic) -> usize {
+    let is_gradable = |card: &&Card| !matches!(card.kind, CardKind::Recall);
+    match TOPICS.iter().position(|other| other == topic) {
+        Some(at) => GRADABLE_COUNTS[at].into(),
+        None => TextBundle::Cards(topic).texts().map_or(0, |texts| texts.cards.iter().filter(is_gradable).count()),
+    }
+}
+
 /// Returns the ids of a topic's cards, in order.
 pub fn card_ids(topic: &str) -> &'static [&'static str] {
     let user_topic = || lock(&USER_TOPICS).iter().find(|(user_topic, _)| user_topic.id == topic).map(|(_, ids)| *ids);

@@ -27,6 +27,11 @@ pub fn generate_index(content: &Content) -> String {
     let n_problems =
         |entry: &TopicContent| entry.cards.iter().filter(|card| card.numeric.is_some()).count().to_string();
     table("PROBLEM_COUNTS", "u8", list(topics, n_problems));
+    let n_gradable = |entry: &TopicContent| {
+        let kinds = entry.cards.iter().map(|card| crate::load::convert_card(card).kind);
+        kinds.filter(|kind| !matches!(kind, crate::types::CardKind::Recall)).count().to_string()
+    };
+    table("GRADABLE_COUNTS", "u16", list(topics, n_gradable));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("BUNDLES", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
     table("EXERCISES", "(&str, &[u8])", list(&content.labs, include_exercises));

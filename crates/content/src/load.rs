@@ -134,7 +134,7 @@ fn convert_myth(myth: &Myth) -> types::Myth {
     }
 }
 
-fn convert_card(card: &Card) -> types::Card {
+pub(crate) fn convert_card(card: &Card) -> types::Card {
     let distractor = |distractor: &Distractor| types::Distractor {
         text: text(&distractor.text),
         misconception: distractor.misconception.clone().unwrap_or_default(),

@@ -129,7 +129,7 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
     let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
     let about = match is_available {
         true => "With the working, and random numbers. More topics give more variety.",
-        false => "The ticked topics have no calculations. Tick another, or choose a lab below.",
+        false => "The ticked topics have no calculations. Tick another, or pick a lab from this menu.",
     };
     let short =
         Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };
@@ -170,14 +170,30 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, latest: Option<(String, bo
         );
         Offer { verb: "Continue", needs_topics: false, ..offer }
     });
+    let n_gradable = scope.active.iter().map(|topic| content::n_gradable(topic)).sum();
     let new = |(n, minutes): (u8, u8)| {
         let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
         let config = ExamConfig { seed: seed.unwrap_or_default(), n, minutes, topics, ..ExamConfig::default() };
         let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
-        let about = "Against the clock, and marked only when you hand in.";
-        Offer::new(format!("{n} questions, {minutes} min"), about, Route::Exam, query)
+        let about = match n_gradable {
+            0 => "The ticked cards have no choices, so an exam cannot mark them.",
+            _ => "Against the clock, and marked only when you hand in.",
+        };
+        let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
+        Offer { is_available: n_gradable > 0, ..Offer::new(name, about, Route::Exam, query) }
     };
-    unfinished.into_iter().chain(EXAMS.map(new)).chain(result).collect()
+    unfinished.into_iter().chain(exam_sizes(n_gradable).into_iter().map(new)).chain(result).collect()
+}
+
+/// Returns the [`EXAMS`], with the first that needs too many questions shortened at the same pace, and no longer ones.
+fn exam_sizes(n_gradable: usize) -> Vec<(u8, u8)> {
+    let shortened = |(n, minutes): (u8, u8)| match u8::try_from(n_gradable) {
+        Ok(most) if (1..n).contains(&most) => (most, (n_gradable * usize::from(minutes)).div_ceil(n.into()) as u8),
+        _ => (n, minutes),
+    };
+    let mut sizes = EXAMS.map(shortened).to_vec();
+    sizes.dedup_by_key(|(n, _)| *n);
+    sizes
 }
 
 /// Lists the sets of cards, the most urgent first. Until `now` is known, they are those of a first visit.
@@ -256,5 +272,21 @@ mod tests {
         };
         assert_eq!(summary(&[first, second, third], 0), "Today: 1 to review, 1 missed last time, 1 new.");
         assert_eq!(summary(&[second], 7), "Today: 1 to review. Another 7 are spread over the next days.");
+    }
+
+    #[test]
+    fn no_exam_on_offer_is_longer_than_its_topics_allow() {
+        assert_eq!(exam_sizes(16), [(6, 10), (16, 24)]);
+        assert_eq!(exam_sizes(20), [(6, 10), (20, 30)]);
+        assert_eq!(exam_sizes(500), EXAMS);
+        for topic in content::published_topics() {
+            let config = ExamConfig { topics: vec![topic], ..ExamConfig::default() };
+            assert_eq!(
+                content::n_gradable(topic),
+                crate::study::exam::QuestionSet::n_eligible(&config),
+                "{}",
+                topic.id
+            );
+        }
     }
 }

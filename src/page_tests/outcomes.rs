@@ -54,6 +54,13 @@ fn check<C: Config>() {
 }
 
 #[test]
+fn the_quorum_rule_leaves_out_writes_made_under_earlier_sizes() {
+    let rule = |query| Page::new(&open::<quorum::Spec>(query)).text_of(&["quorum-rule"]);
+    assert!(rule("live=200ms&w=3&r=1&do=").contains("every write"));
+    assert!(rule("live=200ms&w=1&r=1&do=&set=150ms+w=3").contains("every new write"));
+}
+
+#[test]
 fn each_answer_shows_its_own_run_and_sentence() {
     check::<quorum::Spec>();
     check::<cap::Spec>();

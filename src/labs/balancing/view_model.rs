@@ -160,7 +160,7 @@ mod tests {
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Compares all: server 4 seems the emptiest. Data 709 ms old: 88 more sent to server 4.
-            Draws servers 2 and 4, and takes the emptier: 2. Data 709 ms old: 15 more sent to server 2."#]]
+            Draws servers 2 and 4: 2 seems emptier. Data 709 ms old: 15 more sent to server 2."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

@@ -17,7 +17,7 @@ function cells(panel, name) {
 test("the settings and the playhead drive the picture, the logs and the failover table", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "single_leader");
   const mode = lab.working;
-  await expect(mode).toContainText("Asynchronous: the leader acknowledges at once.");
+  await expect(mode).toContainText("Asynchronous: the leader acknowledges at once, and replicates later.");
   await lab.slider("Synchronous followers").fill("1");
   await expect(mode).toContainText("Semi-synchronous: an acknowledged write is on 2 servers");
   await lab.expectParameter("acks", "1");

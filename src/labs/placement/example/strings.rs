@@ -261,7 +261,9 @@ mod tests {
     fn caption_names_the_cause_in_every_kind_of_run() {
         for (query, expected) in [
             ("names", "A’s range holds 6 of the 12 keys and takes 60 of 120 writes"),
-            ("names&cuts=5 12 19", "but C is idle"),
+            ("names&cuts=5 13 19", "but C is idle"),
+            ("names&cuts=5 12 19", "the load is uneven: A takes 50 of 120"),
+            ("names&cuts=3 6 12", "fit the keys, so each server takes 30 of 120"),
             ("names&by=hash", "ignores the keys’ order. The busiest server takes 30 of 120"),
             ("names&by=hash&cuts=1 2 3", "D’s range holds 12 of the 12 keys"),
             ("times", "sort last, so D takes 120 of 120"),

@@ -419,7 +419,7 @@ pub fn goal_false_alerts(max: &str, now: usize) -> String {
 
 pub fn goal_pages(max: &str, now: usize) -> String {
     match max {
-        "0" => format!("Ana is never paged (pages now: {now})"),
+        "0" => format!("Ana is never paged (now {})", pluralise(now, "page")),
         _ => format!("Ana is paged at most {max} times (now {now})"),
     }
 }

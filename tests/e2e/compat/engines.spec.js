@@ -148,6 +148,23 @@ for (const [path, parts] of [
   });
 }
 
+test("the controls that do not fit an embed's row are clipped", async ({ site, engine, baseURL }) => {
+  await engine.goto(new URL("/", baseURL).href);
+  await site.evaluate(
+    (src) => document.body.prepend(Object.assign(document.createElement("iframe"), { src, width: 688, height: 600 })),
+    `${baseURL}labs/raft/?embed=1`,
+  );
+  /** In the page: says for the first and the last checkbox whether a pointer would reach it. */
+  const reachable = () => {
+    const boxes = [...frames[0].document.querySelectorAll("[data-app=ready] .controls [type=checkbox]")];
+    return [boxes[0], boxes.at(-1)].filter(Boolean).map((box) => {
+      const { x, y, width, height } = box.getBoundingClientRect();
+      return box.ownerDocument.elementFromPoint(x + width / 2, y + height / 2) === box;
+    });
+  };
+  await expect.poll(() => site.evaluate(reachable)).toEqual([true, false]);
+});
+
 test("the protocol editor loads CodeMirror, and stops a JavaScript program that recurses for ever", async ({ site }) => {
   await site.open(`write/?language=js&p=${encodeURIComponent("const read = async () => read() + [[1]].flat()")}`);
   const message = () => document.querySelector("faultline-editor").shadowRoot?.querySelector(".error-message")?.textContent;

@@ -53,7 +53,7 @@ pub fn run_tables(config: &ExampleConfig) -> Html {
     let server = |index: usize| {
         let load = outcome.servers[index];
         let [keys, writes, reads] = [load.n_records as u32, load.writes, load.reads].map(|n| n.to_string());
-        row(strings::server(index), vec![strings::range(config, index), keys, writes, reads])
+        row(strings::server(index), vec![strings::range_label(config, index), keys, writes, reads])
     };
     let record = |record: &Record| {
         let place = [strings::position(axis, record.position), strings::server(record.server)];

@@ -74,7 +74,7 @@ pub fn server(index: usize) -> String {
 pub fn axis_labels(axis: Axis) -> [&'static str; 2] {
     match axis {
         Axis::FirstLetter => ["first letter", "Key ranges"],
-        Axis::Minute => ["minute", "Key ranges"],
+        Axis::Minute => ["time", "Key ranges"],
         _ => ["hash(key)", "Hash ranges"],
     }
 }
@@ -95,10 +95,18 @@ pub fn range(config: &ExampleConfig, server: usize) -> String {
     if first == last { first } else { format!("{first}–{last}") }
 }
 
+/// Labels a range on the axis. The last range of timestamps has no end, so that it also takes the next hour's keys.
+pub fn range_label(config: &ExampleConfig, server: usize) -> String {
+    match config.ranges.axis() {
+        Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", config.ranges.of_server(server).start),
+        _ => range(config, server),
+    }
+}
+
 /// Returns a boundary's accessible name and value.
 pub fn boundary(config: &ExampleConfig, index: usize) -> [String; 2] {
     let [left, right] = [index, index + 1].map(server);
-    let value = format!("{left} owns {}, and {right} owns {}", range(config, index), range(config, index + 1));
+    let value = format!("{left} owns {}, and {right} owns {}", range(config, index), range_label(config, index + 1));
     [format!("Boundary between {left} and {right}"), value]
 }
 
@@ -282,5 +290,11 @@ mod tests {
             let text = caption(&config, &config.run());
             assert!(text.contains(expected), "{query}: {text}");
         }
+    }
+
+    #[test]
+    fn the_last_range_of_timestamps_is_open() {
+        let config: PlacementConfig = scene::parse("example=times");
+        assert_eq!([2, 3].map(|server| range_label(&config.example, server)), [":30–:44", "14:45 on"]);
     }
 }

@@ -141,7 +141,7 @@ fn hidden_thread(scene: &Scene, key: usize) -> Html {
 /// Renders a server's part of the axis, with its label if that fits between the boundaries.
 fn range(scene: &Scene, server: usize) -> Html {
     let ([from, to], y) = (scene.geometry.range_x(scene.config.ranges, server), scene.geometry.axis_y);
-    let label = strings::range(&scene.config, server);
+    let label = strings::range_label(&scene.config, server);
     let fits = to - from > label.chars().count() as i32 * LETTER_WIDTH + 16;
     let tone = if scene.load(server).is_some_and(|load| load.is_queried) { Tone::Glow } else { Tone::Ink };
     html! {

@@ -121,7 +121,7 @@ fn remark(decision: &Decision, decided: &[Decision], are_all_shown: bool) -> Str
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("Data {age} old: {n_sent} more sent to server {}.", decision.queue + 1),
+        true => format!("Data {age} old: {n_sent} sent to server {} since.", decision.queue + 1),
         false => format!("Its data is {age} old."),
     }
 }
@@ -159,8 +159,8 @@ mod tests {
             It is the turn of server 6. It does not look at the queues.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
-            Compares all: server 4 seems the emptiest. Data 709 ms old: 88 more sent to server 4.
-            Draws servers 2 and 4: 2 seems emptier. Data 709 ms old: 15 more sent to server 2."#]]
+            Compares all: server 4 seems the emptiest. Data 709 ms old: 88 sent to server 4 since.
+            Draws servers 2 and 4: 2 seems emptier. Data 709 ms old: 15 sent to server 2 since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

@@ -126,7 +126,8 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
-    use_uncovered_picture(has_moved && matches!(state.mode(), Mode::Story { .. }), state.n_cues);
+    let is_under_way = matches!(*state.mode(), Mode::Story { index, .. } if has_moved || index > 0);
+    use_uncovered_picture(is_under_way, state.n_cues);
     let (open_tab, guest) = (use_state(|| None), use_context::<Guest>());
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
@@ -167,7 +168,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     }
 }
 
-/// On a phone, scrolls the page's header away after a move in the story, so that its panel covers less of the picture.
+/// On a phone, scrolls the page's header away once the story is under way, so that its panel covers less of the picture.
 #[hook]
 fn use_uncovered_picture(is_in_story: bool, n_cues: u32) {
     use_effect_with(n_cues, move |_| {

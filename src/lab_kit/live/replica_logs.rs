@@ -112,15 +112,15 @@ impl LogRecorder {
         self.logs.get(usize::from(server))?.at(at)
     }
 
-    /// Returns when a write that `server` acknowledged at `sent` was lost: the start of the next term, if its leader
+    /// Returns when a write that `server` acknowledged at `sent` was lost: the start of the first later term whose leader
     /// lacks the write. If `server` was a stale leader, that term began before the write arrived.
     fn write_lost_at(&self, operation: &Operation, (server, sent): (u8, Tick)) -> Option<Tick> {
         let confirmed = operation.returned.filter(|_| operation.action.is_write() && operation.outcome.is_done())?;
         let received = operation.received.unwrap_or(confirmed);
         let own = self.leaders.iter().rposition(|it| it.leader == server && it.from <= sent)?;
         let rejects = |it: &LeaderTerm| self.has_fencing && (it.term, it.leader) > (self.leaders[own].term, server);
-        let next = self.leaders[own + 1..].iter().find(|it| it.from >= received || rejects(it))?;
-        (!next.logged.contains(&operation.id)).then_some(next.from)
+        let mut later = self.leaders[own + 1..].iter().filter(|it| it.from >= received || rejects(it));
+        later.find(|it| !it.logged.contains(&operation.id)).map(|it| it.from)
     }
 
     /// Builds the view model, with `n_cards` log entries per server.

@@ -401,4 +401,12 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn a_write_is_lost_if_it_survives_one_failover_but_not_the_next() {
+        let until = Tick(345_000);
+        let model = simulate("followers=5&do=156.1 crash r0;156.2 partition r1 | r2", until);
+        let lost = model.results.iter().filter(|result| result.lost_at.is_some());
+        assert_eq!(lost.filter_map(|write| write.values[0]).collect::<Vec<_>>(), [6, 8]);
+    }
 }

@@ -168,6 +168,13 @@ fn log(view: &LiveRunView) -> Html {
         let sentence = narration.and_then(|narration| narration.at(at)).cloned().unwrap_or_default();
         entries.insert(entries.partition_point(|(other, _)| *other <= at), (at, sentence));
     }
+    if let [only] = &model.panels[..] {
+        for at in only.leader.times().filter(|at| Tick::ZERO < *at && *at <= view.at) {
+            let Some(&leader) = only.leader.at(at) else { continue };
+            let sentence = format!("{} became the leader.", view.layouts[0].name(Participant::Server(leader)));
+            entries.insert(entries.partition_point(|(other, _)| *other <= at), (at, sentence));
+        }
+    }
     for action in actions.iter().filter(|action| action.at <= view.at) {
         let sentence = match &action.kind {
             UserActionKind::Step(action) => describe_action_among(model.server_names(), action),

@@ -10,6 +10,7 @@ use faultline_model::protocols::single_leader::{Batched, Message, WithOptions};
 use faultline_model::tick::Tick;
 use std::collections::BTreeMap;
 
+use super::layout::{N_CARDS, cluster_layout};
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
     Bubble, ClientResult, ClientSlot, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder,
@@ -19,8 +20,6 @@ use crate::lab_kit::live::{
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;
 
-/// Number of log entries shown in the wide and in the tall layout.
-const N_CARDS: (usize, usize) = (4, 3);
 /// Batching interval of asynchronous replication.
 const BATCH: Tick = Tick(24_000);
 const CLIENT_TIMEOUT: Tick = Tick(30_000);
@@ -205,6 +204,9 @@ fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder) -> 
         ),
         (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
         (false, OpStatus::Failed) => format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs)),
+        (false, _) if logs.state(server, at).is_some_and(|state| state.is_down) => {
+            format!("{name} acknowledged Ana’s write of {value} just before it crashed.")
+        }
         (false, _) => format!("{} acknowledged Ana’s write of {value}.", subject("The")),
     }
 }
@@ -218,114 +220,12 @@ fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
     match (is_stored, was_down(at) || was_down(at - CLIENT_TIMEOUT)) {
         (true, false) => format!("{name} stored it, but too few followers confirmed it. A timeout does not undo it."),
         (true, true) => format!("{name} stored it, but crashed before it answered. A timeout does not undo it."),
+        (false, true) if was_down(at) && logs.leader_at(at) == asked => {
+            format!("the leader, {name}, was down. No follower has been elected yet.")
+        }
         (false, true) => format!("the leader, {name}, was down."),
         (false, false) => format!("{name} could not accept it as leader in time."),
     }
-}
-
-/// Lays out the first replica above the others, with the clients linked to the current leader.
-fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout {
-        is_narrow: is_tall,
-        n_cards: if is_tall { N_CARDS.1 } else { N_CARDS.0 },
-        ..ClusterLayout::default()
-    };
-    let n_below = f64::from(n - 1);
-    let (ana, ben) = (Participant::Client(0), Participant::Client(1));
-    let leader_index = usize::from(leader);
-    if is_tall {
-        let width = if n <= 3 { 150.0 } else { 370.0 / n_below - 8.0 };
-        let step = if n <= 3 { 190.0 } else { 370.0 / n_below };
-        layout.size = (390.0, 324.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (42.0, 46.0),
-                scale: 0.76,
-                bubble: Bubble::new((6.0, 110.0), (116.0, 48.0), 16.5, (80.0, 98.0)),
-            }),
-            Some(ClientSlot {
-                at: (348.0, 46.0),
-                scale: 0.76,
-                bubble: Bubble::new((268.0, 110.0), (116.0, 48.0), 16.5, (310.0, 98.0)),
-            }),
-        ];
-        layout.servers.push(Rect::new((195.0, 60.0), (128.0, 78.0)));
-        let below = |node: u8| (195.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 270.0);
-        layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 78.0))));
-        for node in 1..n {
-            let (x, from) = (
-                layout.servers[usize::from(node)].centre.0,
-                170.0 + 50.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
-            );
-            let curve = [(from, 99.0), (from, 150.0), (x, 190.0), (x, 231.0)];
-            layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
-        }
-        if leader != 0 {
-            layout.stems = "M20 80V158M370 80V158".to_owned();
-        }
-        let to = layout.servers[leader_index].centre;
-        let (left, right) = match leader {
-            0 => (
-                [(78.0, 52.0), (95.0, 52.0), (115.0, 52.0), (131.0, 52.0)],
-                [(312.0, 52.0), (295.0, 52.0), (275.0, 52.0), (259.0, 52.0)],
-            ),
-            _ => (
-                [(20.0, 158.0), (20.0, 200.0), (to.0 - 30.0, 190.0), (to.0 - 30.0, 231.0)],
-                [(370.0, 158.0), (370.0, 200.0), (to.0 + 30.0, 190.0), (to.0 + 30.0, 231.0)],
-            ),
-        };
-        layout.add_link(ana, Participant::Server(leader), left, false);
-        layout.add_link(ben, Participant::Server(leader), right, false);
-    } else {
-        let (width, step) = if n <= 3 { (250.0, 320.0) } else { (880.0 / n_below - 16.0, 880.0 / n_below) };
-        layout.size = (900.0, 392.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (96.0, 176.0),
-                scale: 1.15,
-                bubble: Bubble::new((16.0, 36.0), (160.0, 72.0), 23.0, (96.0, 122.0)),
-            }),
-            Some(ClientSlot {
-                at: (804.0, 176.0),
-                scale: 1.15,
-                bubble: Bubble::new((724.0, 36.0), (160.0, 72.0), 23.0, (804.0, 122.0)),
-            }),
-        ];
-        layout.servers.push(Rect::new((450.0, 76.0), (250.0, 88.0)));
-        let below = |node: u8| (450.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 312.0);
-        layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 88.0))));
-        for node in 1..n {
-            let (x, from) = (
-                layout.servers[usize::from(node)].centre.0,
-                400.0 + 100.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
-            );
-            let curve = [(from, 120.0), (from - 10.0, 180.0), (x, 200.0), (x, 268.0)];
-            layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
-        }
-        layout.ports = vec![(162.0, 180.0), (738.0, 180.0)];
-        let to = layout.servers[leader_index].centre;
-        let (left, right) = match leader {
-            0 => (
-                [(162.0, 180.0), (240.0, 180.0), (240.0, 76.0), (325.0, 76.0)],
-                [(738.0, 180.0), (660.0, 180.0), (660.0, 76.0), (575.0, 76.0)],
-            ),
-            _ => (
-                [(162.0, 180.0), (230.0, 180.0), (to.0 - 70.0, 170.0), (to.0 - 70.0, 268.0)],
-                [(738.0, 180.0), (670.0, 180.0), (to.0 + 70.0, 170.0), (to.0 + 70.0, 268.0)],
-            ),
-        };
-        layout.add_link(ana, Participant::Server(leader), left, false);
-        layout.add_link(ben, Participant::Server(leader), right, false);
-    }
-    // Link adjacent replicas in the lower row.
-    for node in 1..n - 1 {
-        let (one, other) = (layout.servers[usize::from(node)], layout.servers[usize::from(node) + 1]);
-        let y = one.centre.1 + 8.0;
-        let third = (other.left() - one.right()) / 3.0;
-        let curve = [(one.right(), y), (one.right() + third, y), (other.left() - third, y), (other.left(), y)];
-        layout.add_link(Participant::Server(node), Participant::Server(node + 1), curve, true);
-    }
-    layout
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@
 mod challenge;
 mod controls;
 mod failover;
+mod layout;
 mod live;
 mod logs;
 mod run;

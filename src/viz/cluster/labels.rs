@@ -61,8 +61,9 @@ pub fn visible_labels(
     let of_clients = (0..).zip(speeches).filter_map(|(client, speech)| Some((speech.term?, Anchor::Client(client))));
     let crashed = (0..).zip(&snapshot.servers).find(|(_, server)| server.is_down);
     let crash = crashed.map(|(server, _)| (&CRASH, Anchor::Server(server)));
-    let is_severing = |link: &usize| snapshot.is_link_down[*link] && !has_detour(layout, snapshot, *link);
-    let partition = (0..snapshot.is_link_down.len()).rfind(is_severing).map(|link| (&PARTITION, Anchor::Link(link)));
+    let is_severing =
+        |link: &usize| snapshot.is_link_down.get(*link) == Some(&true) && !has_detour(layout, snapshot, *link);
+    let partition = (0..layout.links.len()).rfind(is_severing).map(|link| (&PARTITION, Anchor::Link(link)));
     let mut all = own.to_vec();
     for (term, anchor) in of_clients.chain(crash).chain(partition) {
         if all.iter().all(|label| label.anchor != anchor) {
@@ -76,10 +77,10 @@ pub fn visible_labels(
 fn has_detour(layout: &ClusterLayout, snapshot: &ClusterSnapshot, link: usize) -> bool {
     let Some((from @ Participant::Server(_), to)) = layout.links.get(link).map(|link| link.ends) else { return false };
     let is_running = |end| matches!(end, Participant::Server(nth) if snapshot.servers.get(usize::from(nth)).is_some_and(|it| !it.is_down));
-    let working = || layout.links.iter().zip(&snapshot.is_link_down).filter(|(_, is_down)| !**is_down);
+    let working = || layout.link_ends().zip(&snapshot.is_link_down).filter(|(_, is_down)| !**is_down);
     let mut reached = vec![from];
     while let Some(next) = working()
-        .flat_map(|(link, _)| [link.ends, (link.ends.1, link.ends.0)])
+        .flat_map(|((one, other), _)| [(one, other), (other, one)])
         .find_map(|(near, far)| (reached.contains(&near) && is_running(far) && !reached.contains(&far)).then_some(far))
     {
         reached.push(next);

@@ -20,6 +20,8 @@ pub struct ClusterLayout {
     pub clients: Vec<Option<ClientSlot>>,
     pub servers: Vec<Rect>,
     pub links: Vec<LinkCurve>,
+    /// The links that exist, but would crowd the picture.
+    pub undrawn_links: Vec<(Participant, Participant)>,
     /// The points at which the clients' links begin.
     pub ports: Vec<Point>,
     /// SVG path data that joins clients to links which start beyond their speech bubbles.
@@ -127,6 +129,11 @@ impl ClusterLayout {
 
     pub fn add_link(&mut self, from: Participant, to: Participant, curve: [Point; 4], can_partition: bool) {
         self.links.push(LinkCurve { ends: (from, to), curve, can_partition });
+    }
+
+    /// Returns the ends of the drawn links, followed by those of the undrawn ones.
+    pub fn link_ends(&self) -> impl Iterator<Item = (Participant, Participant)> {
+        self.links.iter().map(|link| link.ends).chain(self.undrawn_links.iter().copied())
     }
 
     /// Returns the link between two participants, and whether it is drawn from `to` to `from`.

@@ -11,7 +11,7 @@ use super::view_model::{Panel, Quorums, ServerView, ValueStyle};
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClusterSnapshot {
     pub servers: Vec<ServerView>,
-    /// Whether each link is partitioned, by its index in the layout.
+    /// Whether each link is partitioned, in the order of [`ClusterLayout::link_ends`].
     pub is_link_down: Vec<bool>,
     pub quorums: Quorums,
 }
@@ -46,7 +46,7 @@ impl ClusterSnapshot {
                 server.is_down = is_down;
             }
         }
-        let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
+        let links_down = layout.link_ends().map(|(one, other)| is_link_down(actions, at, one, other)).collect();
         ClusterSnapshot {
             servers,
             is_link_down: links_down,

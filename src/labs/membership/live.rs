@@ -236,10 +236,11 @@ mod tests {
 
     #[test]
     fn a_monitor_that_is_down_notices_nothing() {
-        let query = "live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&loss=30&do=500 crash r3";
+        let query = "live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&loss=30&do=500 crash r3;900 crash r0";
         let (config, end) = (MembershipConfig::from_query(&encode_query(query)).0, Tick(2_000_000));
         let model = MembershipConfig::simulate(&[(Tick::ZERO, config)], end);
-        let caption = model.panels[0].narration.at(end).expect("a caption");
+        let (since, caption) = model.panels[0].narration.entry_at(end).expect("a caption");
+        assert_eq!(*since, Tick(900_000), "a sentence from before the latest action is not shown");
         assert!(caption.starts_with("The monitor itself is down"), "{caption}");
     }
 

@@ -139,7 +139,7 @@ pub fn observe(
     sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(step, steps)?.to_owned()))));
     sort_by_time(&mut sentences, |(at, _)| *at);
     let mut narration = TimeSeries::default();
-    sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
+    sentences.into_iter().for_each(|(at, sentence)| narration.restate(at, sentence));
     (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
 }
 

@@ -181,6 +181,12 @@ impl<T> TimeSeries<T> {
         }
     }
 
+    /// Like [`Self::push`], but a value that repeats the one before gets a time of its own, as a narration needs.
+    pub fn restate(&mut self, at: Tick, value: T) {
+        self.0.pop_if(|(last, _)| *last == at);
+        self.0.push((at, value));
+    }
+
     /// Returns the times at which the value changes.
     pub fn times(&self) -> impl Iterator<Item = Tick> {
         self.0.iter().map(|(at, _)| *at)

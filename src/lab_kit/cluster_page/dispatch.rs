@@ -53,7 +53,10 @@ pub fn live_actions<C: SimConfig>(
         }
     }
     // Record the current time first, so that undo returns to it.
-    let record_time = move |config: &mut C| config.scenario_mut().live.until = Some(moment.now);
+    let record_time = move |config: &mut C| {
+        let scenario = config.scenario_mut();
+        (scenario.live.until, scenario.at) = (Some(moment.now), scenario.at.filter(|paused| *paused == moment.at));
+    };
     let change = move |config: &mut C| {
         let scenario = config.scenario_mut();
         // Otherwise they stay: a goal's solution may have actions that still lie in the future.
@@ -71,6 +74,19 @@ pub fn live_actions<C: SimConfig>(
         page_state::Action::UpdateView(Box::new(record_time)),
         page_state::Action::Edit { is_gesture, change: Box::new(change) },
     ]
+}
+
+/// Records where the playhead rests, so that a reload returns there. A live run grows to that time only if `may_grow`.
+pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
+    let scenario = config.scenario_mut();
+    match scenario.live.until {
+        None => scenario.at = Some(at),
+        Some(until) if may_grow && at > until => {
+            (scenario.live.until, scenario.at) = (Some(at), Some(at));
+            config.clear_fingerprint();
+        }
+        Some(_) => {}
+    }
 }
 
 fn add_step<C: SimConfig>(config: &mut C, at: Tick, action: Action) {

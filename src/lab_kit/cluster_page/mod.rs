@@ -19,7 +19,7 @@ use faultline_model::scenario::{AT_MAX, STEPS_MAX};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::dispatch::{Moment, live_actions, next_tenth, suggestion};
+use self::dispatch::{Moment, live_actions, next_tenth, record_pause, suggestion};
 use self::history_strip::StripProps;
 pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
@@ -199,12 +199,11 @@ fn use_playback<C: LiveLab>(
     };
     let at = past.or(until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
     let on_rest = {
-        let session = session.clone();
+        let (session, rewind) = (session.clone(), rewind.clone());
+        let is_own_run = layout.mode == Mode::Play && !layout.is_editing();
         Callback::from(move |at| {
-            session.update_view_state(move |config| {
-                let scenario = config.scenario_mut();
-                scenario.at = if scenario.live.until.is_some() { scenario.at } else { Some(at) };
-            });
+            let is_kept = is_own_run && at >= rewind.get().from;
+            session.update_view_state(move |config| record_pause(config, at, is_kept));
         })
     };
     let playhead = use_timeline(timeline, at, &on_rest);

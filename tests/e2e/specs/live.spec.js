@@ -135,3 +135,20 @@ test("a fault of one's own takes over from the story, and an embed's link starts
   await expect(embedded.live.region).toBeVisible();
   await expect(embedded.sliderOf("acks")).toHaveValue("1");
 });
+
+test("a paused run keeps its results across a reload and a look at the challenges", async ({ page }) => {
+  await page.clock.install();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const lab = await openLab(page, "single_leader", "live=on");
+  await lab.target("Crash A").click();
+  await lab.playback.stepUntil(async () => expect(await lab.live.tally.textContent()).toContain("timeout"));
+  const tally = await lab.live.tally.textContent();
+  // The address follows once the playhead has rested.
+  await page.clock.runFor(2_000);
+  await expect(page).toHaveURL(/[?&]at=/);
+  await page.reload();
+  await expect(lab.live.tally).toHaveText(tally);
+  await lab.challenges.open();
+  await lab.modes.open("Play");
+  await expect(lab.live.tally).toHaveText(tally);
+});

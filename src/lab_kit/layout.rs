@@ -248,7 +248,8 @@ impl LabLayout {
         // A reload keeps the settings, but not their history.
         let is_changed =
             || session.can_undo || session.can_redo || session.config != scene::parse(&self.exercises.play.scene.query);
-        let is_shown = !self.viewport.is_medium && !self.is_open(Tab::Settings) && is_changed();
+        let is_shown =
+            self.mode == Mode::Play && !self.viewport.is_medium && !self.is_open(Tab::Settings) && is_changed();
         html! { <p class="tools" hidden={!is_shown}>{ for is_shown.then(|| session_tools(session, "Start again")) }</p> }
     }
 
@@ -275,8 +276,9 @@ impl LabLayout {
             Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
         };
         let needed = self.mode.goal().filter(|_| self.viewport.is_medium).map(settings_to_change).unwrap_or_default();
-        // A visitor may use the first screen without following the story.
-        let is_frozen = self.is_asking() && matches!(self.mode, Mode::Story { index: 1.., .. }) && !self.is_editing();
+        // A visitor may use a lab's own first screen without following the story.
+        let is_followed = matches!(self.mode, Mode::Story { index, .. } if index > 0 || self.own_story.is_some());
+        let is_frozen = self.is_asking() && is_followed && !self.is_editing();
         let under = Some(html! { <div class="under">{ page.under }</div> });
         let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());

@@ -35,7 +35,9 @@ impl StepView<'_> {
             (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
             (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last => {
-                (self.plain_text(), vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))])
+                let mut buttons = vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))];
+                buttons.extend(step.solution.as_ref().map(|_| layout.move_button("", SHOW_ME, Move::ShowSolution)));
+                (self.plain_text(), buttons)
             }
             _ => (self.plain_text(), vec![self.next_button(step)]),
         }

@@ -135,3 +135,14 @@ fn solve_live<C: LabSpec>(
     }
     Ok(state)
 }
+
+#[test]
+fn the_last_goal_of_a_story_shows_its_solution() {
+    use crate::labs::replication_log::Spec;
+    let story = &content::exercises("replication_log").story;
+    let (last, start) = (&story[story.len() - 1], press(&open::<Spec>(""), Move::OpenStep(story.len() - 1)));
+    assert!(Page::new(&start).text_of(&["moves"]).contains("Show me"));
+    let shown = press(&start, Move::ShowSolution);
+    assert_eq!(shown.mode().goal(), Some(last));
+    assert!(*shown.scene() == scene::parse::<Spec>(last.solution.as_ref().expect("a solution")));
+}

@@ -139,6 +139,9 @@ impl<C: Config> PageState<C> {
     }
 
     fn show_solution(&mut self) {
+        if let Mode::Story { step: Exercise { solution: Some(solution), .. }, .. } = *self.mode() {
+            return self.edit(scene::parse(solution), false);
+        }
         let Mode::Challenge { exercise, .. } = self.mode() else { return };
         let Some(solution) = &exercise.solution else { return };
         let phase = Phase::Attempt { help: Help::Solution, is_reached: false };

@@ -5,7 +5,7 @@ use faultline_model::job::Job;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::jobs::{self, use_job};
+use crate::platform::jobs::{self, use_job_if};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
 
@@ -56,7 +56,7 @@ pub struct FalseAlertsProps {
 pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) -> Html {
     // Incident-free months do not depend on the error curve or the run length, so the key omits them.
     let key = Settings { curve: Vec::new(), per_hour: 0, end: Default::default(), ..settings.clone() };
-    let job = use_job((key, *is_open), || is_open.then(|| FalseAlertJob::new(settings)));
+    let job = use_job_if(*is_open, key, || Some(FalseAlertJob::new(settings)));
     let table_row = |(per_hour, months): (u32, &Vec<u32>)| {
         let closed_form = strings::pages_closed_form(&Settings { per_hour, ..settings.clone() })
             .unwrap_or_else(|| "no formula".to_owned());

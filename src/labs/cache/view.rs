@@ -19,7 +19,7 @@ use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::embed;
-use crate::platform::jobs::{self, use_job};
+use crate::platform::jobs::{self, use_job, use_job_if};
 use crate::ui::format;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
@@ -53,9 +53,8 @@ pub fn CacheLab() -> Html {
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
-    let is_sweep_open = layout.is_open(Tab::Theory);
     let sweep =
-        use_job((config.workload(), config.rule, is_sweep_open), || is_sweep_open.then(|| size_sweep_job(config)));
+        use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.rule), || Some(size_sweep_job(config)));
     let indexes = use_memo((), |()| [trace_index()]);
     let on_pause = {
         let session = session.clone();

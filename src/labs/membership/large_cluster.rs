@@ -9,7 +9,7 @@ use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::platform::jobs::{self, use_job};
+use crate::platform::jobs::{self, use_job_if};
 use crate::ui::widgets::{hint, panel, paragraph, status};
 
 /// Mean duration of each detection stage, in seconds.
@@ -49,7 +49,7 @@ pub fn sample_means(config: &MembershipConfig) -> Option<Means> {
 pub fn LargeCluster(LargeClusterProps { session, is_open }: &LargeClusterProps) -> Html {
     let config = &session.config;
     let key = (config.detector, config.large_cluster_size, config.swim(), config.interval);
-    let job = use_job((key, *is_open), || if *is_open { crash_trials(config) } else { None });
+    let job = use_job_if(*is_open, key, || crash_trials(config));
     let result = job.output.as_deref().map(Vec::as_slice).filter(|_| job.is_settled).and_then(means);
     let sentence = match (config.detector, result) {
         (DetectorKind::Swim, Some(means)) => strings::large_cluster(config.large_cluster_size, &means),

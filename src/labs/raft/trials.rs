@@ -12,7 +12,7 @@ use super::settings::RaftConfig;
 use super::strings;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::platform::jobs::{self, use_job};
+use crate::platform::jobs::{self, use_job_if};
 use crate::ui::widgets::{button, dynamic_text, hint};
 
 /// Marks per row. `STEP` is the distance between marks.
@@ -38,7 +38,7 @@ impl PartialEq for TrialsPanelProps {
 pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
     let config = &session.config.for_trials();
     let (protocol, setup) = (config.protocol(), config.trials_setup());
-    let job = use_job((protocol, setup.clone(), *is_open), || is_open.then(|| Trials::new(protocol, setup.clone())));
+    let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {

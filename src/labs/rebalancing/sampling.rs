@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::run::setup;
 use super::settings::{RebalancingConfig, SchemeKind};
-use crate::platform::jobs::use_job;
+use crate::platform::jobs::use_job_if;
 
 /// Cluster sizes at which the joining of one node is sampled.
 const CLUSTER_SIZES: [u16; 8] = [1, 2, 3, 5, 10, 20, 50, 100];
@@ -68,21 +68,20 @@ pub struct CurvesJob {
     curves: Curves,
 }
 
-/// Samples the curves for a configuration, debounced by [`DEBOUNCE_MS`]. That takes seconds, so a closed tab passes `None`.
+/// Samples the curves for a configuration while their tab `is_open`, debounced by [`DEBOUNCE_MS`].
 #[hook]
-pub fn use_curves(config: Option<RebalancingConfig>) -> Option<Rc<Curves>> {
-    let (debounced, is_wanted) = (use_state_eq(|| None::<RebalancingConfig>), config.is_some());
+pub fn use_curves(config: RebalancingConfig, is_open: bool) -> Option<Rc<Curves>> {
+    let (config, debounced) = (config.scenario(), use_state_eq(|| None::<RebalancingConfig>));
     {
         let debounced = debounced.setter();
-        use_effect_with(config.map(|config| config.scenario()), move |config| {
-            let config = config.clone();
-            let timer = Timeout::new(DEBOUNCE_MS, move || debounced.set(config));
+        use_effect_with(is_open.then(|| config.clone()), move |config| {
+            let timer = config.clone().map(|config| Timeout::new(DEBOUNCE_MS, move || debounced.set(Some(config))));
             move || drop(timer)
         });
     }
-    let key = (*debounced).clone();
-    let job = use_job(key.clone(), || key.as_ref().map(CurvesJob::new));
-    job.output.filter(|_| is_wanted)
+    let is_wanted = is_open && debounced.as_ref() == Some(&config);
+    let job = use_job_if(is_wanted, config.clone(), || Some(CurvesJob::new(&config)));
+    job.output
 }
 
 impl CurvesJob {

@@ -42,7 +42,7 @@ pub fn RebalancingLab() -> Html {
     let config = &session.config;
     let job = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
-    let curves = use_curves(layout.is_open(Tab::Theory).then(|| config.with_keys(KeySet::Generated)));
+    let curves = use_curves(config.with_keys(KeySet::Generated), layout.is_open(Tab::Theory));
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });

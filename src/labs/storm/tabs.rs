@@ -16,7 +16,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
-use crate::platform::jobs::{self, use_job};
+use crate::platform::jobs::{self, use_job_if};
 use crate::ui::format::short_seconds;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel};
@@ -101,7 +101,7 @@ struct MitigationsProps {
 /// Table of mitigations, best first, each with a button that applies it.
 #[component]
 fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -> Html {
-    let job = use_job((*base, *is_open), || is_open.then(|| TrialsJob::new(base)));
+    let job = use_job_if(*is_open, *base, || Some(TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
     let row = |(mitigation, result): (&'static super::mitigations::Mitigation, &super::mitigations::TrialResult)| {
         let session = session.clone();

@@ -103,9 +103,21 @@ where
     J: Job + 'static,
     J::Output: 'static,
 {
+    use_job_if(true, key, make)
+}
+
+/// Like [`use_job`], but works only while the result `is_wanted`, as in an open tab. A finished result stays until the key
+/// changes.
+#[hook]
+pub fn use_job_if<K, J>(is_wanted: bool, key: K, make: impl FnOnce() -> Option<J>) -> JobState<J::Output>
+where
+    K: PartialEq + 'static,
+    J: Job + 'static,
+    J::Output: 'static,
+{
     let key = Key { value: Box::new(key), is_same: |one, other| same::<K>(one, other) };
     let make = || make().map(|job| -> Box<dyn DynJob> { Box::new(job) });
-    let DynJobState { output, is_settled, progress, runner } = use_runner(key, Box::new(make));
+    let DynJobState { output, is_settled, progress, runner } = use_runner(is_wanted, key, Box::new(make));
     let output = output.map(|output| match output.downcast() {
         Ok(output) => output,
         Err(_) => unreachable!("a hook's output type never changes"),
@@ -211,10 +223,13 @@ struct Runner {
 }
 
 #[hook]
-fn use_runner(key: Key, make: JobFactory<'_>) -> DynJobState {
+fn use_runner(is_wanted: bool, key: Key, make: JobFactory<'_>) -> DynJobState {
     let rerender = use_state(|| ());
     let runner = use_mut_ref(Runner::default);
-    let needs_more_slices = runner.borrow_mut().start(key, make, &browser::clock_ms);
+    if !is_wanted {
+        runner.borrow_mut().keep_only_result_of(&key);
+    }
+    let needs_more_slices = is_wanted && runner.borrow_mut().start(key, make, &browser::clock_ms);
     if needs_more_slices {
         schedule_tick(&runner, rerender.setter());
     }
@@ -279,10 +294,21 @@ impl Runner {
         self.job.is_some() && !self.is_stopped
     }
 
+    fn has_key(&self, key: &Key) -> bool {
+        self.key.as_ref().is_some_and(|current| (key.is_same)(&*current.value, &*key.value))
+    }
+
+    /// Drops an unfinished job, and a result that belongs to another key.
+    fn keep_only_result_of(&mut self, key: &Key) {
+        if !(self.is_settled && self.has_key(key)) {
+            *self = Runner::default();
+        }
+    }
+
     /// Starts a new job if the key has changed. Returns whether that job needs more slices.
     fn start(&mut self, key: Key, make: JobFactory<'_>, clock_ms: &dyn Fn() -> f64) -> bool {
         let is_first = self.key.is_none();
-        if self.key.as_ref().is_some_and(|current| (key.is_same)(&*current.value, &*key.value)) {
+        if self.has_key(&key) {
             return false;
         }
         let was_long = self.job.is_some() || self.n_slices > 1;
@@ -505,5 +531,17 @@ mod tests {
         assert!(!runner.is_running());
         runner.start(key(2), count(1_000_000), &clock);
         assert!(runner.is_running());
+    }
+
+    #[test]
+    fn an_unwanted_job_keeps_only_a_finished_result_of_the_same_key() {
+        for (to, later_key, kept) in [(5_000, 1, Some(5_000)), (5_000, 2, None), (100_000, 1, None)] {
+            let mut runner = Runner::default();
+            runner.start(key(1), count(to), &clock(1.0));
+            runner.keep_only_result_of(&key(later_key));
+            assert_eq!((output(&runner), runner.is_running()), (kept, false));
+            runner.start(key(later_key), count(7), &clock(1.0));
+            assert_eq!(output(&runner), kept.or(Some(7)));
+        }
     }
 }

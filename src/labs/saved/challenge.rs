@@ -37,7 +37,8 @@ pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoi
         "per_second" => {
             let min = value.parse().ok()?;
             let is_fast = |n_forces| {
-                saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| saved >= min)
+                n_forces > 0
+                    && saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| saved >= min)
             };
             (strings::goal_per_second(min), config.order.n_forces_before_ack().is_some_and(is_fast))
         }

@@ -265,7 +265,9 @@ pub fn and_more(n: usize) -> String {
 
 /// Formats the maximum number of durable changes per second.
 pub fn per_second(config: &SavedConfig) -> String {
-    let n_forces = config.order.n_forces_before_ack().unwrap_or_default();
+    let Some(n_forces @ 1..) = config.order.n_forces_before_ack() else {
+        return "none confirmed: no “Saved” follows an fsync".to_owned();
+    };
     let saved = saved_per_second(config.group_size, config.force_time, n_forces);
     saved.map_or_else(|| "the disk sets no limit".to_owned(), format_thousands)
 }
@@ -305,4 +307,17 @@ pub const GOAL_FORCED: &str = "The log is fsynced before the acknowledgement, an
 
 pub fn goal_force_time(value: &str) -> String {
     format!("{FORCE_TIME_LABEL}: {value}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_program_that_acknowledges_before_its_fsync_has_no_durable_throughput() {
+        use crate::lab_kit::setting::Config;
+        let rate = |query| per_second(&SavedConfig::from_query(query).0);
+        assert!(rate("order=pages-saved-forcepages").starts_with("none"));
+        assert_eq!(rate("order=pages-forcepages-saved"), "200");
+    }
 }

@@ -11,7 +11,8 @@ use crate::viz::sketch::{self, SMALL, Tone, chip};
 
 const TITLE: &str = "Log first, then overwrite";
 const PARAGRAPHS: [&str; 3] = [
-    "A disk writes one page atomically, but it writes several pages in any order. A power cut can therefore tear a change.",
+    "A disk writes several pages in any order, so a power cut can tear a change. This lab assumes that one page is written \
+     atomically. A real disk promises that only for a sector.",
     "*Write-ahead logging* puts the whole change in a log, and calls [fsync](term:fsync), before it overwrites any page. \
      The log is cleared only once the pages are on disk too.",
     "From that first fsync on, the disk always holds one complete copy of the change. So that is the earliest moment at \

@@ -1,7 +1,6 @@
 //! The geometry of the single-leader lab's live picture.
 
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};
-use crate::viz::cluster::view_model::Participant;
+use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 
 /// Number of log entries shown in the wide and in the tall layout.
 pub const N_CARDS: (usize, usize) = (4, 3);

@@ -13,9 +13,9 @@ use std::collections::BTreeMap;
 use super::layout::{N_CARDS, cluster_layout};
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
-    Bubble, ClientResult, ClientSlot, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder,
-    LogState, MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
-    leader_workload, participant_name, trace_fingerprint, with_clients,
+    ClientResult, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState, MessageGlyph,
+    OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, ValueCard, ValueStyle, leader_workload,
+    participant_name, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;

@@ -56,7 +56,7 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         ServerState::Healthy if has_recovered => {
             format!(
                 "The service recovered {}, because {}.",
-                strings::recovered(outcome.recovery),
+                when_recovered(settings, outcome),
                 remedy(settings, outcome)
             )
         }
@@ -67,6 +67,16 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
             "The incident was too short or too mild to cause a lasting outage.".to_owned()
         }
         ServerState::Healthy => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
+    }
+}
+
+/// The model counts a recovery once no client gives up. Retries can achieve that while a short backlog still drains.
+fn when_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
+    let seconds = (1..).map(|nth| settings.incident_end() + Tick(nth * Tick::SECOND.0));
+    let is_wasted = |at: &Tick| *at <= settings.end && server_state(settings, outcome, *at) == ServerState::Wasting;
+    match (outcome.recovery, seconds.take_while(is_wasted).count()) {
+        (Recovery::After(Tick::ZERO), n @ 1..) => format!("after about {n}\u{a0}s of wasted work"),
+        (recovery, _) => strings::recovered(recovery),
     }
 }
 
@@ -156,6 +166,7 @@ mod tests {
             ("run=60s&load=2000", "The 2,000 new requests a second alone exceed"),
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
+            ("run=60s&queue=300", "s of wasted work, because"),
             ("run=60s&order=newest", "newest requests first"),
             ("run=60s&from=60s", "ends before the incident starts"),
             ("load=2&random=off&trouble=down&for=60s&from=0s&run=60s", "lasts until the run ends"),

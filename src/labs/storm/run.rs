@@ -27,9 +27,13 @@ pub fn trace_index(outcome: &ServiceOutcome, end: Tick) -> Rc<TraceIndex> {
     let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
     for event in &outcome.events {
         let index = stops.partition_point(|(at, _)| *at <= event.at);
-        // The model's wording is part of the fingerprint, and would claim a recovery.
-        let text =
-            if event.what == EventKind::TroubleOver { "the fault is over".to_owned() } else { event.what.to_string() };
+        // The model's wording is part of the fingerprint, and would claim goodput too early.
+        let text = match event.what {
+            EventKind::TroubleOver => "the fault is over".to_owned(),
+            EventKind::FirstFailure => "for the first time, a client gives up".to_owned(),
+            EventKind::Recovered => "nearly all requests from now on succeed, at least on a retry".to_owned(),
+            other => other.to_string(),
+        };
         stops.insert(index, (event.at, text));
     }
     event_list::index_from_events(stops, outcome.fingerprint(), end)

@@ -234,7 +234,7 @@ const RECOVERY_TIME_MAX: Tick = Tick(5_000_000);
 pub fn recovered(recovery: Recovery) -> String {
     match recovery {
         Recovery::NeverDown => "no lasting outage".to_owned(),
-        Recovery::After(Tick::ZERO) => "as soon as the incident ended".to_owned(),
+        Recovery::After(Tick::ZERO) => "almost at once after the incident".to_owned(),
         Recovery::After(after) => format!("{} after the incident ended", short_seconds(after)),
         Recovery::StillDown => "not within the run".to_owned(),
     }

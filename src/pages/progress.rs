@@ -53,7 +53,7 @@ pub fn ProgressPage() -> Html {
     html! {
         <div class="page progress">
             <h1 tabindex="-1">{ "Your progress" }</h1>
-            <p class="lead">{ "Your progress is kept in this browser and nowhere else." }</p>
+            <p class="lead">{ "Your progress is kept in this browser and nowhere else. Rounds of calculations are not recorded." }</p>
             { activity_warning(*handle.status) }
             { course_totals(&activity) }
             { overview(&handle.progress, schedule.as_ref(), &topics) }

@@ -17,7 +17,7 @@ use crate::ui::format::{
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate during the incident";
-pub const CURVE: &str = "Error rate over time: from when, and how high";
+pub const CURVE: &str = "As text: “10m 1%” is 1\u{a0}% from minute 10 on";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[
@@ -106,7 +106,11 @@ pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
         1 => format!("1 failure in {} triggers a page.", long_window(rule.long)),
         n => format!("{} failures in {} trigger a page.", format_thousands(n), long_window(rule.long)),
     };
-    DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
+    DerivedMetrics {
+        headline,
+        is_bad: false,
+        detail: format!("The threshold of {}", explain_burn_rate(settings, rule)),
+    }
 }
 
 /// States a rule in terms of the error budget.

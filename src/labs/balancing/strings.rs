@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
-use crate::viz::queue::RESPONSE_TIME;
+use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The load balancer and its servers";
@@ -71,7 +71,7 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
         false => ("Too long".to_owned(), "and growing".to_owned()),
         true if !result.has_successes() => ("Errors".to_owned(), "every time".to_owned()),
         true if result.setup.is_failing => (mean, format!("but {} fail", format::percent(result.failed_share(), 0))),
-        true => (mean, RESPONSE_TIME.to_owned()),
+        true => (mean, ON_AVERAGE.to_owned()),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::ui::format::fixed;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::queue::RESPONSE_TIME;
+use crate::viz::queue::ON_AVERAGE;
 use crate::viz::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, straight, stroke};
 
@@ -214,7 +214,7 @@ fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
     let is_good =
         result.is_stable() && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64 && !result.setup.is_failing;
     let (expression, (first, second)) = match is_good {
-        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), RESPONSE_TIME.to_owned())),
+        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned())),
         true => (Expression::Good, strings::ana(result)),
         false => (Expression::Bad, strings::ana(result)),
     };

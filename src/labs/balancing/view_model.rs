@@ -121,7 +121,7 @@ fn remark(decision: &Decision, decided: &[Decision], are_all_shown: bool) -> Str
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("Data {age} old: {n_sent} sent to server {} since.", decision.queue + 1),
+        true => format!("Its data is {age} old. Server {} got {n_sent} since.", decision.queue + 1),
         false => format!("Its data is {age} old."),
     }
 }

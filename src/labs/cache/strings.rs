@@ -72,7 +72,7 @@ pub fn play_prompt(view: View) -> Option<&'static str> {
             "Change the cache size and the requests, and see which [eviction](term:eviction) policy gets the most hits.",
         ),
         View::Steps => Some(
-            "Type your own requests: they fill the top row. Below each is the cache after it. A bold box has just been loaded, and a filled one is a hit.",
+            "Type your own requests: they fill the top row. Each column shows the cache after its request. A bold box has just been loaded, and a filled one is a hit.",
         ),
     }
 }

@@ -138,11 +138,15 @@ pub fn table_heading(of: Measure) -> &'static str {
     }
 }
 
-/// Like [`value`], with rounded response times.
+/// Like [`value`], with rounded times.
 pub fn table_cell(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, measure: Measure) -> String {
     match (measure, stats.latency) {
         (Measure::Median, Some(latency)) => wait(latency.median),
-        (Measure::Slowest, Some(latency)) => wait(latency.slowest),
+        (Measure::Slowest, Some(latency)) => match stats.n_refused() {
+            0 => wait(latency.slowest),
+            n => format!("{}, and {n} unanswered", wait(latency.slowest)),
+        },
+        (Measure::Downtime, _) => downtime(config, strategy, &*stats.experiment.recording, wait),
         _ => value(config, strategy, stats, measure),
     }
 }
@@ -153,21 +157,26 @@ pub fn value(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, mea
         (_, Some(count)) => count.to_string(),
         (Measure::Median, _) => median(stats),
         (Measure::Slowest, _) => slowest(stats),
-        (Measure::Downtime, _) => downtime(config, strategy, &*stats.experiment.recording),
+        (Measure::Downtime, _) => downtime(config, strategy, &*stats.experiment.recording, duration),
         _ => converged(stats).to_owned(),
     }
 }
 
 /// Formats the time during which no leader could reach enough followers to acknowledge a write. It does not apply to
 /// leaderless replication.
-fn downtime(config: &FamiliesConfig, strategy: Family, recording: &dyn Recording) -> String {
+fn downtime(
+    config: &FamiliesConfig,
+    strategy: Family,
+    recording: &dyn Recording,
+    format: fn(Tick) -> String,
+) -> String {
     let n_needed = if strategy == Family::SingleLeader { config.acks + 1 } else { 1 };
     let [in_run, later] =
         [Tick::ZERO, Tick::SECOND].map(|more| without_able_leader(recording, n_needed, recording.end() + more));
     match leadership_intervals(recording).is_empty() {
         true => "needs no leader".to_owned(),
         false if later > in_run => "still none at the end".to_owned(),
-        false => duration(in_run),
+        false => format(in_run),
     }
 }
 

@@ -24,7 +24,7 @@ pub const BANK_COMPUTES: &str = "Bank computes";
 /// Shown in place of check bits that cannot be recomputed, because characters are missing.
 pub const INCOMPLETE: &str = "gap";
 /// The key to the ring in the wide and in the narrow picture.
-pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory takes to be wrong, and flips", "ECC flips this"];
+pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory takes to be wrong, and flips", "= ECC’s own flip"];
 pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const PATTERNS: &str = "All error patterns";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits. A range \

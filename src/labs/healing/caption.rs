@@ -93,7 +93,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
             )
         }
         (Incident::Silent, _) => format!(
-            "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back after {pods_s}\u{a0}s."
+            "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back {pods_s}\u{a0}s after the crash."
         ),
         (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
         (Incident::Load, _) if outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0) => unready,
@@ -105,6 +105,10 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
             format!("{failed}, because the update left too little capacity.")
         }
         (Incident::Update, _) => unready,
+        (Incident::Database, 0) if !settings.asks_database => {
+            "The database was slow, but no request failed. Under Settings, let the [liveness probe](term:liveness-probe) query it."
+                .to_owned()
+        }
         (Incident::Database, 0) => {
             "The database was slow, but enough pods kept working, so no request failed.".to_owned()
         }

@@ -77,8 +77,8 @@ fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> 
         ("→", "Move later", shift([1, 1])),
         ("↑", "Give to the client above", edit::to_next_client(history, index, -1)),
         ("↓", "Give to the client below", edit::to_next_client(history, index, 1)),
-        ("−", "Shorten", shift([0, -1])),
-        ("+", "Lengthen", shift([0, 1])),
+        ("Shorten", "Shorten", shift([0, -1])),
+        ("Lengthen", "Lengthen", shift([0, 1])),
     ];
     let moves = moves.map(|(text, label, edited)| labelled_button("", text, Some(label), action(on_edit, edited)));
     let rest = edit::removed(history, index);

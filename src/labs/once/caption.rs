@@ -18,8 +18,11 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
             " At its delivery limit, the queue moves it to the [dead-letter queue](term:dead-letter-queue)."
         }
         () if run.n_paid != 1 || runs.len() == 1 => "",
-        () if runs.iter().all(|other| other.n_paid == 1) => " Every crash point is safe.",
-        () => " Not every crash point is safe.",
+        () if runs.iter().any(|other| other.n_paid != 1) => " Not every crash point is safe.",
+        () if plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm)) => {
+            " Every crash point is safe, provided that the queue lives in the same database."
+        }
+        () => " Every crash point is safe.",
     };
     format!("Ana is {}: {cause}.{elsewhere}", charged(run.n_paid))
 }

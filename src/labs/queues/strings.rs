@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms};
-use crate::viz::queue::RESPONSE_TIME;
+use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The queue and its servers";
@@ -92,7 +92,7 @@ fn servers(n: u16) -> String {
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     match run.is_stable() {
-        true => (format::response_time(run.mean.value), RESPONSE_TIME),
+        true => (format::response_time(run.mean.value), ON_AVERAGE),
         false => ("Too long".to_owned(), "and growing"),
     }
 }

@@ -26,7 +26,7 @@ pub fn summary(logs: &InitialLogs) -> String {
     let committed = match logs.committable_prefix().len() {
         0 => "No entry is committed yet.".to_owned(),
         1 => "Only the entry at index 1 may be committed.".to_owned(),
-        n => format!("Entries up to index {n} may be committed, but no others."),
+        n => format!("The commit index is at most {n}."),
     };
     format!("{} can become leader. {committed}", server_list(&winners))
 }

@@ -47,7 +47,7 @@ pub fn photo_caption(vm: &ViewModel) -> String {
             let n = ring.n_tokens / vm.servers.len();
             format!("With {n} virtual nodes, {name} takes {n} arcs: {tally}, from {from}.")
         }
-        _ => format!("{name} takes only the arc that ends at {name}: {tally}, from {from}."),
+        _ => format!("{name} takes only the arc before it: {tally}, from {from}."),
     }
 }
 

@@ -30,11 +30,11 @@ pub fn photo_controls(session: &RebalancingSession) -> Html {
         changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
     html! {
         <div class="photo-controls inline-switches">
-            <fieldset class="fields">
+            <div class="fields">
                 { setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)) }
                 <div class="deeds">{ setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes)) }</div>
                 <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset>
-            </fieldset>
+            </div>
             <div class="tools">{ session_tools(session, strings::RESET) }</div>
         </div>
     }

@@ -17,8 +17,8 @@ const PARAGRAPHS: [&str; 3] = [
     "[Consistent hashing](term:consistent-hashing) and fixed [shards](term:shard) give each key a place that does \
      not depend on N: a point on a ring, or a shard. Only the places that the new server takes over change owner.",
 ];
-const NOTE: &str = "Server E joins four others, so its fair share is 4 of Ana’s 20 photos. Each box shows a photo’s \
-    hash, and a filled box moves. The hashes and ring positions were chosen for this example.";
+const NOTE: &str = "A fixed example: server E joins four others, so its fair share is 4 of Ana’s 20 photos. Each box shows a photo’s \
+    hash, and a filled box moves. The hashes and ring positions are not random.";
 const ROW_HEIGHT: i32 = 64;
 
 pub fn main_idea(is_narrow: bool) -> Html {

@@ -105,8 +105,9 @@ fn statement(cluster: &Cluster, key: Key) -> String {
             "Each of the {n} regions keeps {copies} of a key, {rule}. Ana writes in Europe, and Ben reads in America."
         ),
     };
+    let joiner = topology.joiner().map(|it| format!(" {} joins later.", node_name(it.id))).unwrap_or_default();
     format!(
-        "A ring has the positions {} to {}. The nodes{} are {}. {regions} “{}” hashes to {}.",
+        "A ring has the positions {} to {}. The nodes{} are {}.{joiner} {regions} “{}” hashes to {}.",
         words::position(ring.first()),
         words::position(ring.last()),
         in_europe(cluster),

@@ -121,7 +121,7 @@ fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: 
     let n_days = exam.map_or(0, |exam| exam.since(today));
     let days = pluralise(n_days as usize, "day");
     match exam {
-        _ if topics.is_empty() => "Tick at least one topic.".to_owned(),
+        _ if topics.is_empty() => "Close this, and tick at least one topic.".to_owned(),
         None if !typed.is_empty() => "Choose a date after today.".to_owned(),
         _ if n_unseen == 0 => "You have tried all of these cards, so only reviews are left.".to_owned(),
         None => format!("{cards} to learn. Without an exam date, you get {daily}."),

@@ -126,10 +126,12 @@ fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<St
 
 /// Lists the calculations of the ticked topics, and a problem from each lab that sets them.
 fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
-    let is_available = scope.active.iter().any(|topic| content::has_problems(topic));
-    let about = match is_available {
-        true => "With the working, and random numbers. More topics give more variety.",
-        false => "The ticked topics have no calculations. Tick another, or pick a lab from this menu.",
+    let with_problems: Vec<_> = scope.active.iter().filter(|topic| content::has_problems(topic)).collect();
+    let is_available = !with_problems.is_empty();
+    let about = match with_problems[..] {
+        [] => "The ticked topics have no calculations. Tick another, or pick a lab from this menu.",
+        [only] if scope.active.len() > 1 => &format!("Of the ticked topics, only “{}” has calculations.", only.title),
+        _ => "With the working, and random numbers. More topics give more variety.",
     };
     let short =
         Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };
@@ -145,7 +147,14 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
         Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) }
     };
     let diagrams = [content::rows::CLOCKS, content::rows::HISTORY].map(pictured);
-    [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).chain(diagrams).collect()
+    let mut offers: Vec<Offer> =
+        [short].into_iter().chain(content::PROBLEM_LABS.iter().map(long)).chain(diagrams).collect();
+    // The first offer is the default, so it should be one that the ticked topics can fill.
+    let labs = || scope.active.iter().flat_map(|topic| topic.labs).filter_map(|id| content::lab(id));
+    if !is_available && let Some(nth) = offers.iter().position(|offer| labs().any(|lab| lab.title == offer.name)) {
+        offers.swap(0, nth);
+    }
+    offers
 }
 
 /// Returns the query of the latest exam, and whether it has been handed in.

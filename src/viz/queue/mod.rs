@@ -12,7 +12,7 @@ use crate::ui::format::fixed;
 
 const A_REQUEST: &str = "= 1 request";
 /// The second line of Ana's speech bubble, below a mean response time.
-pub const RESPONSE_TIME: &str = "on average";
+pub const ON_AVERAGE: &str = "on average";
 const ERRORS: &str = "returns errors";
 
 /// Inputs of the queue visualisation.
@@ -39,7 +39,7 @@ impl QueueView<'_> {
         match is_asking {
             true => QueueView {
                 expression: Expression::Calm,
-                speech: ("? ms".to_owned(), RESPONSE_TIME),
+                speech: ("? ms".to_owned(), ON_AVERAGE),
                 description: String::new(),
                 ..self
             },

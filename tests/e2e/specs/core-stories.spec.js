@@ -21,7 +21,7 @@ const STORIES = {
     await expectStep(1, "Each server is a replica");
     for (const key of ["n", "w", "r"]) await expect(sliderOf(key)).toBeEnabled();
     await press("Cut the link between Ana and C");
-    await expectStep(2, "Their count is the write quorum");
+    await expectStep(2, "That number is the write quorum");
     await story.follow("Let Ben read");
     await expectStep(3, "What does Ben get?");
     await story.follow("The new 2");

@@ -13,7 +13,7 @@ test("the story drives the picture, and the arrow keys step from event to event"
   await story.follow("55 seconds");
   await expect(lab.caption).toContainText("so no request fails");
   await story.follow("Wait for new pods");
-  await expect(lab.caption).toContainText("All pods were back after 385 s");
+  await expect(lab.caption).toContainText("All pods were back 385 s after the crash");
   await story.follow("Make the pods 80 % busy");
   await expect(story.region).toContainText("one request in six fails");
   await expect(lab.caption).toContainText("17 % of requests fail");

@@ -26,7 +26,7 @@ test("logs can be typed, are part of the link, and can be played on", async ({ p
   const lab = await openLab(page, "raft", "live=on");
   const editor = page.getByRole("group", { name: "Set up the logs" });
   await lab.button("Set up the logs").click();
-  await expect(editor).toContainText("A, B and C can become leader. Entries up to index 3 may be committed");
+  await expect(editor).toContainText("A, B and C can become leader. The commit index is at most 3");
 
   await lab.setting("B’s log").fill("1 2 1");
   await expect(lab.controls).toContainText("In B’s log, term 1 comes after term 2");

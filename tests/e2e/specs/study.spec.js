@@ -284,6 +284,6 @@ test("a revision plan needs a ticked topic", async ({ page }) => {
   await page.getByRole("button", { name: "None", exact: true }).click();
   await page.getByRole("button", { name: "Plan my revision" }).click();
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
-  await expect(plan.getByRole("status")).toHaveText("Tick at least one topic.");
+  await expect(plan.getByRole("status")).toHaveText("Close this, and tick at least one topic.");
   await expect(plan.getByRole("button", { name: "Save the plan" })).toBeDisabled();
 });

@@ -15,11 +15,11 @@ pub fn controls(session: &Session<PlacementConfig>) -> Html {
     let key_sets = [("names", strings::KEY_SET_NAMES[0]), ("times", strings::KEY_SET_NAMES[1])];
     let is_timestamps = example.keys == KeySet::Timestamps;
     html! {
-        <fieldset class="fields example-controls inline-switches">
+        <div class="fields example-controls inline-switches">
             { setting_switch(session, ["by", strings::SHARD_BY], &strategies, strategies[usize::from(example.is_hashed())].0) }
             { setting_switch(session, ["example", strings::KEYS], &key_sets, key_sets[usize::from(is_timestamps)].0) }
             { field(session, "requests") }
             <fieldset disabled={example.hot().is_none()}>{ field(session, "subkeys") }</fieldset>
-        </fieldset>
+        </div>
     }
 }

@@ -24,7 +24,7 @@ pub const QUERY: &str = "Ana’s query";
 pub const HOW_TO_PRESS: &str = "Press a key to make it hot, or drag across keys to query them";
 pub const HOW_TO_TYPE: &str =
     "Keys. Arrows choose a key, Enter makes it hot, and Shift with an arrow queries a range of keys.";
-pub const ASKING: &str = "The lines of the highlighted keys and the load stay hidden until you have answered.";
+pub const ASKING: &str = "Once you have answered, the picture shows where the keys go, and each server’s load.";
 
 pub const SIZE: &str = "Size of the run";
 pub const SIZE_HINT: &str = "With twelve keys you can follow each key to its server. A large run has up to a \

@@ -68,14 +68,14 @@ pub const STOPPED: &str = "Stopped. The picture still shows the previous setting
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-pub const METRICS: &str = "Measurements and formulae";
+pub const METRICS: &str = "Your cluster and the formulae";
 pub const METRICS_HEAD: [&str; 7] = [
     "Scheme",
     "Keys that move",
-    "By formula",
+    "Expected share",
     "Moved between old servers",
     "Coefficient of variation",
-    "By formula",
+    "Expected variation",
     "Cost of a lookup",
 ];
 pub const CLIENTS_TITLE: &str = "Sticky sessions: do clients keep their server?";

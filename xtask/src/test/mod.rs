@@ -131,9 +131,13 @@ pub fn run(options: &Options) -> Result<()> {
     let steps = options.selected_steps();
     let mut run = TestRun { options, sites: SiteBuilds::start(options), installation: None, flaky_tests: Vec::new() };
     let mut results = Vec::new();
+    let first_extended = steps.iter().position(|step| step.groups.contains(&Group::Extended));
     let outcome = steps.iter().enumerate().try_for_each(|(index, step)| {
         println!("\n[{}/{}] {}", index + 1, steps.len(), step.name);
         let step_start = Instant::now();
+        if Some(index) == first_extended {
+            install_ahead(&steps[index + 1..]);
+        }
         let outcome = setup::ensure(step.tools).and_then(|()| (step.run)(&mut run));
         results.push(StepResult { passed: outcome.is_ok(), duration: step_start.elapsed() });
         outcome
@@ -143,6 +147,13 @@ pub fn run(options: &Options) -> Result<()> {
     background::cancel_all();
     print!("\n{}", summary(&steps, &results, &run.flaky_tests, start.elapsed()));
     outcome
+}
+
+/// Installs the tools of later steps on the core that the extended lints leave idle. Each step checks its tools again, and
+/// reports any error then.
+fn install_ahead(steps: &[&'static Step]) {
+    let steps = steps.to_vec();
+    background::spawn("later-tools", move || steps.iter().try_for_each(|step| setup::ensure(step.tools)));
 }
 
 fn summary(steps: &[&Step], results: &[StepResult], flaky_tests: &[String], total: Duration) -> String {

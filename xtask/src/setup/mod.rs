@@ -56,11 +56,8 @@ impl Tool {
 
     /// Installs the tool if it is missing. Returns its version or path.
     fn ensure(&self) -> Result<String> {
-        if let Some(found) = (self.find)()? {
-            return Ok(found);
-        }
+        // A tool that another thread is installing may be found before it is complete.
         let _lock = self.lock.lock();
-        // Another thread may have installed it while this one waited.
         if let Some(found) = (self.find)()? {
             return Ok(found);
         }

@@ -159,8 +159,8 @@ mod tests {
             It is the turn of server 6. It does not look at the queues.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
-            Compares all: server 4 seems the emptiest. Data 709 ms old: 88 sent to server 4 since.
-            Draws servers 2 and 4: 2 seems emptier. Data 709 ms old: 15 sent to server 2 since."#]]
+            Compares all: server 4 seems the emptiest. Its data is 709 ms old. Server 4 got 88 since.
+            Draws servers 2 and 4: 2 seems emptier. Its data is 709 ms old. Server 2 got 15 since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

@@ -131,10 +131,10 @@ mod tests {
             logs.check().map_or_else(|problem| impossibility(&logs, problem), |()| summary(&logs)) + "\n"
         };
         expect![[r#"
-            A, B and C can become leader. Entries up to index 3 may be committed, but no others.
-            A, B, D and E can become leader. Entries up to index 9 may be committed, but no others.
+            A, B and C can become leader. The commit index is at most 3.
+            A, B, D and E can become leader. The commit index is at most 9.
             A, B, C and E can become leader. Only the entry at index 1 may be committed.
-            A, B and C can become leader. Entries up to index 3 may be committed, but no others.
+            A, B and C can become leader. The commit index is at most 3.
             A and B both have term 2 at index 3, yet they differ at index 2. By the log matching property, logs that share an entry are identical up to that entry.
         "#]]
         .assert_eq(&EXAMPLES.iter().map(answer).collect::<String>());

@@ -210,7 +210,7 @@ fn playback_spends_longer_on_a_millisecond_inside_a_region_than_on_the_ocean() {
 #[test]
 fn a_number_keeps_its_problem() {
     expect![[r#"
-        Problem: A ring has the positions 0 to 99. The nodes are A at 3; B at 45; C at 67; D at 76. The store keeps 3 replicas of a key, on the next nodes clockwise. “cart” hashes to 98.
+        Problem: A ring has the positions 0 to 99. The nodes are A at 3; B at 45; C at 67; D at 76. E joins later. The store keeps 3 replicas of a key, on the next nodes clockwise. “cart” hashes to 98.
         Question a: Which nodes store “cart” before E joins?
         Answer a: A, B and C
         Question b: For how many positions is A a replica before E joins?

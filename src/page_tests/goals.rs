@@ -145,4 +145,5 @@ fn the_last_goal_of_a_story_shows_its_solution() {
     let shown = press(&start, Move::ShowSolution);
     assert_eq!(shown.mode().goal(), Some(last));
     assert!(*shown.scene() == scene::parse::<Spec>(last.solution.as_ref().expect("a solution")));
+    assert!(press(&shown, Move::OpenStep(story.len())).scene() == shown.scene(), "the summary keeps it");
 }

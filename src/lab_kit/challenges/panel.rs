@@ -72,6 +72,12 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             on_move.emit(Move::GoalReached);
         }
     });
+    // On a phone, the picture lies between the goal and its verdict.
+    use_effect_with(is_reached, |is_reached| {
+        if *is_reached && browser::is_narrow() && !embed::is_embedded() {
+            browser::reveal(".challenge-host .takeaway");
+        }
+    });
     let host_goal = use_memo((), |()| embed::goal());
     let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
     // The sidebar's elements exist only after the first render.

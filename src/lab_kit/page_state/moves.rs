@@ -46,10 +46,11 @@ impl<C: Config> PageState<C> {
         answer: Option<Option<usize>>,
     ) -> Option<Screen<C>> {
         let Some(step) = story.get(index) else {
-            // A question's own run stops before its answer.
+            // A question's own run stops before its answer, and a goal's own is still unsolved.
             let last = story.last()?;
             let last = last.outcome(None).filter(|_| last.is_question()).map_or(last, |outcome| &outcome.shown);
-            return Some(Screen { scene: scene::parse(&last.scene.query), mode: Mode::Summary });
+            let query = last.solution.as_ref().unwrap_or(&last.scene.query);
+            return Some(Screen { scene: scene::parse(query), mode: Mode::Summary });
         };
         let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());
         let mode = Mode::Story { index, step, phase: answer.map_or(Phase::start(step), Phase::Answered) };

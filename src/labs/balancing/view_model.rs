@@ -91,7 +91,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
     let score = |queue: u16| decision.scores[usize::from(queue)];
     match (policy, decision.rival) {
         (_, Some(rival)) => {
-            let pair = format!("Draws servers {} and {}", server.min(rival + 1), server.max(rival + 1));
+            let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
                 true => format!("{pair}: a tie, so it takes {server}."),
                 false if decision.age > Tick::ZERO => format!("{pair}: {server} seems emptier."),
@@ -104,7 +104,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         }
         (BalancingPolicy::Fewest, _) => format!("Compares all: server {server} seems the emptiest."),
         (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
-        _ => format!("Draws server {server} at random."),
+        _ => format!("Picks server {server} at random."),
     }
 }
 
@@ -155,12 +155,12 @@ mod tests {
             BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
         });
         expect![[r#"
-            Draws server 10 at random. It does not look at the queues.
+            Picks server 10 at random. It does not look at the queues.
             It is the turn of server 6. It does not look at the queues.
-            Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
-            Draws servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
+            Picks servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
+            Picks servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
             Compares all: server 4 seems the emptiest. Its data is 709 ms old. Server 4 got 88 since.
-            Draws servers 2 and 4: 2 seems emptier. Its data is 709 ms old. Server 2 got 15 since."#]]
+            Picks servers 2 and 4: 2 seems emptier. Its data is 709 ms old. Server 2 got 15 since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

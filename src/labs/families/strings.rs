@@ -132,6 +132,8 @@ pub fn measure(measure: Measure) -> &'static str {
 /// Like [`measure`], whose labels are fixed because reports use them, but in the standard terms.
 pub fn table_heading(of: Measure) -> &'static str {
     match of {
+        Measure::Refused => "Requests that did not succeed",
+        Measure::Downtime => "Time in which no leader could confirm a write",
         Measure::Median => "Median response time",
         Measure::Slowest => "Longest response time",
         _ => measure(of),
@@ -144,7 +146,7 @@ pub fn table_cell(config: &FamiliesConfig, strategy: Family, stats: &ClientStats
         (Measure::Median, Some(latency)) => wait(latency.median),
         (Measure::Slowest, Some(latency)) => match stats.n_refused() {
             0 => wait(latency.slowest),
-            n => format!("{}, and {n} unanswered", wait(latency.slowest)),
+            n => format!("{}, and {n} failed", wait(latency.slowest)),
         },
         (Measure::Downtime, _) => downtime(config, strategy, &*stats.experiment.recording, wait),
         _ => value(config, strategy, stats, measure),

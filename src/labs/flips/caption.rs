@@ -45,7 +45,7 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
-        (false, true) => "Reed–Solomon has enough check characters to correct it.",
+        (false, true) => "Reed–Solomon also corrects it from its check characters.",
         (false, false) => "No code has enough check bits to correct it.",
     };
     let detection =

@@ -88,7 +88,7 @@ fn parse_message(text: &str) -> Result<u64, String> {
     let is_valid =
         !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_printable(&byte));
     if !is_valid {
-        return Err(format!("expected 1 to 8 ASCII characters (no accents, € or emoji), not `{}`", truncate(text)));
+        return Err(format!("expected 1 to 8 ASCII characters (no accents, £, € or emoji), not `{}`", truncate(text)));
     }
     let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_CHARACTERS as usize);
     Ok(bytes.fold(0, |message, byte| message << 8 | u64::from(byte)))
@@ -143,7 +143,7 @@ mod tests {
             "message=Zahle 100 €&flips=1-1&lost=9&length=1",
             expect![[r#"
 
-            message: expected 1 to 8 ASCII characters (no accents, € or emoji), not `Zahle 100 €`; used Pay $100 instead
+            message: expected 1 to 8 ASCII characters (no accents, £, € or emoji), not `Zahle 100 €`; used Pay $100 instead
             flips: expected bit positions from 0 to 63, each once, such as `47-55`, not `1-1`; ignored
             lost: expected a number from 0 to 5, not `9`; used 0 instead
             length: expected a whole number from 64 to 12000, not `1`; used 64 instead"#]],

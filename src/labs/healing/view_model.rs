@@ -95,6 +95,14 @@ pub fn curves(settings: &Settings, outcome: &KubernetesOutcome, layout: &Layout)
             notes.push((note, [(from_x + to_x) / 2, y]));
         }
     }
+    // In a staircase, only a mild step may be wide enough for its label.
+    let worst = outcome.moments.iter().map(|it| it.failed_permille()).max().unwrap_or_default();
+    let (note, second) =
+        (strings::failure_rate(worst), outcome.moments.iter().position(|it| it.failed_permille() == worst));
+    if let Some(second) = second.filter(|_| !notes.is_empty() && notes.iter().all(|(other, _)| *other != note)) {
+        let half_width = (note.chars().count() as i32 + 6) * char_width / 2;
+        notes = vec![(format!("Peak: {note}"), [(x(second) + half_width + 4).min(right - half_width), top + 20])];
+    }
     let is_harmless = outcome.moments.iter().all(|snapshot| snapshot.failed == 0);
     Curves {
         answered_area: format!("{answered}V{bottom}H{left}z"),

@@ -104,7 +104,13 @@ fn possible_values(rng: &mut SimRng) -> Question<HistoryConfig> {
     };
     let property = ["linearizable", "sequentially consistent", "causally consistent"][model as usize];
     let text = format!("Which values can the read marked “?” return if the history is {property}?");
-    let why = format!("That read is now {}. Select it to try the other values.", history.describe(blank));
+    let objection = |value: u8| {
+        let mut changed = history.clone();
+        changed.ops[blank].value = value.to_string();
+        Some(format!("With {value}: {} ", assess_short(&changed, model, QUICK_BUDGET).conflict()?.sentence))
+    };
+    let objections: String = (0..3).filter_map(objection).collect();
+    let why = format!("{objections}That read is now {}.", history.describe(blank));
     let choices = VALUE_SETS.map(choice).to_vec();
     Question { marked: Some(vec![blank]), ..asking(&text, choices, correct, &why, HistoryConfig::of(history, model)) }
 }

@@ -272,7 +272,7 @@ fn row_record(change: &Change) -> [String; 2] {
     let name = if change.id == OLDER_ID { format!("{} row", strings::OLD) } else { format!("row {}", change.id) };
     let Some(row) = change.after else { return [format!("{name}:"), "deleted".to_owned()] };
     let [_, values @ ..] = Column::ALL.map(|column| cell_text(&row, column));
-    [if change.before.is_some() { format!("{name} now:") } else { format!("new {name}:") }, values.join(", ")]
+    [if change.before.is_some() { format!("set {name}:") } else { format!("new {name}:") }, values.join(", ")]
 }
 
 /// Formats one value of a row.

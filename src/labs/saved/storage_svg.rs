@@ -118,6 +118,10 @@ impl Picture<'_> {
         match block.page() {
             _ if self.is_asking && self.snapshot.flush(block).is_some() => block_chip(column, y, Tone::Ghost, "?"),
             Some(page) if !block.is_log() && self.moment() == Moment::Recovered => self.recovered_page(column, page),
+            // Recovery reads such a block if the commit record is there, and cannot tell that it was never written.
+            Some(_) if block.is_log() && !is_new && self.snapshot.disk.has(Block::COMMIT) => {
+                block_chip(column, y, tone(block, is_new), if column.width < 40 { "old" } else { "old\nbytes" })
+            }
             _ => block_chip(column, y, tone(block, is_new), &self.label(column, is_new)),
         }
     }

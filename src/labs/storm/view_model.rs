@@ -332,6 +332,7 @@ fn goodput(outcome: &ServiceOutcome, span: [Tick; 2]) -> usize {
 fn shortfall(settings: &Settings, outcome: &ServiceOutcome, until: Tick) -> &'static str {
     let goodput = goodput(outcome, [settings.incident_end(), until]);
     match goodput * 100 / settings.capacity_per_s as usize {
+        90.. if settings.asked_per_s > settings.capacity_per_s => strings::OVERLOADED,
         90.. => strings::AT_CAPACITY,
         _ if goodput * 100 <= settings.asked_per_s as usize * 2 => strings::NO_ANSWERS,
         _ => strings::FEWER_ANSWERS,
@@ -357,6 +358,7 @@ fn notes(
         }
     };
     let copes = goodput(outcome, [Tick::ZERO, settings.trouble_at]) * 10 >= settings.asked_per_s as usize * 8;
+    let copes = copes && settings.asked_per_s <= settings.capacity_per_s;
     put(if copes { strings::IN_TIME } else { strings::OVERLOADED }, left, begin, middle, !copes);
     let outage = if settings.trouble == Incident::Stopped { strings::OUTAGE } else { strings::DEGRADED };
     put(outage, begin, end, middle, true);
@@ -467,5 +469,12 @@ mod tests {
         let overload = Settings { asked_per_s: 2_000, ..Settings::DEFAULT };
         let says = |time| at(&overload, time).speech[0];
         assert_eq!([Tick::ZERO, Tick(5_000_000), overload.trouble_at].map(says), ["Waiting …", "Timeout", "Timeout"]);
+    }
+
+    #[test]
+    fn a_load_above_the_capacity_is_an_overload_after_the_incident_too() {
+        let settings = Settings { asked_per_s: 2_000, queue_max: Some(1), end: Tick(60_000_000), ..Settings::DEFAULT };
+        let outcome = crate::labs::storm::run::outcome(&settings);
+        assert_eq!(shortfall(&settings, &outcome, settings.end), strings::OVERLOADED);
     }
 }

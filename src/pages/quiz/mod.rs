@@ -49,6 +49,9 @@ pub fn QuizPage() -> Html {
         1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
         n => format!("New cards, problems and exams use the {n} topics ticked here."),
     };
+    let is_automatic =
+        handle.selected_topics.is_empty() && handle.progress.settings.exam.is_none() && !selected.is_empty();
+    let note = note + if is_automatic { " Until you choose, the ticks follow what you have studied." } else { "" };
     let query = use_site().location.query;
     let from_teacher = teacher_note(&query, handle.progress.settings.exam).filter(|_| scope.is_loaded);
     let detail = |topic| cards_link(&handle.progress, topic);

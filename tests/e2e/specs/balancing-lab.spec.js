@@ -37,7 +37,7 @@ test("each press of Next request shows the balancer's next decision", async ({ p
   await next.press("Enter");
   await expect(turn).toHaveText(first);
   await lab.controls.getByRole("combobox", { name: "Algorithm" }).selectOption("two");
-  await expect(lab.picture).toContainText("Draws servers 1 and 2");
+  await expect(lab.picture).toContainText("Picks servers 1 and 2");
 });
 
 test("a challenge is not judged on the previous run", async ({ page }) => {

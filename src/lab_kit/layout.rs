@@ -32,6 +32,7 @@ use super::session::Session;
 use super::setting::Config;
 use super::story::story_panel;
 use super::tabs::{TABS_ID, Tab};
+use super::uncover::UncoverPicture;
 use crate::content::{self, Exercise, LabExercises, OwnStory};
 use crate::lab_kit::share::fingerprint_notice;
 use crate::platform::navigation::{Site, use_site};
@@ -126,8 +127,6 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
-    let is_under_way = matches!(*state.mode(), Mode::Story { index, .. } if has_moved || index > 0);
-    use_uncovered_picture(is_under_way, state.n_cues);
     let (open_tab, guest) = (use_state(|| None), use_context::<Guest>());
     // A tab opens below the screen. Scrolling in an embed would move the host's page.
     // During a question, a tab may hold only a note, and the question must stay in view.
@@ -166,16 +165,6 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         score_host: use_node_ref(),
         goal_host: use_node_ref(),
     }
-}
-
-/// On a phone, scrolls the page's header away once the story is under way, so that its panel covers less of the picture.
-#[hook]
-fn use_uncovered_picture(is_in_story: bool, n_cues: u32) {
-    use_effect_with(n_cues, move |_| {
-        if is_in_story && browser::is_narrow() && !embed::is_embedded() {
-            browser::uncover(".bench > .stage", ".guide.story");
-        }
-    });
 }
 
 /// Keeps the keyboard in the guide after a press that replaces its buttons.
@@ -279,6 +268,7 @@ impl LabLayout {
         // A visitor may use a lab's own first screen without following the story.
         let is_followed = matches!(self.mode, Mode::Story { index, .. } if index > 0 || self.own_story.is_some());
         let is_frozen = self.is_asking() && is_followed && !self.is_editing();
+        let is_under_way = matches!(self.mode, Mode::Story { index, .. } if self.has_moved || index > 0);
         let under = Some(html! { <div class="under">{ page.under }</div> });
         let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
@@ -310,6 +300,7 @@ impl LabLayout {
                 <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false }}>
                     { page.below }
                 </ContextProvider<RunStatus>>
+                <UncoverPicture {is_under_way} n_cues={self.n_cues} has_run={page.fingerprint.is_some()} />
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>
         }

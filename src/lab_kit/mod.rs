@@ -61,3 +61,4 @@ pub mod switch_field;
 pub mod tabs;
 pub mod theory;
 pub mod timeline_page;
+mod uncover;

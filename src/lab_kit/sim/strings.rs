@@ -12,7 +12,7 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
-use crate::viz::captions::with_display_names;
+use crate::viz::captions::request_name;
 use crate::viz::names::Names;
 
 pub const ACTIONS: &str = "Add a fault or request";
@@ -349,7 +349,7 @@ fn values(seen: &[ReadValue], merges: bool) -> String {
 
 /// Formats a request with its invocation time.
 pub fn request(operation: &Operation) -> String {
-    with_display_names(&format!("{}: {operation}", duration(operation.invoked)))
+    format!("{}: {}", duration(operation.invoked), request_name(operation))
 }
 
 /// Words a condition that is a statement, which a goal wants to be true or false.

@@ -7,7 +7,7 @@ test.use(STILL);
 test("the tables, the verdicts and the experiments follow the run", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "cap");
   const responses = lab.region("What each client saw");
-  const read = responses.getByRole("row", { name: /60 ms: Cleo read x/ }).getByRole("cell");
+  const read = responses.getByRole("row", { name: /60 ms: Cleo’s read of x/ }).getByRole("cell");
   await expect(read.nth(0)).toContainText("refused");
   await expect(read.nth(1)).toContainText("stale");
   await lab.button("Show me: No stale read, at 62 ms").click();

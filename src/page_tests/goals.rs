@@ -145,5 +145,24 @@ fn the_last_goal_of_a_story_shows_its_solution() {
     let shown = press(&start, Move::ShowSolution);
     assert_eq!(shown.mode().goal(), Some(last));
     assert!(*shown.scene() == scene::parse::<Spec>(last.solution.as_ref().expect("a solution")));
-    assert!(press(&shown, Move::OpenStep(story.len())).scene() == shown.scene(), "the summary keeps it");
+    let summary = press(&press(&shown, Move::GoalReached), Move::OpenStep(story.len()));
+    assert!(summary.scene() == shown.scene(), "the summary keeps it");
+    assert!(open::<Spec>(&summary.to_query()).screen() == summary.screen(), "and so does its link");
+    assert!(press(&start, Move::OpenStep(story.len())).scene() == start.scene(), "a skipped goal stays unsolved");
+}
+
+#[test]
+fn a_run_that_misses_the_point_reaches_no_goal() {
+    use crate::labs::{healing, storm};
+    fn check<C: LabSpec>(id: &str, changes: &[(&str, &str)]) {
+        let start = open::<C>(&format!("challenge={id}"));
+        let page = Page::new(&changes.iter().fold(start, |state, (key, value)| set(&state, key, value)));
+        assert!(
+            page.text_of(&["checks"]).contains("Must stay true") && !page.has_class("takeaway"),
+            "{id}: {changes:?}"
+        );
+    }
+    check::<storm::Spec>("storm-shortest-outage", &[("queue", "1")]);
+    check::<storm::Spec>("storm-shortest-outage", &[("load", "400")]);
+    check::<healing::Spec>("healing-update-unnoticed", &[("surge", "0"), ("missing", "0")]);
 }

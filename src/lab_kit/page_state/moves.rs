@@ -46,11 +46,10 @@ impl<C: Config> PageState<C> {
         answer: Option<Option<usize>>,
     ) -> Option<Screen<C>> {
         let Some(step) = story.get(index) else {
-            // A question's own run stops before its answer, and a goal's own is still unsolved.
+            // A question's own run stops before its answer.
             let last = story.last()?;
             let last = last.outcome(None).filter(|_| last.is_question()).map_or(last, |outcome| &outcome.shown);
-            let query = last.solution.as_ref().unwrap_or(&last.scene.query);
-            return Some(Screen { scene: scene::parse(query), mode: Mode::Summary });
+            return Some(Screen { scene: scene::parse(&last.scene.query), mode: Mode::Summary });
         };
         let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());
         let mode = Mode::Story { index, step, phase: answer.map_or(Phase::start(step), Phase::Answered) };
@@ -82,14 +81,17 @@ impl<C: Config> PageState<C> {
                 self.history.push(screen);
             }
             // The student's own solution of the last step stays beside the summary.
-            Some(Screen { mode: Mode::Summary, .. })
-                if self.mode().free_goal().is_some() && self.mode().is_goal_reached() =>
-            {
+            Some(Screen { mode: Mode::Summary, .. }) if self.is_at_last_goal() && self.mode().is_goal_reached() => {
                 self.enter(Screen { scene: self.scene().clone(), mode: Mode::Summary });
             }
             Some(screen) => self.enter(screen),
             None => {}
         }
+    }
+
+    fn is_at_last_goal(&self) -> bool {
+        let is_last = matches!(*self.mode(), Mode::Story { index, .. } if index + 1 == self.exercises().story.len());
+        is_last && self.mode().goal().is_some()
     }
 
     /// Opens Play. What the student has made of a story step comes along, and so does any scene that has locks.

@@ -150,7 +150,7 @@ impl<C: Config> PageState<C> {
                 let before = || story.get(index.checked_sub(1)?).filter(|step| step.outcomes.is_empty());
                 let guess = own.or_else(before).and_then(|question| take_guess(params, question));
                 match Self::step_screen(story, index, guess) {
-                    Some(own) => in_scene(own, given),
+                    Some(own) => in_scene(own, given, story),
                     None => free(given, Mode::Play),
                 }
             }
@@ -296,13 +296,16 @@ fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
 }
 
 /// Shows a step in the URL's scene. If the step's text is not true of that scene, the step has been taken over.
-fn in_scene<C: Config>(own: Screen<C>, given: Option<C>) -> Screen<C> {
+fn in_scene<C: Config>(own: Screen<C>, given: Option<C>, story: &[Exercise]) -> Screen<C> {
     let Some(scene) = given else { return own };
     let is_former = |query: &str| !query.is_empty() && scene::is_same(&scene, &scene::parse(query));
     match own.mode {
         _ if own.mode.shown().is_some_and(|shown| scene::fits(&scene, shown)) => Screen { scene, ..own },
         Mode::Story { step, .. } if is_former(&step.former_query) => own,
         Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
+        Mode::Summary if story.last().is_some_and(|last| last.is_goal() && scene::fits(&scene, last)) => {
+            Screen { scene, ..own }
+        }
         // A link that was copied while the step was playing.
         _ if scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene) => own,
         Mode::Story { index, step, .. } => Screen { scene, mode: Mode::Story { index, step, phase: Phase::TakenOver } },

@@ -31,7 +31,7 @@ pub const RESULTS_HINT: &str =
     "Press a request to see it in the picture. A read is stale if a newer write had completed before the read began.";
 pub const CONFLICTS: &str = "Conflicting writes";
 pub const CONFLICTS_HINT: &str = "Two writes conflict if they are concurrent: both took effect, and neither had seen the other. A write can take effect even though its client timed out.";
-pub const NO_CONFLICT: &str = "There are no conflicts. Each write had seen the earlier ones.";
+pub const NO_CONFLICT: &str = "There are no conflicts: no two concurrent writes to one key took effect.";
 
 pub const AT_MOST: &str = "at most";
 pub const AT_LEAST: &str = "at least";

@@ -131,8 +131,14 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
         format!(
             "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What is the most that you can conclude?"
         ),
-        "A cause always has a smaller timestamp than its effect. That rules orders out, but never proves one."
-            .to_owned(),
+        match is_tie {
+            true => format!(
+                "A cause has a smaller timestamp than its effect, so a tie rules out both {a} → {b} and {b} → {a}."
+            ),
+            false => format!(
+                "A cause has a smaller timestamp than its effect. That rules out {b} → {a}, but does not prove {a} → {b}."
+            ),
+        },
     ];
     let choices = vec![
         format!("{a} → {b}"),

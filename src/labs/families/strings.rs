@@ -177,7 +177,7 @@ fn downtime(
         [Tick::ZERO, Tick::SECOND].map(|more| without_able_leader(recording, n_needed, recording.end() + more));
     match leadership_intervals(recording).is_empty() {
         true => "needs no leader".to_owned(),
-        false if later > in_run => "still none at the end".to_owned(),
+        false if later > in_run => "ongoing at the end".to_owned(),
         false => format(in_run),
     }
 }

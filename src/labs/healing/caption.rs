@@ -119,10 +119,14 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
     }
 }
 
-/// Works out the load on the pods that survive a node failure, or that meet a spike. Returns `None` for other incidents.
+/// Works out the load on the pods that survive a node failure, or that meet a spike. For an update, it notes
+/// impossible limits.
 pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<String> {
     let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
     let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
+    if settings.trouble == Incident::Update && settings.surge_percent == 0 && settings.unavailable_percent == 0 {
+        return Some("Kubernetes rejects 0 for both limits. This run lets one pod be unavailable.".to_owned());
+    }
     if settings.trouble == Incident::Load {
         let times = usize::from(settings.load_times);
         return Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times));
@@ -154,7 +158,7 @@ mod tests {
             ("trouble=update&ready=off", "readiness probe"),
             ("trouble=update&version=broken&ready=off", "replace the old ones anyway"),
             ("trouble=update&version=broken&ready=off&at=5m", "cannot serve requests"),
-            ("trouble=update&version=slow&busy=30&start=300&run=3", "The run ends while"),
+            ("trouble=update&version=slow&busy=30&start=300&run=3", "The run ends before the update"),
             ("trouble=load&times=2&busy=40&scale=50&ready=off", "readiness probe"),
             ("busy=80&scale=50&at=50s", "16 pods, at 50"),
             ("busy=80&scale=50&ready=off&at=30s", "new pods fail requests"),

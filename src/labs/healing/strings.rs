@@ -221,6 +221,7 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
         (Incident::Update, Version::Slow) if 2 * settings.busy_permille > 1_000 * u16::from(settings.limit) => {
             "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
         }
+        (Incident::Update, _) => "The run ends before the update has settled. You can lengthen it under Settings.",
         (Incident::Bug, _) => "Every restart hits the same bug, so the pods stay in a crash loop.",
         _ => "The run ends while requests are still failing or pods are missing.",
     }
@@ -337,7 +338,8 @@ pub fn pods(n: usize) -> String {
 pub fn goal_downtime(max: u32, now_ms: u32) -> String {
     let now = downtime_against(now_ms, max);
     match max {
-        0 => format!("No request fails (now as many as in {now} of downtime)"),
+        0 if now_ms == 0 => "No request fails".to_owned(),
+        0 => format!("No request fails (now the failures equal {now} of downtime)"),
         _ => format!("No more requests fail than in {max} s of downtime (now {now})"),
     }
 }

@@ -13,8 +13,7 @@ pub const SETTINGS: &str = "Verdicts and exam";
 pub const RESET: &str = "Start again";
 
 pub const HISTORY_LABEL: &str = "History as text";
-pub const HISTORY_HINT: &str =
-    "W(x)1 · R(x)0 · CAS(x)0>1 · CAS(x)0>1! failed · W(x)1? timed out · @2..5 times (optional) · init 5 initial value";
+pub const HISTORY_HINT: &str = "Write W(x)1, R(x)0 or CAS(x)0>1. Add “!” if it failed, “?” if it timed out, and “@2..5” for its times. “init 5” sets the initial value.";
 pub const MODEL_LABEL: &str = "Consistency model";
 pub const VERDICTS_LABEL: &str = "Show the verdicts";
 

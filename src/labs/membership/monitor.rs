@@ -137,18 +137,20 @@ pub fn observe(
         servers.push(watched);
     }
     sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(step, steps)?.to_owned()))));
+    let changes = phases.iter().map(|(at, _)| *at).filter(|at| last_transition(steps, MONITOR, *at).1);
+    sentences.extend(changes.map(|at| (at, MONITOR_DOWN.to_owned())));
     sort_by_time(&mut sentences, |(at, _)| *at);
     let mut narration = TimeSeries::default();
     sentences.into_iter().for_each(|(at, sentence)| narration.restate(at, sentence));
     (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
 }
 
+const MONITOR_DOWN: &str = "The monitor itself is down, so it can detect nothing.";
+
 /// Describes an action if it happens to the monitor itself, or while the monitor is down.
 fn about_monitor(step: &Step, steps: &[Step]) -> Option<&'static str> {
     match step.deed {
-        _ if last_transition(steps, MONITOR, step.at).1 => {
-            Some("The monitor itself is down, so it can detect nothing.")
-        }
+        _ if last_transition(steps, MONITOR, step.at).1 => Some(MONITOR_DOWN),
         Action::Restart(MONITOR) => Some("The monitor has restarted, and listens for heartbeats again."),
         _ => None,
     }

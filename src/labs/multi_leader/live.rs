@@ -251,7 +251,7 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
         (true, OpStatus::Ok) => match response.values {
             [Some(one), Some(other)] => {
                 format!(
-                    "Ben gets {one} and {other} as siblings. Ana and Cleo never read both, so each replaces only her own value."
+                    "Ben gets {one} and {other} as siblings. Neither writer had read the other’s value, so both are kept."
                 )
             }
             _ => format!("{here} gave Ben the latest value: {value}."),

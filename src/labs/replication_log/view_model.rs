@@ -196,7 +196,7 @@ impl Server {
             false => "copied it at",
         };
         let status = match (last.filter(|_| !is_asking), applied) {
-            (Some(last), Some(_)) if last.records.is_empty() => ("last entry was empty".to_owned(), Mark::Plain),
+            (Some(last), Some(_)) if last.records.is_empty() => ("nothing new to apply".to_owned(), Mark::Plain),
             (_, Some(applied)) => (format!("{prefix} {}", time_of_day(applied.at)), Mark::Plain),
             (Some(Entry { follower: None, .. }), None) => {
                 (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong)
@@ -455,7 +455,7 @@ mod tests {
     #[test]
     fn b_is_not_waiting_if_the_last_statement_logged_nothing() {
         let picture = picture("log=row&lag=3s&script=insert author=ana;delete where author=ben", Concealed::Nothing);
-        assert_eq!(picture.servers[1].status.0, "last entry was empty");
+        assert_eq!(picture.servers[1].status.0, "nothing new to apply");
     }
 
     #[test]

@@ -126,7 +126,10 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
     panel(
         "held",
         DATA,
-        vec![table(DATA, &head(&["Node", "Zone", "Tokens", "Share of the keys"]), rows.collect()), hint(note)],
+        vec![
+            table(DATA, &head(&["Node", "Zone", "Tokens (ring positions)", "Share of the keys"]), rows.collect()),
+            hint(note),
+        ],
     )
 }
 

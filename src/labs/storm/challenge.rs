@@ -1,9 +1,9 @@
 //! Challenge conditions of the retry storm lab.
 
 use faultline_model::retry_storm::{Incident, Recovery, ServiceOutcome, Settings};
-use faultline_model::tick::parse_duration;
+use faultline_model::tick::{Tick, parse_duration};
 
-use super::strings;
+use super::{run, strings};
 use crate::lab_kit::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -33,7 +33,14 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
         }
         "capacity_max" => (strings::goal_capacity(value), settings.capacity_per_s <= value.parse().ok()?),
         "down" => (strings::GOAL_DOWN.to_owned(), outcome.recovery == Recovery::StillDown),
+        "healthy" => (strings::GOAL_HEALTHY.to_owned(), is_healthy_without_incident(settings)),
         _ => return None,
     };
     Some(Condition { text: label, is_met })
+}
+
+fn is_healthy_without_incident(settings: &Settings) -> bool {
+    // The first test spares the longest runs.
+    settings.asked_per_s <= settings.capacity_per_s
+        && run::outcome(&Settings { trouble_for: Tick::ZERO, ..*settings }).recovery == Recovery::NeverDown
 }

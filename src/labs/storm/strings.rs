@@ -438,6 +438,7 @@ pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> String {
     format!("The incident lasts at most {max} s (now {})", duration_against(actual, limit, short_seconds))
 }
 
+pub const GOAL_HEALTHY: &str = "Without the incident, the service would stay up";
 pub const GOAL_DOWN: &str = "The service is still down at the end";
 
 pub fn goal_stopped(min: &str) -> String {

@@ -90,7 +90,7 @@ impl StormRenderer {
         let (note_at, note) = if is_tall { ([16, 231], 15) } else { ([320, 206], 17) };
         let hatch_note = if stale.len() > 14 { strings::HATCHED } else { "" };
         let more = if snapshot.n_more > 0 { strings::more(snapshot.n_more) } else { String::new() };
-        let more_at = if is_tall { [374, 249] } else { [682, 32] };
+        let more_at = if is_tall { [16, 248] } else { [682, 32] };
         html! {
             <g>
                 <path class="stale" d={squares(&mut stale.iter().copied(), card)} />
@@ -98,7 +98,7 @@ impl StormRenderer {
                 <path class="fresh" d={squares(&mut fresh.into_iter(), card)} />
                 <path class="fresh" d={squares(&mut std::iter::once(corner(legend, card)), card)} />
                 { text("start soft", [unit_x, legend[1] + 6], small, strings::unit(snapshot.unit)) }
-                { text("end soft", more_at, small, more) }
+                { text(if is_tall { "start soft" } else { "end soft" }, more_at, small, more) }
                 { text("start bad", note_at, note, hatch_note) }
             </g>
         }

@@ -514,7 +514,7 @@ fn report_clients(n_moved: [usize; 2]) -> String {
 // --- Challenge conditions
 
 pub fn goal_scheme(kind: SchemeKind) -> String {
-    format!("Scheme: {}", scheme(kind))
+    format!("Scheme: {}{}", scheme(kind), if kind == SchemeKind::Ring { " (a ring)" } else { "" })
 }
 
 pub fn goal_keys(max: &str, now: u32) -> String {

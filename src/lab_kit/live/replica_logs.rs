@@ -48,7 +48,23 @@ struct LeaderTerm {
     from: Tick,
     term: u16,
     leader: u8,
-    logged: Vec<OpId>,
+    /// Indexed by operation, because each write is looked up in every later term.
+    logged: Vec<bool>,
+}
+
+impl LeaderTerm {
+    fn has(&self, op: OpId) -> bool {
+        self.logged.get(op.0 as usize) == Some(&true)
+    }
+}
+
+fn flags(ops: impl Iterator<Item = OpId>) -> Vec<bool> {
+    let mut flags = Vec::new();
+    for index in ops.map(|op| op.0 as usize) {
+        flags.resize(flags.len().max(index + 1), false);
+        flags[index] = true;
+    }
+    flags
 }
 
 /// Records leadership changes and all replicas' logs during a simulation.
@@ -97,7 +113,7 @@ impl LogRecorder {
         let index = usize::from(server);
         if let Some(term) = term.filter(|term| *term > self.terms[index]) {
             self.terms[index] = term;
-            self.leaders.push(LeaderTerm { from: at, term, leader: server, logged: logged.collect() });
+            self.leaders.push(LeaderTerm { from: at, term, leader: server, logged: flags(logged) });
         }
         self.logs[index].push(at, log);
     }
@@ -120,7 +136,7 @@ impl LogRecorder {
         let own = self.leaders.iter().rposition(|it| it.leader == server && it.from <= sent)?;
         let rejects = |it: &LeaderTerm| self.has_fencing && (it.term, it.leader) > (self.leaders[own].term, server);
         let mut later = self.leaders[own + 1..].iter().filter(|it| it.from >= received || rejects(it));
-        later.find(|it| !it.logged.contains(&operation.id)).map(|it| it.from)
+        later.find(|it| !it.has(operation.id)).map(|it| it.from)
     }
 
     /// Builds the view model, with `n_cards` log entries per server.

@@ -95,13 +95,15 @@ pub fn curves(settings: &Settings, outcome: &KubernetesOutcome, layout: &Layout)
             notes.push((note, [(from_x + to_x) / 2, y]));
         }
     }
-    // In a staircase, only a mild step may be wide enough for its label.
-    let worst = outcome.moments.iter().map(|it| it.failed_permille()).max().unwrap_or_default();
-    let (note, second) =
-        (strings::failure_rate(worst), outcome.moments.iter().position(|it| it.failed_permille() == worst));
-    if let Some(second) = second.filter(|_| !notes.is_empty() && notes.iter().all(|(other, _)| *other != note)) {
-        let half_width = (note.chars().count() as i32 + 6) * char_width / 2;
-        notes = vec![(format!("Peak: {note}"), [(x(second) + half_width + 4).min(right - half_width), top + 20])];
+    // While the autoscaler catches up, only a mild step may be wide enough for its label.
+    let worst =
+        outcome.moments.iter().map(|it| it.failed_permille()).enumerate().rev().max_by_key(|(_, failed)| *failed);
+    if let (Incident::Load, Some((second, failed @ 20..))) = (settings.trouble, worst)
+        && notes.iter().all(|(note, _)| *note != strings::failure_rate(failed))
+    {
+        let note = format!("Peak: {}", strings::failure_rate(failed));
+        let half_width = note.chars().count() as i32 * char_width / 2;
+        notes = vec![(note, [(x(second) + half_width + 4).min(right - half_width), top + 20])];
     }
     let is_harmless = outcome.moments.iter().all(|snapshot| snapshot.failed == 0);
     Curves {
@@ -229,5 +231,20 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn a_spike_is_labelled_with_its_peak() {
+        let spike = Settings {
+            trouble: Incident::Load,
+            n_pods: 3,
+            busy_permille: 670,
+            load_times: 10,
+            target_percent: Some(80),
+            end_s: 600,
+            ..Settings::DEFAULT
+        };
+        let notes = curves(&spike, &run(&spike), &WIDE).notes;
+        assert!(matches!(&notes[..], [(note, _)] if note.starts_with("Peak: 85")), "{notes:?}");
     }
 }

@@ -16,7 +16,7 @@ use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
 use crate::study::decks::import::toml;
-use crate::study::decks::{DecksHandle, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
+use crate::study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
 use crate::ui::format::format_thousands;
 use crate::ui::notice::notice;
 use crate::ui::table::{head, row, table};
@@ -156,7 +156,11 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
         <p class="transfer">
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
             <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
-            <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
+            if deck.cards.iter().any(|card| card.kind != DraftKind::Recall) {
+                <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
+            } else {
+                <span class="hint">{ "No exam: its cards are all self-marked" }</span>
+            }
             <Link to={Route::CardExport} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
             { save("toml", TOML_MIME, toml::write) }

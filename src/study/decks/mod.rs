@@ -28,7 +28,7 @@ mod topic;
 
 pub use crate::platform::file_import::{ImportError, Position, TEXT_MAX};
 pub use crate::study::progress::StorageStatus;
-pub use card_draft::CardDraft;
+pub use card_draft::{CardDraft, DraftKind};
 pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
 pub use reimport::{n_new, reuse_ids};

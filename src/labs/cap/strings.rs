@@ -366,24 +366,24 @@ mod tests {
         check(
             &all.cp,
             expect![[r#"
-            0 ms: Ana write x=1 → done · 22 ms
-            50 ms: Ana write x=2 → done · 22 ms
-            60 ms: Cleo read x → ✗ refused · 52 ms
-            120 ms: Ana write x=3 → done · 22 ms
-            120 ms: Cleo write x=4 → ✗ refused · 52 ms
-            330 ms: Ana read x → 3 · 22 ms
-            380 ms: Cleo read x → 3 · 22 ms"#]],
+                0 ms: Ana’s write of x=1 → done · 22 ms
+                50 ms: Ana’s write of x=2 → done · 22 ms
+                60 ms: Cleo’s read of x → ✗ refused · 52 ms
+                120 ms: Ana’s write of x=3 → done · 22 ms
+                120 ms: Cleo’s write of x=4 → ✗ refused · 52 ms
+                330 ms: Ana’s read of x → 3 · 22 ms
+                380 ms: Cleo’s read of x → 3 · 22 ms"#]],
         );
         check(
             &all.ap,
             expect![[r#"
-                0 ms: Ana write x=1 → done · 2 ms
-                50 ms: Ana write x=2 → done, and lost · 2 ms
-                60 ms: Cleo read x → 1, stale · 2 ms
-                120 ms: Ana write x=3 → done, and lost · 2 ms
-                120 ms: Cleo write x=4 → done · 2 ms
-                330 ms: Ana read x → 4 · 2 ms
-                380 ms: Cleo read x → 4 · 2 ms"#]],
+                0 ms: Ana’s write of x=1 → done · 2 ms
+                50 ms: Ana’s write of x=2 → done, and lost · 2 ms
+                60 ms: Cleo’s read of x → 1, stale · 2 ms
+                120 ms: Ana’s write of x=3 → done, and lost · 2 ms
+                120 ms: Cleo’s write of x=4 → done · 2 ms
+                330 ms: Ana’s read of x → 4 · 2 ms
+                380 ms: Cleo’s read of x → 4 · 2 ms"#]],
         );
     }
 

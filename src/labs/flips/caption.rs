@@ -78,7 +78,7 @@ mod tests {
             ("flips=55-63", "1 code accepts a corrupt message. An even number"),
             ("flips=47-55", "2 codes accept a corrupt message. The changes cancel out"),
             ("flips=44-52-55", "ECC memory is only reliable"),
-            ("lost=4", "sees the gap without any code. Reed–Solomon has enough"),
+            ("lost=4", "sees the gap without any code. Here only Reed–Solomon is used to fill a gap, and it succeeds"),
             ("length=2975", "Hamming distance of 4"),
         ] {
             let config = FlipsConfig::from_query(query).0;

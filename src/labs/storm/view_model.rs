@@ -427,7 +427,11 @@ mod tests {
             |settings: Settings| curves(&settings, &run::outcome(&settings), &WIDE).notes.pop().map(|note| note.0);
         assert_eq!(last_note(Settings::DEFAULT), Some(strings::NO_ANSWERS));
         let overloaded = Settings { asked_per_s: 400, queue_max: Some(10), ..Settings::DEFAULT };
-        assert_eq!(last_note(overloaded), Some(strings::AT_CAPACITY));
+        assert_eq!(last_note(overloaded), Some(strings::OVERLOADED));
+        assert_eq!(
+            last_note(Settings { asked_per_s: 2_000, queue_max: Some(1), ..overloaded }),
+            Some(strings::OVERLOADED)
+        );
     }
 
     #[test]
@@ -469,12 +473,5 @@ mod tests {
         let overload = Settings { asked_per_s: 2_000, ..Settings::DEFAULT };
         let says = |time| at(&overload, time).speech[0];
         assert_eq!([Tick::ZERO, Tick(5_000_000), overload.trouble_at].map(says), ["Waiting …", "Timeout", "Timeout"]);
-    }
-
-    #[test]
-    fn a_load_above_the_capacity_is_an_overload_after_the_incident_too() {
-        let settings = Settings { asked_per_s: 2_000, queue_max: Some(1), end: Tick(60_000_000), ..Settings::DEFAULT };
-        let outcome = crate::labs::storm::run::outcome(&settings);
-        assert_eq!(shortfall(&settings, &outcome, settings.end), strings::OVERLOADED);
     }
 }

@@ -180,7 +180,7 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
             reveal_picture();
         }
     });
-    use_effect_with(n_cues, move |_| match () {
+    use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.
         () if is_unanswered => browser::focus(".beside .guide .say"),

@@ -36,7 +36,7 @@ impl StepView<'_> {
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
             (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last => {
                 let mut buttons = vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))];
-                buttons.extend(step.solution.as_ref().map(|_| layout.move_button("", SHOW_ME, Move::ShowSolution)));
+                buttons.extend(step.solution.as_ref().map(|_| self.solution_button()));
                 (self.plain_text(), buttons)
             }
             _ => (self.plain_text(), vec![self.next_button(step)]),
@@ -101,6 +101,12 @@ impl StepView<'_> {
         }
         let others = choices.iter().enumerate().filter(|(nth, _)| *nth != taken.unwrap_or_default());
         others.map(|(nth, label)| self.layout.move_button("", label, Move::Answer(Some(nth)))).collect()
+    }
+
+    /// Keyed, or it would take over the focused button of the step before, and a second Enter would press it.
+    fn solution_button(&self) -> Html {
+        let onclick = self.layout.on_move.reform(|_| Move::ShowSolution);
+        html! { <button key="solution" type="button" {onclick}>{ SHOW_ME }</button> }
     }
 
     fn next_button(&self, shown: &Exercise) -> Html {

@@ -77,3 +77,10 @@ test("an embed can lock the power cut", async ({ page }) => {
   await lab.embed.expectLocked("Position of the power cut");
   await expect(cut).toHaveAttribute("aria-valuenow", "3");
 });
+
+test("“Show me” in the last step keeps the keyboard in the story", async ({ page }) => {
+  const lab = await openLab(page, "saved", "step=7");
+  await lab.waitUntilLoaded();
+  await lab.button("Show me", { exact: true }).press("Enter");
+  await expect(lab.button("Sum it up")).toBeFocused();
+});

@@ -13,7 +13,7 @@ test("a translated story goes on, sentence by sentence", async ({ page }) => {
   await openTranslated(page, "labs/quorum/");
   const { story } = labPage(page, "quorum");
   const seen = story.text;
-  await expect.poll(seen).toMatch(/REPLICA, AND THEIR NUMBER IS N\s=\s3/);
+  await expect.poll(seen).toMatch(/REPLICA, SO THERE ARE N\s=\s3/);
   await story.goTo(2);
   // The result is appended once the step has played.
   await expect.poll(seen, { timeout: 15_000 }).toContain("WRITE QUORUM");

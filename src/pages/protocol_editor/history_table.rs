@@ -1,7 +1,7 @@
 //! The operation history as a table: one row per client in time order, and a last row for injected faults. Clicking a
 //! cell moves the playhead there.
 //!
-//! This is the replay-mode counterpart of `lab_kit/live/history_chart.rs`. These runs have only a few operations within
+//! This is the replay-mode counterpart of `viz/cluster/history_chart.rs`. These runs have only a few operations within
 //! milliseconds, so each gets its own column regardless of the time between them.
 
 use faultline_model::history::{Command, Operation, Outcome};

@@ -9,6 +9,7 @@ use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::action_markers::{Marker, arrange};
 use super::actions::{UserAction, UserActionKind, describe_action_among};
 use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
@@ -71,11 +72,36 @@ impl ChartGeometry {
         self.left + 16.0 + at.0 as f64 / 1_000.0 * self.per_ms
     }
 
-    /// Returns the horizontal scroll offset, which keeps the playhead in view.
-    fn scroll_offset(&self, chart: &HistoryChart) -> f64 {
+    /// Stretches the time axis if actions are crowded and the run so far leaves room.
+    fn zoomed(self, actions: &[UserAction], now: Tick) -> ChartGeometry {
+        let is_crowded = actions.windows(2).any(|pair| self.x(pair[1].at) - self.x(pair[0].at) < SHIFT_MAX);
+        let mut zoomed = [4.0, 2.0].into_iter().map(|zoom| ChartGeometry { per_ms: self.per_ms * zoom, ..self });
+        zoomed.find(|zoomed| is_crowded && zoomed.x(now) < self.width - SHIFT_MAX).unwrap_or(self)
+    }
+
+    /// Places the markers of those actions that are right of `from`.
+    fn markers(
+        &self,
+        actions: &[UserAction],
+        from: f64,
+        describe_change: fn(&str, &str) -> (String, String),
+    ) -> Vec<Marker> {
+        let marker = |(index, action): (usize, &UserAction)| match &action.kind {
+            UserActionKind::Set(setting, value) => {
+                Marker::label(index, self.x(action.at), describe_change(setting, value).1)
+            }
+            UserActionKind::Step(_) => Marker::icon(index, self.x(action.at)),
+        };
+        arrange(actions.iter().enumerate().filter(|(_, action)| self.x(action.at) >= from).map(marker))
+    }
+
+    /// Returns the horizontal scroll offset, which keeps the playhead and the last of `actions` in view.
+    fn scroll_offset(&self, chart: &HistoryChart, actions: &[UserAction]) -> f64 {
         let plot_width = self.width - self.left - 30.0;
         let offset_for = |at: Tick| (at.0 as f64 / 1_000.0 * self.per_ms - plot_width).max(0.0);
-        let latest = offset_for(chart.now);
+        let recent = self.markers(actions, self.x(chart.now) - plot_width / 2.0, chart.describe_change);
+        let overhang = recent.last().map_or(0.0, Marker::right).min(self.x(chart.now) + plot_width / 2.0) - self.width;
+        let latest = offset_for(chart.now).max(overhang);
         let playhead_x = chart.at.0 as f64 / 1_000.0 * self.per_ms;
         if chart.is_past && playhead_x < latest + 20.0 {
             // `clamp` would link float formatting, for its panic message.
@@ -90,10 +116,11 @@ impl HistoryChart<'_> {
     /// Renders the chart. `on_select` receives the index of a clicked mark.
     pub fn view(&self, on_select: &Callback<usize>) -> Html {
         let geometry = ChartGeometry::new(self.is_narrow, self.has_wide_marks, self.time_scale, self.rows.len());
-        let scroll = geometry.scroll_offset(self);
+        let geometry = geometry.zoomed(self.actions, self.now);
+        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now).count();
+        let scroll = geometry.scroll_offset(self, &self.actions[..n_actions]);
         let height = geometry.row_height * self.rows.len() as f64 + 8.0;
         let playhead_x = geometry.x(self.at) - scroll;
-        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now).count();
         let n_results = self.model.n_results(self.now);
         let n_lost = self
             .model
@@ -103,7 +130,8 @@ impl HistoryChart<'_> {
             .count();
         let bucket = (scroll / 60.0) as u32;
         let memo_key = format!(
-            "{n_results} {n_lost} {n_actions} {bucket} {:?} {} {:p} {:p}",
+            "{n_results} {n_lost} {n_actions} {bucket} {} {:?} {} {:p} {:p}",
+            geometry.per_ms.to_bits(),
             self.selected,
             self.is_narrow,
             Rc::as_ptr(self.actions),
@@ -116,9 +144,18 @@ impl HistoryChart<'_> {
             let visible_range = (f64::from(bucket) * 60.0 - 90.0, f64::from(bucket) * 60.0 + geometry.width + 90.0);
             Callback::from(move |()| {
                 let inside = |at: Tick| (visible_range.0..visible_range.1).contains(&geometry.x(at));
+                let markers = geometry.markers(&actions[..n_actions], visible_range.0, describe_change);
+                let action = |marker: &Marker| {
+                    let action = &actions[marker.index];
+                    let title = match &action.kind {
+                        UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
+                        UserActionKind::Set(setting, value) => describe_change(setting, value).0,
+                    };
+                    render_action(marker, action, title, &geometry, n_rows)
+                };
                 html! {
                     <g>
-                        { for action_markers(&actions[..n_actions], &geometry, n_rows, describe_change, model.server_names(), &inside) }
+                        { for markers.iter().take_while(|marker| marker.left < visible_range.1).map(action) }
                         { marks(&model, now, &geometry, is_wide, selected, &inside, &on_select) }
                     </g>
                 }
@@ -182,57 +219,22 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
     })
 }
 
-/// Renders the user actions. The newest icon is placed exactly at its time and older ones shift left to avoid overlap.
-/// Each action keeps its vertical line.
-fn action_markers(
-    actions: &[UserAction],
-    geometry: &ChartGeometry,
-    n_rows: usize,
-    describe_change: fn(&str, &str) -> (String, String),
-    server_names: &[&'static str],
-    inside: &dyn Fn(Tick) -> bool,
-) -> Vec<Html> {
-    let (mut next_icon_x, mut is_next_a_label) = (f64::INFINITY, false);
-    let mut all = Vec::new();
-    for (key, entry) in actions.iter().enumerate().rev().filter(|(_, entry)| inside(entry.at)) {
-        let x = geometry.x(entry.at);
-        let text = match &entry.kind {
-            UserActionKind::Set(setting, value) => describe_change(setting, value).1,
-            UserActionKind::Step(_) => String::new(),
-        };
-        let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 8.0 + 10.0 };
-        let icon_x = x.min(next_icon_x - width);
-        // A label that is cut off, or that sits beside its replacement, would give a wrong value.
-        let is_replaced = !text.is_empty() && is_next_a_label && x - icon_x > 42.0;
-        let fits = x - icon_x < width + 22.0 && icon_x > geometry.left + 3.0 && !is_replaced;
-        if fits {
-            (next_icon_x, is_next_a_label) = (icon_x, !text.is_empty());
+/// Renders a user action: a vertical line at its time, and its icon or label.
+fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: &ChartGeometry, n_rows: usize) -> Html {
+    let top = geometry.row_height * (n_rows as f64 - 1.0) + 4.0;
+    let (class, face) = match &action.kind {
+        UserActionKind::Step(action) => {
+            ("deed", html! { <path class="icon" transform="translate(10) scale(.82)" d={action_icon(action)} /> })
         }
-        let y = geometry.row_height * (n_rows as f64 - 0.5) + 4.0;
-        let icon = match &entry.kind {
-            UserActionKind::Step(action) => {
-                html! { <path class="icon" transform="scale(.82)" d={action_icon(action)} /> }
-            }
-            UserActionKind::Set(..) => html! { <text x="-3" y="5">{ text }</text> },
-        };
-        let title = match &entry.kind {
-            UserActionKind::Step(action) => describe_action_among(server_names, action),
-            UserActionKind::Set(setting, value) => describe_change(setting, value).0,
-        };
-        let class = if matches!(entry.kind, UserActionKind::Set(..)) { "deed rule" } else { "deed" };
-        all.push(html! {
-            <g key={format!("deed-{key}")} {class}>
-                <path d={format!("M{} 2V{}", coord(x), coord(geometry.row_height * (n_rows as f64 - 1.0) + 4.0))} />
-                if fits {
-                    <g transform={format!("translate({} {})", coord(icon_x), coord(y))}>{ icon }</g>
-                } else {
-                    <g></g>
-                }
-                <title>{ title }</title>
-            </g>
-        });
+        UserActionKind::Set(..) => ("deed rule", html! { <text y="5">{ marker.label.clone() }</text> }),
+    };
+    html! {
+        <g key={format!("deed-{}", marker.index)} {class}>
+            <path d={format!("M{} 2V{}", coord(geometry.x(action.at)), coord(top))} />
+            <g transform={format!("translate({} {})", coord(marker.left), coord(top + geometry.row_height / 2.0))}>{ face }</g>
+            <title>{ title }</title>
+        </g>
     }
-    all
 }
 
 /// Returns the SVG path of an action's icon, centred on the origin.
@@ -383,5 +385,21 @@ fn on_key(event: &KeyboardEvent, model: &LiveViewModel, now: Tick, on_select: &C
     event.prevent_default();
     if let Some(next) = next {
         browser::focus_into_view(&format!(".paper [data-mark='{next}']"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_young_run_with_crowded_actions_is_stretched() {
+        let zoom = |crashes: [u64; 2], now: u64| {
+            let actions =
+                crashes.map(|ms| UserAction { at: Tick(ms * 1_000), kind: UserActionKind::Step(Action::Crash(0)) });
+            let plain = ChartGeometry::new(false, false, 1.0, 3);
+            (plain.zoomed(&actions, Tick(now * 1_000)).per_ms / plain.per_ms) as u8
+        };
+        assert_eq!([zoom([43, 75], 98), zoom([43, 75], 300), zoom([43, 75], 900), zoom([3, 75], 98)], [4, 2, 1, 1]);
     }
 }

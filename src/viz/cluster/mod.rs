@@ -10,6 +10,7 @@
 //! Red is reserved for anomalies that clients see: a stale read or a lost acknowledged write. Faults are drawn in the
 //! text colour.
 
+mod action_markers;
 pub mod actions;
 pub mod canvas;
 pub mod caption;

@@ -46,7 +46,10 @@ fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Cont
     match session.is_brought(key) {
         true => html! { <div key={field.key} hidden=true></div> },
         false if session.is_fixed(key) => html! {
-            <fieldset key={field.key} class="setting fixed" disabled=true>{ render(field.clone(), control, &session.drag) }</fieldset>
+            <fieldset key={field.key} class="setting fixed" disabled=true>
+                { render(field.clone(), control, &session.drag) }
+                <p class="hint" hidden={!session.mode().is_challenges()}>{ "Fixed in this challenge." }</p>
+            </fieldset>
         },
         false => wrapper(field.key, wrapper_classes(session, key), render(field, control, &session.drag)),
     }

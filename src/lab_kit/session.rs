@@ -75,7 +75,7 @@ impl<C: Config> Session<C> {
         self.highlighted.contains(&key)
     }
 
-    /// Returns whether the story's task or goal is to be solved with other controls than this setting's.
+    /// Returns whether the open task or goal is to be solved with other controls than this setting's.
     pub fn is_fixed(&self, key: &str) -> bool {
         self.mode().locks(key)
             || self
@@ -100,7 +100,7 @@ impl<C: Config> Session<C> {
         let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
         let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
         let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
-        let locked = self.mode().free_goal().map(|goal| goal.locked.join(" ")).unwrap_or_default();
+        let locked = self.mode().locked().join(" ");
         format!("{settings} {place:?} {highlighted}, {brought}, {view}, {locked}")
     }
 

@@ -31,6 +31,8 @@ fn check_goal<C: LabSpec>(goal: &Exercise, start: &PageState<C>, live: Option<&L
     }
     let (page, is_reached) = judged(start);
     require(!is_reached, || "is reached at its start".to_owned())?;
+    let is_setting = |key: &String| C::SETTINGS.iter().any(|row| row.key == key);
+    require(goal.locked.iter().all(is_setting), || "locks an unknown setting".to_owned())?;
     let before = page.goal_texts();
     let solved = match (&goal.answer, live) {
         (Answer::Count { .. }, Some(live)) => {
@@ -165,4 +167,24 @@ fn a_run_that_misses_the_point_reaches_no_goal() {
     check::<storm::Spec>("storm-shortest-outage", &[("queue", "1")]);
     check::<storm::Spec>("storm-shortest-outage", &[("load", "400")]);
     check::<healing::Spec>("healing-update-unnoticed", &[("surge", "0"), ("missing", "0")]);
+}
+
+#[test]
+fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
+    use crate::labs::{alarm, balancing, cache, flips, healing, once, single_leader};
+    fn check<C: LabSpec>(id: &str, key: &str, value: &str) {
+        let start = open::<C>(&format!("challenge={id}"));
+        assert!(set(&start, key, value).scene() == start.scene(), "{id}");
+        assert!(set(&press(&start, Move::Explore), key, value).scene() != start.scene(), "{id}, in Play");
+    }
+    check::<alarm::Spec>("alarm-under-the-radar", "six", "off");
+    check::<alarm::Spec>("alarm-let-her-sleep", "errors", "10m 10%");
+    check::<balancing::Spec>("balancing-around-the-failure", "n", "100");
+    check::<cache::Spec>("cache-back-without-refusing", "db", "10000");
+    check::<flips::Spec>("three-are-too-many", "lost", "5");
+    check::<healing::Spec>("healing-update-unnoticed", "pods", "1");
+    check::<healing::Spec>("healing-nobody-feels-the-five-minutes", "limit", "10");
+    check::<once::Spec>("once-whatever-happens", "error", "forgotten");
+    check::<once::Spec>("lost-though-done-is-last", "tries", "1");
+    check::<single_leader::Spec>("the-right-time-out", "fencing", "off");
 }

@@ -81,6 +81,7 @@ fn goal(challenge: &Challenge) -> Exercise {
             None => requirements(&challenge.conditions, &challenge.keep),
         },
         controls: challenge.controls.clone(),
+        locked: challenge.lock.clone(),
         hint: prose(&challenge.hint),
         solution: Some(one_line(&challenge.solution)),
         takeaway: prose(&challenge.takeaway),

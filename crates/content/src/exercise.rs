@@ -19,7 +19,7 @@ pub struct Exercise {
     pub answer: Answer,
     /// The keys of the settings that it needs. A story step highlights them, and a goal brings them beside the picture.
     pub controls: Vec<String>,
-    /// The keys of the settings that the student cannot change while a story step's goal is open.
+    /// The keys of the settings that the student cannot change while the goal is open.
     pub locked: Vec<String>,
     /// Other values of a story step's control for which its text is still true.
     pub other_values: Vec<String>,

@@ -459,6 +459,9 @@ pub struct Challenge {
     /// The keys of the settings that it needs beside the picture, in addition to the lab's usual controls.
     #[serde(default)]
     pub controls: Vec<String>,
+    /// The keys of the settings that cannot be changed, because they would meet the conditions and miss the point.
+    #[serde(default)]
+    pub lock: Vec<String>,
     /// The names of the conditions that hold at the start. The page shows them only once they are broken.
     #[serde(default)]
     pub keep: Vec<String>,

@@ -189,9 +189,14 @@ impl Mode {
         self.goal().filter(|goal| self.is_story() && goal.is_free_goal())
     }
 
-    /// Returns whether the story's goal has locked this setting.
+    /// Returns the keys of the settings that the open goal has locked.
+    pub fn locked(&self) -> &[String] {
+        let goal = if self.is_story() { self.free_goal() } else { self.goal() };
+        goal.map_or(&[], |goal| &goal.locked)
+    }
+
     pub fn locks(&self, key: &str) -> bool {
-        self.free_goal().is_some_and(|goal| goal.locked.iter().any(|locked| locked == key))
+        self.locked().iter().any(|locked| locked == key)
     }
 
     /// Returns whether the change from `before` to `after` alters a locked setting.

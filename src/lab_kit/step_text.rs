@@ -50,7 +50,7 @@ impl StepView<'_> {
         let (above, is_shown) = match self.phase {
             Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),
             Phase::Answered(Some(choice)) => {
-                (question.map(|question| verdict(question, choice, has_played)), has_played && !step.is_goal())
+                (question.map(|question| answered(question, Some(choice), has_played)), has_played && !step.is_goal())
             }
             _ => (None, has_played),
         };
@@ -64,12 +64,7 @@ impl StepView<'_> {
         let StepView { layout, step, .. } = *self;
         let playing = self.playhead.filter(|playhead| !has_played(shown, Some(playhead)));
         let above = match (&step.answer, choice) {
-            (Answer::Choice { .. }, _) => Some(html! {
-                <>
-                    <p class="asked">{ dynamic_text(step.ask.clone()) }</p>
-                    { for choice.map(|choice| verdict(step, choice, playing.is_none())) }
-                </>
-            }),
+            (Answer::Choice { .. }, _) => Some(answered(step, choice, playing.is_none())),
             (Answer::Task { praise: text, .. }, Some(_)) if *is_right && playing.is_none() && !text.is_empty() => {
                 Some(praise(text))
             }
@@ -111,6 +106,16 @@ impl StepView<'_> {
 
     fn next_button(&self, shown: &Exercise) -> Html {
         self.layout.move_button("primary", &shown.next, Move::OpenStep(self.index + 1))
+    }
+}
+
+/// Repeats a question above the verdict on its answer.
+fn answered(question: &Exercise, choice: Option<usize>, has_played: bool) -> Html {
+    html! {
+        <>
+            <p class="asked">{ dynamic_text(question.ask.clone()) }</p>
+            { for choice.map(|choice| verdict(question, choice, has_played)) }
+        </>
     }
 }
 

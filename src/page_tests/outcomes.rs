@@ -141,3 +141,12 @@ fn links_to_the_steps_of_earlier_stories_open_the_step_with_that_number() {
     check::<cap::Spec>(1, "live=46ms&workload=value&lat=3ms&timeout=14ms&do=");
     check::<availability::Spec>(2, "d=web_server 99% > (database 99% | database_2 99%)&mttr=6h");
 }
+
+#[test]
+fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
+    let asked = press(&open::<crate::labs::flips::Spec>(""), Move::OpenStep(1));
+    assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does it detect the error?"));
+    assert!(
+        Page::new(&press(&asked, Move::Answer(Some(1)))).text_of(&["asked"]).starts_with("Does it detect the error?")
+    );
+}

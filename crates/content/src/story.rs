@@ -83,7 +83,7 @@ pub struct StoryStep {
     pub lock: String,
     /// A query string that meets `goal`.
     pub solution: Option<String>,
-    /// The question or task that follows `say`, in a step with `outcomes` or a `goal`.
+    /// The question or task that follows `say`, in a step with `choices`, `outcomes` or a `goal`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub ask: String,
     /// How the student chooses among `outcomes`. If it is left out, the step before chooses with `leads_to`.

@@ -8,15 +8,17 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
+use super::run::recovery;
 use super::strings;
 use super::view_model::{ServerState, is_cut_off, sends_retries, server_state};
-use crate::ui::format::format_thousands;
-use crate::ui::format::short_seconds;
+use crate::ui::format::{format_thousands, pluralise_large, short_seconds};
 
 /// Explains the state of the service at `at`.
 pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> String {
-    let [load, capacity] = [settings.asked_per_s, settings.capacity_per_s].map(|rate| format_thousands(rate.into()));
-    let has_recovered = matches!(outcome.recovery, Recovery::After(after) if at >= settings.incident_end() + after);
+    let load = pluralise_large(settings.asked_per_s.into(), "request");
+    let capacity = format_thousands(settings.capacity_per_s.into());
+    let recovery = recovery(settings, outcome);
+    let has_recovered = matches!(recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     match server_state(settings, outcome, at) {
         _ if at >= settings.end && !settings.reaches_incident() => {
             "The run ends before the incident starts. Under Settings, start it earlier or lengthen the run.".to_owned()
@@ -36,9 +38,7 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         }
         ServerState::Wasting => wasting(settings, outcome),
         ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
-            format!(
-                "The load of {load} requests a second exceeds the capacity of {capacity}, so some must wait or fail."
-            )
+            format!("The load of {load} a second exceeds the capacity of {capacity}, so some must wait or fail.")
         }
         ServerState::Healthy if is_cut_off(outcome, at) => {
             "The server is healthy, but the [circuit breaker](term:circuit-breaker) is open and rejects the requests."
@@ -48,17 +48,13 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
             "The queue is so short that it rejects requests even while the server is healthy.".to_owned()
         }
         ServerState::Healthy if at <= settings.trouble_at && settings.asked_per_s == settings.capacity_per_s => {
-            format!("The load of {load} requests a second equals the capacity, so there is no headroom.")
+            format!("The load of {load} a second equals the capacity, so there is no headroom.")
         }
         ServerState::Healthy if at <= settings.trouble_at => {
-            format!("The load of {load} requests a second fits the capacity of {capacity}, so the queue stays short.")
+            format!("The load of {load} a second fits the capacity of {capacity}, so the queue stays short.")
         }
         ServerState::Healthy if has_recovered => {
-            format!(
-                "The service recovered {}, because {}.",
-                when_recovered(settings, outcome),
-                remedy(settings, outcome)
-            )
+            format!("The service recovered {}, because {}.", strings::recovered(recovery), remedy(settings, outcome))
         }
         ServerState::Healthy if outcome.recovery == Recovery::NeverDown && settings.trouble_for == Tick::ZERO => {
             "There is no outage yet: its duration is 0.".to_owned()
@@ -67,16 +63,6 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
             "The incident was too short or too mild to cause a lasting outage.".to_owned()
         }
         ServerState::Healthy => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
-    }
-}
-
-/// The model counts a recovery once no client gives up. Retries can achieve that while a short backlog still drains.
-fn when_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
-    let seconds = (1..).map(|nth| settings.incident_end() + Tick(nth * Tick::SECOND.0));
-    let is_wasted = |at: &Tick| *at <= settings.end && server_state(settings, outcome, *at) == ServerState::Wasting;
-    match (outcome.recovery, seconds.take_while(is_wasted).count()) {
-        (Recovery::After(Tick::ZERO), n @ 1..) => format!("after about {n}\u{a0}s of wasted work"),
-        (recovery, _) => strings::recovered(recovery),
     }
 }
 
@@ -166,7 +152,9 @@ mod tests {
             ("run=60s&load=2000", "The 2,000 new requests a second alone exceed"),
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
-            ("run=60s&queue=300", "s of wasted work, because"),
+            ("run=60s&queue=300", "s after the incident ended, because"),
+            ("run=60s&load=1", "almost at once"),
+            ("run=60s&load=1&at=1s", "1 request a second"),
             ("run=60s&order=newest", "newest requests first"),
             ("run=60s&from=60s", "ends before the incident starts"),
             ("load=2&random=off&trouble=down&for=60s&from=0s&run=60s", "lasts until the run ends"),

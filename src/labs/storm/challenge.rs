@@ -1,6 +1,7 @@
 //! Challenge conditions of the retry storm lab.
 
-use faultline_model::retry_storm::{Incident, Recovery, ServiceOutcome, Settings};
+use faultline_model::job;
+use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::{Tick, parse_duration};
 
 use super::{run, strings};
@@ -11,12 +12,13 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
     let seconds = || parse_duration(&format!("{value}s")).ok();
     let (label, is_met) = match name {
         "back_max" => {
-            let is_met = match outcome.recovery {
+            let recovery = run::recovery(settings, outcome);
+            let is_met = match recovery {
                 Recovery::After(after) => after <= seconds()?,
                 Recovery::NeverDown => true,
                 Recovery::StillDown => false,
             };
-            (strings::goal_recovery(value, seconds()?, outcome.recovery), is_met)
+            (strings::goal_recovery(value, seconds()?, recovery), is_met)
         }
         "refused_max" => {
             let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
@@ -42,5 +44,5 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
 fn is_healthy_without_incident(settings: &Settings) -> bool {
     // The first test spares the longest runs.
     settings.asked_per_s <= settings.capacity_per_s
-        && run::outcome(&Settings { trouble_for: Tick::ZERO, ..*settings }).recovery == Recovery::NeverDown
+        && job::run(ServiceJob::new(&Settings { trouble_for: Tick::ZERO, ..*settings })).recovery == Recovery::NeverDown
 }

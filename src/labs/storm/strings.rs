@@ -10,6 +10,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
+use super::run::recovery;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, pluralise, short_seconds};
@@ -260,7 +261,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "The service recovers when the incident ends",
             has_recovered,
-            format!("Recovered: {}.", recovered(outcome.recovery)),
+            format!("Recovered: {}.", recovered(recovery(settings, outcome))),
         ),
         line(
             "Little work is wasted",
@@ -270,7 +271,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "Retries add little load",
             load <= LOAD_MAX,
-            format!("Clients made {} attempts per request.", times(load)),
+            format!("Clients made {} attempts per request; up to {} counts as little.", times(load), times(LOAD_MAX)),
         ),
     ];
     if end >= settings.end && has_recovered {
@@ -308,7 +309,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
-    let recovered = if has_incident { recovered(outcome.recovery) } else { NO_INCIDENT.to_owned() };
+    let recovered = if has_incident { recovered(recovery(settings, outcome)) } else { NO_INCIDENT.to_owned() };
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
 
@@ -335,7 +336,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Circuit breaker", "Circuit breaker", breaker),
         ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
         (
-            "Shortest outage after which replies come too late, on average",
+            "Shortest outage that makes new requests time out afterwards, by formula",
             "Closed form, shortest outage that starts a storm",
             match settings.asked_per_s > settings.capacity_per_s {
                 true => "no outage is needed: the load alone exceeds the capacity".to_owned(),

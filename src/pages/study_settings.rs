@@ -115,10 +115,14 @@ fn exam_plan(schedule: &Schedule) -> Option<String> {
         0 => String::new(),
         n_started => format!(" ({} left)", n_new.saturating_sub(n_started)),
     };
+    let more = NEW_PER_DAY.iter().find(|n| usize::from(**n) > n_new);
+    let or_more = more
+        .map(|n| format!(", or raise “New cards a day” to {n}: the plan overrides lower values"))
+        .unwrap_or_default();
     (exam > schedule.today).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
         (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
         (None, true) => format!(
-            "Your exam is {when}. That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics, or more new cards a day."
+            "Your exam is {when}. That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics{or_more}."
         ),
         (None, false) => format!(
             "Your exam is {when}. To see every card before it, {n_new} are new today{left}. Until then, this replaces \

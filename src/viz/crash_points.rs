@@ -75,6 +75,7 @@ impl CrashPoints {
             <>
                 { lines("soft", [38, 295], SMALL, "If it\nfails here:") }
                 { text("end soft", [622, 307], SMALL, "time") }
+                { text("end soft", [678, 291], SMALL, "not to scale") }
                 { arrow("", straight([628, 303], [678, 303]), Tone::Plain) }
             </>
         }

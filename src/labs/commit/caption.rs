@@ -10,7 +10,7 @@ use super::view_model::{PictureVm, Reveal};
 pub fn caption(PictureVm { run, reveal, is_view_of_b, .. }: &PictureVm) -> String {
     match (reveal, run.verdict()) {
         (Reveal::UpToCrash, _) if run.crash().is_some() => {
-            format!("The coordinator crashes {}. What happens next?", crash_time(run.crash()))
+            format!("The coordinator crashes {}.", crash_time(run.crash()))
         }
         (Reveal::UpToCrash | Reveal::ProtocolOnly, _) => {
             "These are the messages without a crash. The coordinator may crash between any two of its steps.".to_owned()

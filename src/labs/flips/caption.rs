@@ -39,7 +39,7 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         let rescue = if corrects(Code::ReedSolomon) { " Reed–Solomon corrects the error." } else { "" };
         return format!(
             "With {damage}, {n_failed} {accept} a corrupt message. {}{rescue}",
-            cause_of_miss(strongest.code)
+            cause_of_miss(strongest.code, config)
         );
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
@@ -54,9 +54,13 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
     format!("With {damage}, {detection}. {correction}")
 }
 
-fn cause_of_miss(code: Code) -> &'static str {
+fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {
+    let sum = |message: u64| message.to_be_bytes().into_iter().map(u32::from).sum::<u32>();
     match code {
         Code::Parity => "An even number of flips leaves the parity unchanged.",
+        Code::Sum if sum(config.message) != sum(config.message ^ config.arriving_flips()) => {
+            "The sum changes by a multiple of 256, so the sum mod 256 stays the same."
+        }
         Code::Sum => "The changes cancel out, so the checksum stays the same.",
         Code::Crc => "The damaged message happens to have the same CRC.",
         Code::Hamming => "ECC memory is only reliable for up to 2 flipped bits.",
@@ -77,6 +81,7 @@ mod tests {
             ("flips=44", "so they correct it"),
             ("flips=55-63", "1 code accepts a corrupt message. An even number"),
             ("flips=47-55", "2 codes accept a corrupt message. The changes cancel out"),
+            ("flips=0-8", "changes by a multiple of 256"),
             ("flips=44-52-55", "ECC memory is only reliable"),
             ("lost=4", "sees the gap without any code. Here only Reed–Solomon is used to fill a gap, and it succeeds"),
             ("length=2975", "Hamming distance of 4"),

@@ -177,7 +177,7 @@ pub fn up_to(length: Option<u32>) -> String {
 
 /// Describes the challenge condition that `codes` accept a corrupt message.
 pub fn goal_fooled(codes: &[Code]) -> String {
-    format!("A wrong message gets past: {}", names(codes))
+    format!("The error is missed by: {}", names(codes))
 }
 
 pub fn goal_repaired(codes: &[Code]) -> String {

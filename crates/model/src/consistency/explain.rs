@@ -94,10 +94,9 @@ impl<'a> Explainer<'a> {
                     );
                 }
             };
-            let n = self.ops.len();
-            format!(
-                "Every order of these {n} operations that respects {rule} leaves one of them with the wrong result."
-            )
+            let (n, writes) =
+                (self.ops.len(), if self.sources.is_empty() { "" } else { " and the writes that they read" });
+            format!("No order of these {n} operations{writes} respects {rule} and explains every result.")
         })
     }
 
@@ -269,7 +268,16 @@ impl<'a> Explainer<'a> {
 
     /// Describes two clients, with two operations each, that no single order satisfies.
     fn disagreement(&self) -> Option<String> {
-        let ([a, b, c, d], Model::Linearizable | Model::Sequential) = (&self.ops[..], self.model) else { return None };
+        let ops = match self.ops[..] {
+            // Each of two reads may follow the write that the other returns.
+            [b, d] => {
+                let (a, c) = (self.source(d).write()?, self.source(b).write()?);
+                (self.history.in_program_order(a, b) && self.history.in_program_order(c, d)).then_some([a, b, c, d])?
+            }
+            [a, b, c, d] => [a, b, c, d],
+            _ => return None,
+        };
+        let ([a, b, c, d], Model::Linearizable | Model::Sequential) = (&ops, self.model) else { return None };
         let [p0, p1, q0, q1] = [a, b, c, d].map(|op| &self.history.ops[*op]);
         if p0.client != p1.client || q0.client != q1.client || p0.client == q0.client {
             return None;

@@ -14,6 +14,9 @@ use super::strings;
 use crate::viz::avatar::{Expression, face};
 use crate::viz::primitives::{label, squares};
 
+/// The same in every run, so that a stampede looks larger than a healthy queue.
+const QUERIES_PER_SQUARE: u32 = 20;
+
 /// A rectangle: left, top, width and height.
 type Rect = [i32; 4];
 
@@ -174,16 +177,9 @@ impl Snapshot<'_> {
         }
     }
 
-    /// Returns the number of requests per square in the queue: a round number that is constant over the run.
-    fn requests_per_square(&self) -> u32 {
-        let [columns, rows] = self.layout.cells;
-        let most = self.run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
-        let powers = (0..8).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u32.pow(power)));
-        powers.into_iter().find(|unit| unit * (columns * rows) as u32 >= most).unwrap_or(u32::MAX)
-    }
-
     fn n_squares(&self) -> i32 {
-        self.second.waiting.div_ceil(self.requests_per_square()) as i32
+        let [columns, rows] = self.layout.cells;
+        (self.second.waiting.div_ceil(QUERIES_PER_SQUARE) as i32).min(columns * rows)
     }
 
     fn columns_in_queue(&self) -> i32 {
@@ -194,8 +190,9 @@ impl Snapshot<'_> {
     /// Renders the database queue, with its head next to the database.
     fn queue(&self) -> Html {
         let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
-        let (n, unit) = (self.n_squares(), self.requests_per_square());
-        let n_stale = (self.second.stale / unit) as i32;
+        let (n, unit) = (self.n_squares(), QUERIES_PER_SQUARE);
+        let n_stale = ((self.second.stale / unit) as i32).min(n);
+        let fits = self.second.waiting <= n as u32 * unit;
         let position = |at: i32| [right - (at / rows + 1) * pitch + 4, top + at % rows * pitch];
         let below = top + rows * pitch + 16;
         let class = if self.second.stale > 0 { "end bad" } else { "end" };
@@ -205,8 +202,8 @@ impl Snapshot<'_> {
                 <path class="stroke" d={strokes(&mut (0..n_stale).map(position), self.square_size())} />
                 <path class="full" d={squares(&mut (n_stale..n).map(position), self.square_size())} />
                 { label(class, [right - 4, below], strings::waiting(self.second)) }
-                if unit > 1 && n > 0 {
-                    { label("end", [right - 4, top - 10], strings::square_legend(unit)) }
+                if n > 0 {
+                    { label("end", [right - 4, top - 10], strings::square_legend(unit, fits)) }
                 }
             </g>
         }

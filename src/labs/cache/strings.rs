@@ -138,8 +138,8 @@ pub fn filled(cached: u32, size: u32) -> String {
 }
 
 /// Returns the legend that says how many requests a square in the queue represents.
-pub fn square_legend(unit: u32) -> String {
-    format!("1 square = up to {} queries", format_thousands(unit.into()))
+pub fn square_legend(unit: u32, fits: bool) -> String {
+    if fits { format!("1 square = up to {unit} queries") } else { "only the oldest are drawn".to_owned() }
 }
 
 /// Describes the length of the database queue.

@@ -127,9 +127,11 @@ pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
     let short = format!("{for_s}\u{a0}s");
     let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
     match activity {
-        Activity::Detecting => [format!("detects it after {long}"), short.clone(), short],
+        Activity::Detecting => [format!("detects it after {long}"), format!("detects: {short}"), short],
         Activity::Tolerating => [format!("waits {long} before evicting the pods"), format!("waits {long}"), short],
-        Activity::Creating { n } => [format!("starts {}", pods(n as usize)), format!("+{n}"), String::new()],
+        Activity::Creating { n } => {
+            [format!("starts {}", pods(n as usize)), format!("+{}", pods(n as usize)), "new".to_owned()]
+        }
         Activity::Restarting => ["restarts pods".to_owned(), "restarts".to_owned(), String::new()],
         Activity::BackingOff => [format!("backs off for {long} before a restart"), format!("waits {long}"), short],
         Activity::WaitingForReady => {
@@ -144,7 +146,7 @@ pub fn unfinished_labels(activity: Activity, n_nodes: u8) -> Option<[String; 3]>
         Activity::Detecting => ["has not detected it yet", "not yet", ""],
         Activity::Tolerating if n_nodes == 1 => ["evicts nothing while every node is down", "evicts nothing", ""],
         Activity::Tolerating => ["has not evicted the pods yet", "still waits", ""],
-        Activity::BackingOff => ["backs off before a restart", "waits", ""],
+        Activity::BackingOff => ["waits to restart", "waits", ""],
         Activity::Creating { .. } | Activity::Restarting | Activity::WaitingForReady => return None,
     };
     Some(labels.map(str::to_owned))

@@ -35,7 +35,7 @@ fn timeout_for(interval: Tick, n: u32) -> Tick {
     Tick(interval.0 * u64::from(2 * n + 1) / 2)
 }
 
-/// Returns the expected false positives per server and hour, if it takes `n` lost heartbeats in a row to cause one.
+/// Returns the expected false positives per server per hour, if it takes `n` lost heartbeats in a row to cause one.
 fn false_positives_per_hour(config: &MembershipConfig, n: u32) -> f64 {
     let loss = config.loss_probability();
     3.6e9 / config.interval.0 as f64 * (1.0 - loss) * loss.powi(n as i32)
@@ -84,7 +84,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
             <table class="trade-off" aria-label="The trade-off for each timeout">
                 <tbody>
                     { row("Detection time, about (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
-                    { row("False positives per server and hour", &rate) }
+                    { row("False positives per server per hour", &rate) }
                 </tbody>
             </table>
             <p class="working">

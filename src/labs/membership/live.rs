@@ -132,7 +132,8 @@ impl LiveLab for MembershipConfig {
     }
 
     fn describe_change(_: &str, value: &str) -> (String, String) {
-        (format!("The timeout is now {value}, from each server’s next heartbeat on."), value.to_owned())
+        let value = value.replace("ms", " ms");
+        (format!("The timeout is now {value}, from each server’s next heartbeat on."), value)
     }
 
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {

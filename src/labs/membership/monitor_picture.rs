@@ -144,6 +144,7 @@ fn background(geometry: Geometry, interval: Tick, timeout: Tick) -> Html {
         <g>
             { rect("board", (left, right), (8.0, bottom)) }
             { rect("plate", (left, right), (bottom + 6.0, height - 4.0)) }
+            { text("end soft withheld", (right - 12.0, (bottom + height) / 2.0), font_size, "Shown after your answer") }
             { text("start", (bars.0, y), font_size * 1.25, "Monitor D") }
             { text("start soft", (bars.0 + font_size * 6.0, y), font_size, "time since the last heartbeat") }
             { for (0..MONITOR).map(track) }
@@ -161,7 +162,7 @@ fn histogram(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Ht
         // The fifth root keeps rare gaps visible.
         let (x, top, half) = (geometry.x(gap, interval), base - tallest * share.powf(0.2), font_size * 0.75);
         let is_false_positive = gap > timeout && share > 0.0;
-        let label = if share >= 0.000_5 { compact_percent(share) } else { String::new() };
+        let label = if share >= 0.000_5 || share == 0.0 { compact_percent(share) } else { "rare".to_owned() };
         html! {
             <g class={classes!("gap", is_false_positive.then_some("wrong"))}>
                 { rect("", (x - half, x + half), (top, base)) }

@@ -92,7 +92,7 @@ pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, 
             (0, 0) => return None,
             (0, count) => ("suspected", "suspected by", "?", count),
             (count, _) if snapshot.is_down(about as u8) => ("dead", "declared dead by", "dead", count),
-            (count, _) => ("wrong", "false positive by", "dead?", count),
+            (count, _) => ("wrong", "declared dead by", "dead?", count),
         };
         let label = format!("{}: {long} {count} of {}", name(about as u8), observers().count());
         let text = if rect.size.0 >= 100.0 { format!("{long} {count}") } else { format!("{short} {count}") };

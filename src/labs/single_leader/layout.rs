@@ -81,6 +81,8 @@ pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
                 layout.servers[usize::from(node)].centre.0,
                 400.0 + 100.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
             );
+            // The outer links end short of the clients' names.
+            let x = if (x - 450.0).abs() > 300.0 { x + (width / 2.0 - 8.0).copysign(450.0 - x) } else { x };
             let curve = [(from, 120.0), (from - 10.0, 180.0), (x, 200.0), (x, 268.0)];
             layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
         }

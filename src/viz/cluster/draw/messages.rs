@@ -59,7 +59,10 @@ fn message(
         let fades = (at.0 - ends.0) as f64 / linger.0 as f64;
         let opacity = coord((1.5 - 1.5 * fades).min(1.0));
         let position = (x, y + 26.0 * fallen * scale);
-        return Some(html! { <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, position, scale) }</g> });
+        let slash = format!("M{} {}m-14 14l28-28", coord(position.0), coord(position.1));
+        return Some(html! {
+            <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, position, scale) }<path class="slash" d={slash} /></g>
+        });
     }
     Some(html! {
         <g {key}>{ trail(link, is_reversed, progress, hop.is_write) }{ message_glyph(hop.glyph, (x, y), scale) }</g>

@@ -95,7 +95,10 @@ fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
     }
     let words = [
         format!("What is the Lamport timestamp of {name}? Counters start at 0, and every event adds 1."),
-        format!("The longest chain of events that ends in {name} has {lamport} events."),
+        format!(
+            "A receive takes the larger of the two counters, and every event adds 1. For {name}, that is {} + 1 = {lamport}.",
+            lamport - 1
+        ),
     ];
     Some(pair.ask(
         Stamp::Lamport,

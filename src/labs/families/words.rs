@@ -78,6 +78,7 @@ pub fn status(client: &Client, is_narrow: bool) -> String {
         }
         Status::Waiting => format!("{} {}", verb(&operation.action), written(operation)),
         Status::Lost(_) => format!("{} lost", written(operation)),
+        Status::StaleRead if read_value(operation).len() <= 3 => format!("stale: {}", read_value(operation)),
         Status::StaleRead => "stale read".to_owned(),
         Status::Answered if matches!(operation.outcome, Outcome::Declined(_)) => "declined".to_owned(),
         Status::Answered if !operation.action.is_write() => format!("got {}", read_value(operation)),

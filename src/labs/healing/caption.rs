@@ -106,7 +106,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
         }
         (Incident::Update, _) => unready,
         (Incident::Database, 0) if !settings.asks_database => {
-            "The database was slow, but no request failed. Under Settings, let the [liveness probe](term:liveness-probe) query it."
+            "The database was slow, but no request failed. Under Settings, see what goes wrong if the [liveness probe](term:liveness-probe) queries it."
                 .to_owned()
         }
         (Incident::Database, 0) => {

@@ -112,11 +112,11 @@ impl LiveLab for LeaderConfig {
         match self.acks {
             0 if !self.has_failover => "Asynchronous: the leader acknowledges at once. Failover is off.".to_owned(),
             0 if self.followers == 1 && self.failover.majority => {
-                "Asynchronous, and no failover: one follower is no majority of two.".to_owned()
+                "Asynchronous, and no failover: one server of two is not a majority.".to_owned()
             }
             0 => "Asynchronous: the leader acknowledges at once, and replicates later.".to_owned(),
             _ if self.followers == 1 && self.failover.majority => {
-                "Synchronous: every follower must confirm. No failover: one follower is no majority of two.".to_owned()
+                "Synchronous: every follower must confirm. No failover: one server of two is not a majority.".to_owned()
             }
             acks if acks < self.followers => {
                 format!(

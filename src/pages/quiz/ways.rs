@@ -131,7 +131,7 @@ fn problem_offers(scope: &StudyScope, seed: Option<u64>) -> Vec<Offer> {
     let about = match with_problems[..] {
         [] => "The ticked topics have no calculations. Tick another, or pick a lab from this menu.",
         [only] if scope.active.len() > 1 => &format!("Of the ticked topics, only “{}” has calculations.", only.title),
-        _ => "With the working, and random numbers. More topics give more variety.",
+        _ => "Worked problems, with new numbers each time.",
     };
     let short =
         Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };

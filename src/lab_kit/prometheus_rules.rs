@@ -74,7 +74,7 @@ pub fn explain_burn_rate(settings: &Settings, rule: &AlertRule) -> String {
         rate => format!("{limit} % is {} times the allowed {allowed} %", from_millionths(i64::from(rate) * 100_000)),
     };
     let (spent, window) = (budget_spent_percent(rule), long_window(rule.long));
-    format!("{explanation}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
+    format!("The threshold of {explanation}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
 }
 
 fn enabled_rules(settings: &Settings) -> impl Iterator<Item = &'static AlertRule> {

@@ -58,6 +58,7 @@ impl LeaderTerm {
     }
 }
 
+/// Returns a flag for each id up to the largest, so the ids must be those that the simulator counts from 0.
 fn flags(ops: impl Iterator<Item = OpId>) -> Vec<bool> {
     let mut flags = Vec::new();
     for index in ops.map(|op| op.0 as usize) {

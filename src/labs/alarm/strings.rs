@@ -106,11 +106,7 @@ pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
         1 => format!("1 failure in {} triggers a page.", long_window(rule.long)),
         n => format!("{} failures in {} trigger a page.", format_thousands(n), long_window(rule.long)),
     };
-    DerivedMetrics {
-        headline,
-        is_bad: false,
-        detail: format!("The threshold of {}", explain_burn_rate(settings, rule)),
-    }
+    DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
 /// States a rule in terms of the error budget.

@@ -75,9 +75,8 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
     let worst = settings.curve.iter().map(|segment| segment.failing_ppm).max().unwrap_or_default();
     let times = strings::response_times(worst).into_iter().map(|[name, time]| row(name, vec![time]));
     let first_enabled = RULES.iter().zip(settings.has_rule).find(|(_, is_enabled)| *is_enabled);
-    let burn_rate = first_enabled.map_or_else(placeholder, |(rule, _)| {
-        paragraph(format!("The threshold of {}", prometheus_rules::explain_burn_rate(settings, rule)))
-    });
+    let burn_rate = first_enabled
+        .map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
     let by_rule = vec![
         burn_rate,
         hint(strings::BY_RULE_HINT),

@@ -173,7 +173,7 @@ fn narration(systems: &[SystemRun]) -> TimeSeries<String> {
             (both, _) if cp_op.status == OpStatus::Ok => format!("Both systems {both}."),
             _ => continue,
         };
-        sentences.push(cp_result.returned.max(ap_result.returned), sentence);
+        sentences.restate(cp_result.returned.max(ap_result.returned), sentence);
     }
     sentences
 }

@@ -51,7 +51,7 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
         let is_commit = matches!(event.what, EventKind::Noted { note, .. } if matches!(trace.notes[note as usize], Note::Commits { .. }));
         if let Some(sentence) = sentence.or_else(|| (is_commit && is_about_commit).then(String::new)) {
             is_about_commit = is_commit && !sentence.is_empty();
-            sentences.push(at, sentence);
+            sentences.restate(at, sentence);
         }
     }
     sentences

@@ -158,7 +158,7 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
             true => format!("{old_name} has crashed"),
             false => format!("{old_name} is running, but a follower did not hear from it before the timeout"),
         };
-        panel.narration.push(at, format!("{cause}, so {new_name} was elected leader: a failover."));
+        panel.narration.restate(at, format!("{cause}, so {new_name} was elected leader: a failover."));
         panel.labels.push(at, vec![Label { term: &FAILOVER, anchor: Anchor::Server(new) }]);
         if times.get(nth + 1).is_none_or(|next| *next > at + PERIOD) {
             panel.labels.push(at + PERIOD, Vec::new());

@@ -4,8 +4,8 @@
 //! which need the release build. [`steps`] lists every step and its groups. The first failure ends the run.
 //!
 //! Steps run one at a time, but background tasks fill the CPU time that they leave idle: the sites are built during
-//! the lints and native tests ([`site_build`]), and `cargo install` compiles during the end-to-end tests, which often
-//! wait for an animation.
+//! the lints and native tests ([`site_build`]), later steps' tools are installed during the extended lints, and
+//! `cargo install` compiles during the end-to-end tests, which often wait for an animation.
 
 pub mod playwright;
 mod rust_lints;

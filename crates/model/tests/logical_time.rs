@@ -200,3 +200,19 @@ fn processes_keep_their_names_and_their_events_get_distinct_ones() {
         assert!(printed.starts_with(edited.process_name(0)) && printed.contains(edited.process_name(1)));
     }
 }
+
+#[test]
+fn events_keep_the_names_that_a_textbook_gives_them() {
+    let names =
+        |diagram: &Diagram| (0..diagram.events().len()).map(|it| diagram.name(it)).collect::<Vec<_>>().join(" ");
+    let diagram: Diagram = "p1: a, b = send(m1)\np2: c:recv(m1) d=send(m2)\np3: e f=recv(m2)".parse().unwrap();
+    assert_eq!(names(&diagram), "a b c d e f");
+    assert_eq!(diagram.to_text(";").parse(), Ok(diagram.clone()));
+    let mut events = diagram.events().to_vec();
+    events[0].tick = 15;
+    assert_eq!(names(&diagram.with_events(events).unwrap()), "b a c d e f");
+    assert_eq!(names(&diagram.with_events(diagram.events()[1..].to_vec()).unwrap()), "b c d e f");
+    assert_eq!(names(&"A: local a1; B:".parse().unwrap()), "a1' a1");
+    assert_eq!("A: x; B: x".parse::<Diagram>(), Err("two events are called x; rename one".to_owned()));
+    assert!(["A: rcv m1; B:", "A: a B: b; C:", "A: snd(m1); B:"].iter().all(|text| text.parse::<Diagram>().is_err()));
+}

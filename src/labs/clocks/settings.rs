@@ -133,7 +133,14 @@ fn parse_cut(text: &str) -> Result<Vec<u8>, String> {
 
 fn parse_pick(text: &str) -> Result<String, String> {
     match text.as_bytes() {
-        [] | [b'a'..=b'z', b'1'..=b'9'] | [b'a'..=b'z', b'1', b'0'..=b'5'] => Ok(text.to_owned()),
+        [] => Ok(String::new()),
+        [first, rest @ ..]
+            if first.is_ascii_alphabetic()
+                && rest.len() <= 3
+                && rest.iter().all(|it| it.is_ascii_alphanumeric() || *it == b'\'') =>
+        {
+            Ok(text.to_owned())
+        }
         _ => Err(format!("expected the name of an event, such as b3, not `{}`", truncate(text))),
     }
 }

@@ -18,7 +18,7 @@ pub const BROADCAST_PROMPT: &str = "Drag the arrivals, and see which messages ea
 pub const ORDER_LABEL: &str = "Delivery order";
 pub const DIAGRAM_LABEL: &str = "Diagram";
 pub const BROADCASTS_LABEL: &str = "Broadcast diagram";
-pub const DIAGRAM_HINT: &str = "One line for each process, up to four, with a name such as A, P1 or Alice. @ gives the tick (optional), and B(-40) a skew in ms.";
+pub const DIAGRAM_HINT: &str = "One line for each process, up to four, with a name such as A, P1 or Alice. Optional: b=send(m1) names an event, @ gives its tick, and B(-40) a skew in ms.";
 pub const CUT_LABEL: &str = "Last ticks inside the cut";
 pub const MARKERS_LABEL: &str = "Let Chandy–Lamport choose the cut";
 pub const RESULTS_LABEL: &str = "Show timestamps, verdicts and deliveries";

@@ -66,6 +66,8 @@ pub struct Diagram {
     /// The full name of each process.
     names: Vec<String>,
     events: Vec<Event>,
+    /// The name that the author gave each event, or an empty one.
+    labels: Vec<String>,
 }
 
 impl Diagram {
@@ -75,15 +77,22 @@ impl Diagram {
     /// Describes the first rule that the diagram breaks, without a full stop.
     pub fn new(processes: Vec<Process>, unsorted: Vec<Event>) -> Result<Diagram, String> {
         let names = processes.iter().map(|process| process.name.to_string()).collect();
-        Diagram::from_named(processes, names, unsorted)
+        Diagram::from_named(processes, names, unsorted, &[])
     }
 
-    /// Returns a diagram with the same processes and other events, in any order.
+    /// Returns a diagram with the same processes and other events, in any order. An event keeps the name that it was
+    /// given if it stays in its place, or moves while the list keeps its length and order.
     ///
     /// # Errors
     /// As for [`Diagram::new`].
     pub fn with_events(&self, events: Vec<Event>) -> Result<Diagram, String> {
-        Diagram::from_named(self.processes.clone(), self.names.clone(), events)
+        let is_vacated = |old: &Event| events.iter().all(|new| (new.process, new.tick) != (old.process, old.tick));
+        let label = |(nth, event): (usize, &Event)| {
+            let moved = (events.len() == self.events.len() && is_vacated(&self.events[nth])).then_some(nth);
+            self.at(event.process, event.tick).or(moved).map(|old| self.labels[old].clone()).unwrap_or_default()
+        };
+        let labels: Vec<String> = events.iter().enumerate().map(label).collect();
+        Diagram::from_named(self.processes.clone(), self.names.clone(), events, &labels)
     }
 
     /// Returns the diagram with another skew for one process.
@@ -96,18 +105,23 @@ impl Diagram {
     pub fn with_skew(&self, process: usize, skew_ms: i32) -> Result<Diagram, String> {
         let mut processes = self.processes.clone();
         processes[process].skew_ms = skew_ms;
-        Diagram::from_named(processes, self.names.clone(), self.events.clone())
+        Diagram::from_named(processes, self.names.clone(), self.events.clone(), &self.labels)
     }
 
-    fn from_named(processes: Vec<Process>, names: Vec<String>, unsorted: Vec<Event>) -> Result<Diagram, String> {
+    fn from_named(
+        processes: Vec<Process>,
+        names: Vec<String>,
+        unsorted: Vec<Event>,
+        given: &[String],
+    ) -> Result<Diagram, String> {
         if !(2..=4).contains(&processes.len()) || unsorted.iter().any(|event| event.process >= processes.len()) {
             return Err("a diagram needs two to four processes, as in `A: local@1 ; B: local@2`".to_owned());
         }
         if let Some(at) = processes.iter().position(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
             return Err(format!("{}’s clock can be off by at most {SKEW_MAX_MS} ms", names[at]));
         }
-        let mut events: Vec<Event> = Vec::new();
-        for event in unsorted {
+        let (mut events, mut labels) = (Vec::<Event>::new(), Vec::new());
+        for (nth, event) in unsorted.into_iter().enumerate() {
             if !(1..=LAST_TICK).contains(&event.tick) {
                 return Err(format!("times run from 1 to {LAST_TICK}"));
             }
@@ -116,10 +130,13 @@ impl Diagram {
                     let (name, tick) = (&names[event.process], event.tick);
                     return Err(format!("{name} has two events at time {tick}; move one of them"));
                 }
-                Err(at) => events.insert(at, event),
+                Err(at) => {
+                    events.insert(at, event);
+                    labels.insert(at, given.get(nth).cloned().unwrap_or_default());
+                }
             }
         }
-        let diagram = Diagram { processes, names, events };
+        let diagram = Diagram { processes, names, events, labels };
         (0..diagram.events.len()).try_for_each(|event| diagram.check_message(event))?;
         Ok(diagram)
     }
@@ -209,10 +226,16 @@ impl Diagram {
         receipts.filter_map(|receipt| Some([self.origin(&self.events[receipt].message)?, receipt])).collect()
     }
 
-    /// Names an event by its process and position: `b2`.
+    /// Returns the name that an event was given. Any other is named by its process and position: `b2`, or `b2'` if that
+    /// is taken.
     pub fn name(&self, event: usize) -> String {
+        if !self.labels[event].is_empty() {
+            return self.labels[event].clone();
+        }
         let process = self.events[event].process;
-        format!("{}{}", self.processes[process].name.to_ascii_lowercase(), event - self.lane(process).start + 1)
+        let name =
+            format!("{}{}", self.processes[process].name.to_ascii_lowercase(), event - self.lane(process).start + 1);
+        if self.labels.contains(&name) { name + "'" } else { name }
     }
 
     /// Returns the event with this name.

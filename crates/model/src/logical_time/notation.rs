@@ -4,10 +4,11 @@
 //! A: local@1 send(m1)@3 ; B(-40): recv(m1)@5
 //! A: bcast(m1)@1 ; B: recv(m1)@3 ; C: recv(m1)@9
 //! Alice(40ms): send(m)@1 ; P2: receive(m)@2
+//! P1: a b=send(m) ; P2: c=recv(m)
 //! ```
 //!
 //! `;` or a new line separates processes. The number in brackets is a clock's skew in milliseconds, and `@` gives the
-//! tick. If no event has one, each happens as early as it can.
+//! tick. If no event has one, each happens as early as it can. `b=` names an event, and a name alone is a local event.
 
 use std::str::FromStr;
 
@@ -15,6 +16,8 @@ use super::{Diagram, Event, EventKind, LAST_TICK, Process};
 
 /// The longest name of a message that fits an event's circle.
 const NAME_MAX: usize = 4;
+/// The longest name of an event. It is short enough that a misspelt `send` is not taken for one.
+const LABEL_MAX: usize = 3;
 /// The longest name of a process, in characters.
 const PROCESS_NAME_MAX: usize = 12;
 /// The word that is printed for each kind, in the order of its declaration, and then other spellings.
@@ -33,7 +36,7 @@ impl FromStr for Diagram {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Diagram, String> {
-        let (mut names, mut skews, mut events) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut names, mut skews, mut events, mut labels) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
         let is_timed = text.contains('@');
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {
@@ -43,11 +46,17 @@ impl FromStr for Diagram {
             if names.contains(&name) {
                 return Err(format!("{name} has two lines; join them"));
             }
+            let rest = rest.replace(" = ", "=");
             for word in rest.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()) {
-                events.push(event(word, names.len()).ok_or_else(|| {
+                let (label, unnamed) = split_label(word);
+                if !label.is_empty() && labels.contains(&label) {
+                    return Err(format!("two events are called {label}; rename one"));
+                }
+                labels.push(label);
+                events.push(event(&unnamed, names.len()).ok_or_else(|| {
                     format!(
                         "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to \
-                         {NAME_MAX} characters for a message. Events are named automatically",
+                         {NAME_MAX} characters for a message. An event may have a name of up to {LABEL_MAX}, as in `b=send(m1)`",
                         quote(word)
                     )
                 })?);
@@ -65,7 +74,7 @@ impl FromStr for Diagram {
             schedule(&mut events)?;
         }
         let processes = letters(&names).into_iter().zip(skews).map(|(name, skew_ms)| Process { name, skew_ms });
-        Diagram::from_named(processes.collect(), names, events)
+        Diagram::from_named(processes.collect(), names, events, &labels)
     }
 }
 
@@ -149,6 +158,19 @@ fn letters(names: &[String]) -> Vec<char> {
     taken.iter().map(|own| own.or_else(|| free.next()).unwrap_or('Z')).collect()
 }
 
+/// Splits a word into the event's name, which may be empty, and the event without it.
+fn split_label(word: &str) -> (String, String) {
+    let (label, rest) = word.split_at(word.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(word.len()));
+    let is_label = label.len() <= LABEL_MAX
+        && label.starts_with(|c: char| c.is_ascii_alphabetic())
+        && !KINDS.iter().any(|(kind, _)| kind.eq_ignore_ascii_case(label));
+    match rest.bytes().next() {
+        Some(b'=' | b':') if is_label => (label.to_owned(), rest[1..].to_owned()),
+        Some(b'@') | None if is_label => (label.to_owned(), format!("local{rest}")),
+        _ => (String::new(), word.to_owned()),
+    }
+}
+
 fn event(text: &str, process: usize) -> Option<Event> {
     let (head, tick) = text.split_once('@').unwrap_or((text, "0"));
     let (name, message) = call(head)?;
@@ -171,10 +193,11 @@ impl Diagram {
             _ => format!("{name}({skew_ms:+}):"),
         };
         let mut lines: Vec<String> = self.names.iter().zip(&self.processes).map(head).collect();
-        for Event { process, tick, kind, message } in &self.events {
+        for (Event { process, tick, kind, message }, label) in self.events.iter().zip(&self.labels) {
+            let name = if label.is_empty() { String::new() } else { format!("{label}=") };
             lines[*process] += &match kind {
-                EventKind::Local => format!(" local@{tick}"),
-                _ => format!(" {}({message})@{tick}", KINDS[*kind as usize].0),
+                EventKind::Local => format!(" {name}local@{tick}"),
+                _ => format!(" {name}{}({message})@{tick}", KINDS[*kind as usize].0),
             };
         }
         lines.join(separator)

@@ -50,6 +50,7 @@ impl<C: LiveLab> SimPage<C> {
         let is_live = self.live.is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
         let mut all = self.layout.render_sections(&props, own, memo_key);
+        let n_own = all.len();
         all.extend(match is_live {
             true => {
                 let timeline =
@@ -61,6 +62,11 @@ impl<C: LiveLab> SimPage<C> {
             }
             false => self.finite_sections(memo_key),
         });
+        if is_live {
+            // A lab's own sections describe other runs than the live one, so they follow it.
+            let own: Vec<_> = all.drain(..n_own).collect();
+            all.extend(own);
+        }
         let of_settings = tab_set.judge(&props, memo_key);
         let judge = self.live.as_ref().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
         let reported = page.clone();

@@ -196,7 +196,7 @@ mod tests {
 
     #[test]
     fn chart_labels_what_kubernetes_waits_for() {
-        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before evicting the pods", "+3"]);
+        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before evicting the pods", "new"]);
         assert_eq!(bar_labels(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
         let busy = Settings { busy_permille: 800, ..SILENT };
         let notes = curves(&busy, &run(&busy), &WIDE).notes;

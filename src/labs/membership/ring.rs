@@ -94,7 +94,8 @@ pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, 
             (count, _) if snapshot.is_down(about as u8) => ("dead", "declared dead by", "dead", count),
             (count, _) => ("wrong", "declared dead by", "dead?", count),
         };
-        let label = format!("{}: {long} {count} of {}", name(about as u8), observers().count());
+        let wrongly = if class == "wrong" { ", a false positive" } else { "" };
+        let label = format!("{}: {long} {count} of {}{wrongly}", name(about as u8), observers().count());
         let text = if rect.size.0 >= 100.0 { format!("{long} {count}") } else { format!("{short} {count}") };
         Some((*rect, class, text, label))
     };

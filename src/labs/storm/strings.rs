@@ -244,7 +244,7 @@ pub fn recovered(recovery: Recovery) -> String {
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
-    let has_recovered = match outcome.recovery {
+    let has_recovered = match recovery(settings, outcome) {
         Recovery::NeverDown => true,
         Recovery::After(after) => after <= RECOVERY_TIME_MAX,
         Recovery::StillDown => false,

@@ -22,7 +22,7 @@ test("the story shows a suspicion, a detection and a false positive with its cau
 
 test("the settings of a gossip scenario drive the picture and the large-cluster estimate", async ({ page }) => {
   const lab = await openLab(page, "membership", "at=9800ms&do=1300 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;10300 release");
-  await expect(lab.stage.getByRole("img", { name: "D: false positive by 9 of 9" })).toBeVisible();
+  await expect(lab.stage.getByRole("img", { name: "D: declared dead by 9 of 9, a false positive" })).toBeVisible();
 
   await test.step("the fault menu holds a server's messages", async () => {
     await lab.reopen("servers=4&at=2s&do=");

@@ -227,13 +227,13 @@ mod tests {
             "#]],
         );
         testing::check::<ClocksConfig>(
-            "cut=16.1&pick=B&d=A: bcast(m)@1;B: recv(m)@2&b=A: local@1;B:",
+            "cut=16.1&pick=3&d=A: bcast(m)@1;B: recv(m)@2&b=A: local@1;B:",
             expect![[r#"
 
                 d: a diagram with broadcasts goes in `b`, together with `view=broadcast`; used A: local@1 send(m1)@3 local@7 recv(m3)@14;B(-40): local@2 recv(m1)@5 send(m2)@8 local@11;C(+20): local@2 local@5 recv(m2)@10 send(m3)@12 instead
                 b: a diagram without broadcasts goes in `d`; used A: bcast(m1)@1 recv(m2)@9;B: recv(m1)@3 bcast(m2)@5;C: recv(m2)@8 recv(m1)@14 instead
                 cut: expected each process's last tick from 0 to 15, such as 8.6.10, not `16.1`; used 7.7.7 instead
-                pick: expected the name of an event, such as b3, not `B`; ignored"#]],
+                pick: expected the name of an event, such as b3, not `3`; ignored"#]],
         );
     }
 }

@@ -144,7 +144,7 @@ fn background(geometry: Geometry, interval: Tick, timeout: Tick) -> Html {
         <g>
             { rect("board", (left, right), (8.0, bottom)) }
             { rect("plate", (left, right), (bottom + 6.0, height - 4.0)) }
-            { text("end soft withheld", (right - 12.0, (bottom + height) / 2.0), font_size, "Shown after your answer") }
+            { text("end soft stand-in", (right - 12.0, (bottom + height) / 2.0), font_size, "Shown after your answer") }
             { text("start", (bars.0, y), font_size * 1.25, "Monitor D") }
             { text("start soft", (bars.0 + font_size * 6.0, y), font_size, "time since the last heartbeat") }
             { for (0..MONITOR).map(track) }

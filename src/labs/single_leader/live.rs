@@ -270,7 +270,7 @@ mod tests {
     #[test]
     fn the_summary_follows_the_failover_settings() {
         for (query, end) in [
-            ("followers=1", "no majority of two."),
+            ("followers=1", "is not a majority."),
             ("followers=1&majority=off", "and replicates later."),
             ("failover=off", "Failover is off."),
         ] {

@@ -31,7 +31,7 @@ groups:
           unless on (job) (max_over_time(up[2m]) == 1)
       - alert: ErrorBudgetBurn
         expr: |
-          # 0.72 % is 14.4 times the allowed 0.05 %. At this pace, 2 % of a month’s allowed errors are gone in an hour.
+          # The threshold of 0.72 % is 14.4 times the allowed 0.05 %. At this pace, 2 % of a month’s allowed errors are gone in an hour.
           (
             job:http_request_errors:ratio_rate1h > 14.4 * 0.0005
             and

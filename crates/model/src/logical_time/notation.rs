@@ -56,7 +56,7 @@ impl FromStr for Diagram {
                 events.push(event(&unnamed, names.len()).ok_or_else(|| {
                     format!(
                         "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to \
-                         {NAME_MAX} characters for a message. An event may have a name of up to {LABEL_MAX}, as in `b=send(m1)`",
+                         {NAME_MAX} characters for a message and {LABEL_MAX} for an event’s name, as in `b=send(m1)`",
                         quote(word)
                     )
                 })?);

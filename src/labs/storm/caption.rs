@@ -4,11 +4,11 @@
 
 use faultline_model::maths::storm::{ClosedForm, closed_form, load_in_storm};
 use faultline_model::retry_storm::{
-    EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, ServiceOutcome, Settings,
+    EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, ServiceOutcome, Settings,
 };
 use faultline_model::tick::Tick;
 
-use super::run::recovery;
+use super::run::{recovery, sheds_when_healthy};
 use super::strings;
 use super::view_model::{ServerState, is_cut_off, sends_retries, server_state};
 use crate::ui::format::{format_thousands, pluralise_large, short_seconds};
@@ -127,13 +127,6 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
         () if settings.drops_expired => "it drops requests that have timed out instead of working on them",
         () => "it had enough spare capacity to drain the backlog",
     }
-}
-
-/// Returns whether more than a tenth of the requests before the incident were rejected.
-fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
-    let before = outcome.slots.iter().take((settings.trouble_at.0 / SLOT.0) as usize);
-    let (n_refused, n_sent) = before.fold((0, 0), |(refused, sent), it| (refused + it.n_refused, sent + it.n_sent));
-    n_refused > n_sent / 10
 }
 
 #[cfg(test)]

@@ -33,6 +33,13 @@ pub fn recovery(settings: &Settings, outcome: &ServiceOutcome) -> Recovery {
     Recovery::After(Tick(n_wasted as u64 * Tick::SECOND.0))
 }
 
+/// Returns whether more than a tenth of the requests before the incident were rejected.
+pub fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
+    let before = outcome.slots.iter().take((settings.trouble_at.0 / SLOT.0) as usize);
+    let (n_refused, n_sent) = before.fold((0, 0), |(refused, sent), it| (refused + it.n_refused, sent + it.n_sent));
+    n_refused > n_sent / 10
+}
+
 /// Builds the playback index. It has a stop for each event, and one every half second because the state changes
 /// continuously.
 pub fn trace_index(outcome: &ServiceOutcome, end: Tick) -> Rc<TraceIndex> {

@@ -10,7 +10,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
-use super::run::recovery;
+use super::run::{recovery, sheds_when_healthy};
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, pluralise, short_seconds};
@@ -278,6 +278,9 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         lines[0].status = VerdictStatus::NotTested;
         lines[0].sentence = "The run ends before the incident does.".to_owned();
     }
+    if !has_recovered && settings.asked_per_s <= settings.capacity_per_s && sheds_when_healthy(settings, outcome) {
+        lines[0].sentence += " The queue limit is so low that requests were rejected even before the incident.";
+    }
     if settings.breaker.is_some() {
         lines.push(line(
             "The circuit breaker blocks only requests that would fail",
@@ -336,7 +339,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Circuit breaker", "Circuit breaker", breaker),
         ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
         (
-            "Shortest outage that makes new requests time out afterwards, by formula",
+            "Shortest outage whose backlog outlasts the timeout, with no remedy, by formula",
             "Closed form, shortest outage that starts a storm",
             match settings.asked_per_s > settings.capacity_per_s {
                 true => "no outage is needed: the load alone exceeds the capacity".to_owned(),
@@ -417,6 +420,7 @@ pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
         Recovery::After(after) if after > limit => {
             format!("{} after the incident ended", duration_against(after, limit, short_seconds))
         }
+        Recovery::After(Tick::ZERO) => "almost at once".to_owned(),
         _ => recovered(actual),
     };
     format!("The service recovers within {max} s of the incident (now: {now})")

@@ -61,7 +61,13 @@ impl StormRenderer {
         let link = match (is_tall, reaches_server) {
             (false, _) => format!("M{port} {middle}H{}", server[0] - server[2] / 2),
             (true, true) => format!("M{port} 104V{middle}H{end}V{}", server[1] + server[3] / 2),
-            (true, false) => format!("M{port} 104V{middle}H{end}"),
+            // The second part leads from the head of the queue round the server's label.
+            (true, false) => format!(
+                "M{port} 104V{middle}H{end}M{} {middle}h10V{}H{}",
+                self.layout.head + pitch / 2,
+                server[1],
+                server[0] + server[2] / 2
+            ),
         };
         let length = (end - port).max(1);
         let dots: String =

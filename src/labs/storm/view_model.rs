@@ -10,6 +10,7 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
+use super::run::{recovery, sheds_when_healthy};
 use super::strings;
 use crate::ui::format::short_seconds;
 use crate::viz::avatar::Expression;
@@ -359,7 +360,13 @@ fn notes(
     };
     let copes = goodput(outcome, [Tick::ZERO, settings.trouble_at]) * 10 >= settings.asked_per_s as usize * 8;
     let copes = copes && settings.asked_per_s <= settings.capacity_per_s;
-    put(if copes { strings::IN_TIME } else { strings::OVERLOADED }, left, begin, middle, !copes);
+    let sheds = settings.asked_per_s <= settings.capacity_per_s && sheds_when_healthy(settings, outcome);
+    let before = match copes {
+        _ if sheds && outcome.recovery == Recovery::StillDown => strings::FEWER_ANSWERS,
+        true => strings::IN_TIME,
+        false => strings::OVERLOADED,
+    };
+    put(before, left, begin, middle, before != strings::IN_TIME);
     let outage = if settings.trouble == Incident::Stopped { strings::OUTAGE } else { strings::DEGRADED };
     put(outage, begin, end, middle, true);
     // The label goes between the two lines, so it needs room there.
@@ -370,7 +377,7 @@ fn notes(
     if let Some([from, to]) = longest {
         put(strings::OPEN, x(from), x(to), bottom - 9, false);
     }
-    match outcome.recovery {
+    match recovery(settings, outcome) {
         Recovery::StillDown => put(shortfall(settings, outcome, settings.end), end, right, middle, true),
         Recovery::After(after) => {
             let recovery_x = x((settings.incident_end() + after).min(settings.end));
@@ -473,5 +480,15 @@ mod tests {
         let overload = Settings { asked_per_s: 2_000, ..Settings::DEFAULT };
         let says = |time| at(&overload, time).speech[0];
         assert_eq!([Tick::ZERO, Tick(5_000_000), overload.trouble_at].map(says), ["Waiting …", "Timeout", "Timeout"]);
+    }
+
+    #[test]
+    fn a_queue_that_is_always_too_short_gets_one_label_on_both_sides_of_the_outage() {
+        use crate::lab_kit::setting::Config;
+        for query in ["run=60s&queue=1", "run=60s&queue=1&pause=jitter"] {
+            let settings = crate::labs::storm::settings::StormConfig::from_query(query).0.run;
+            let notes = curves(&settings, &run::outcome(&settings), &WIDE).notes;
+            assert_eq!([notes[0].0, notes[notes.len() - 1].0], [strings::FEWER_ANSWERS; 2], "{query}");
+        }
     }
 }

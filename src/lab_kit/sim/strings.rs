@@ -30,8 +30,8 @@ pub const REQUEST: &str = "Request";
 pub const RESULTS_HINT: &str =
     "Press a request to see it in the picture. A read is stale if a newer write had completed before the read began.";
 pub const CONFLICTS: &str = "Conflicting writes";
-pub const CONFLICTS_HINT: &str = "Two writes conflict if they are concurrent: both took effect, and neither had seen the other. A write can take effect even though its client timed out.";
-pub const NO_CONFLICT: &str = "There are no conflicts: no two concurrent writes to one key took effect.";
+pub const CONFLICTS_HINT: &str = "Two writes conflict if they are concurrent: neither had seen the other. A write that failed or timed out is counted only if replicas still hold it at the end.";
+pub const NO_CONFLICT: &str = "No acknowledged writes conflict.";
 
 pub const AT_MOST: &str = "at most";
 pub const AT_LEAST: &str = "at least";

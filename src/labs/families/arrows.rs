@@ -195,7 +195,7 @@ fn arrival(record: &MessageRecord) -> Option<Tick> {
     record.ended.filter(|_| record.fate == DeliveryStatus::Delivered)
 }
 
-/// Returns whether `next` adds nothing to its arrow: it is lost again, or its value has arrived before.
+/// Returns whether `next` adds nothing to its arrow: it is lost again and begins no wait, or its value has arrived before.
 fn is_repeat(last: &Trip, next: &Trip) -> bool {
-    if last.is_lost { next.is_lost } else { !last.is_fetch }
+    if last.is_lost { next.is_lost && (last.is_awaited || !next.is_awaited) } else { !last.is_fetch }
 }

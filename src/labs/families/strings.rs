@@ -32,7 +32,7 @@ pub const ADD_TEA: &str = "Add tea to the cart";
 pub const READ_CART: &str = "Read the cart";
 
 pub const COMPARED: &str = "Results";
-pub const COMPARED_HINT: &str = "Counted over the whole run, in each design. Of an even number of answers, the median is the slower middle one. Adding to a cart reads it first, so an addition can count as a stale read. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
+pub const COMPARED_HINT: &str = "Counted over the whole run, in each design. The median is the upper one if there are two. A failed write that is later discarded does not count as a conflict. Adding to a cart reads it first, so an addition can count as a stale read. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
 pub const MEASURE: &str = "Measure";
 
 pub const SETTINGS: &str = "Settings";

@@ -49,6 +49,12 @@ fn arrows(lane: &LaneFrame) -> String {
 }
 
 #[test]
+fn a_lost_write_is_awaited_even_if_the_read_before_it_was_not() {
+    let leaderless = arrows(&last_frame(&comparison("r=1&w=3&do=0 partition r0 | r1 r2;1 add c0 cart=milk")).lanes[2]);
+    assert_eq!(leaderless, "A=xB A=xC");
+}
+
+#[test]
 fn arrows_fold_retries_and_rounds_and_show_who_waits() {
     for (query, expected) in [
         ("acks=0&run=calm", ["A->B A->C B=>A A->B A->C", "A->B A->C B->A B->C", "A=>B A=>C B=>A B=>C"]),

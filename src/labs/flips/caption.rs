@@ -43,14 +43,14 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         );
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
-        (false, true) if config.lost > 0 => "Here only Reed–Solomon is used to fill a gap, and it succeeds.",
+        (false, true) if config.lost > 0 => "Reed–Solomon restores what is missing.",
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon also corrects it from its check characters.",
         (false, false) => "No code has enough check bits to correct it.",
     };
     let detection =
-        if config.lost > 0 { "the bank sees the gap without any code" } else { "every code detects the error" };
+        if config.lost > 0 { "the bank knows where the gap is: an erasure" } else { "every code detects the error" };
     format!("With {damage}, {detection}. {correction}")
 }
 
@@ -83,7 +83,7 @@ mod tests {
             ("flips=47-55", "2 codes accept a corrupt message. The changes cancel out"),
             ("flips=0-8", "changes by a multiple of 256"),
             ("flips=44-52-55", "ECC memory is only reliable"),
-            ("lost=4", "sees the gap without any code. Here only Reed–Solomon is used to fill a gap, and it succeeds"),
+            ("lost=4", "knows where the gap is: an erasure. Reed–Solomon restores what is missing"),
             ("length=2975", "Hamming distance of 4"),
         ] {
             let config = FlipsConfig::from_query(query).0;

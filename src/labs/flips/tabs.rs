@@ -28,7 +28,7 @@ pub struct FlipsTabProps {
 static TABS: TabSet<FlipsTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
-        section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.results)),
+        section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.session.config, &props.results)),
         section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
         section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.session.config, &props.results)),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
@@ -61,7 +61,10 @@ fn guarantees_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
 }
 
 /// Renders each code's outcomes over all error patterns with the current number of flipped bits.
-fn patterns_tab(all: &[CodeResult]) -> Html {
+fn patterns_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
+    if config.is_long() {
+        return panel("ways", strings::PATTERNS, vec![hint(strings::ONLY_SHORT)]);
+    }
     let line = |result: &CodeResult| {
         let rates = result.rates.map(|rates| [rates.repaired, rates.noticed, rates.fooled].map(strings::rate));
         let cells = std::iter::once(result.code.n_check().to_string()).chain(rates.unwrap_or_default());
@@ -97,5 +100,10 @@ fn long_messages_tab(is_open: bool) -> Html {
 
 fn settings_tab(session: &Session<FlipsConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["message", "lost", "length"]), tools])
+    let note = if session.config.is_long() { hint(strings::ONLY_LENGTH) } else { placeholder() };
+    panel(
+        "more-settings",
+        strings::SETTINGS,
+        vec![fields(session, "many", &["message", "lost", "length"]), note, tools],
+    )
 }

@@ -3,7 +3,7 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::lab_kit::live::{Guarantee, LiveStrings};
+use crate::lab_kit::live::{Guarantee, LiveStrings, Liveness};
 use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
 use crate::ui::term::with_terms;
 use crate::ui::viewport::Viewport;
@@ -11,7 +11,9 @@ use crate::ui::widgets::{dynamic_text, hint, panel};
 use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Expression, MessageHop, Panel, Participant};
+use crate::viz::cluster::view_model::{
+    ClientResult, ClusterRun, Expression, MessageHop, Panel, Participant, ServerView, TimeSeries,
+};
 use crate::viz::strings::format_time_rounded;
 
 /// The interval that the diagram shows, for a time scale of 1.
@@ -33,6 +35,7 @@ pub struct LiveRunView<'a> {
     /// Each system's name with its row of results, if several are side by side.
     pub rows_of_systems: &'static [(&'static str, u8)],
     pub describe_change: fn(&str, &str) -> (String, String),
+    pub liveness: Option<Liveness>,
 }
 
 /// Renders the recent messages of each system, with a lane for each client and server.
@@ -69,6 +72,18 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
             </g>
         }
     };
+    let outage = |server: u8, [start, end]: [Tick; 2]| {
+        let (left, right, y) = (x(start), x(end), y(Participant::Server(server))?);
+        Some(html! {
+            <g class="outage">
+                <path d={format!("M{} {}H{}v16H{}z", coord(left), coord(y - 8.0), coord(right), coord(left))} />
+                <text class="start" x={coord(left + 5.0)} y={coord(y + 4.5)} font-size="13">{ if right - left > 42.0 { "down" } else { "" } }</text>
+            </g>
+        })
+    };
+    let outages = (0..).zip(&system.servers).flat_map(|(server, views)| {
+        downtimes(views, [from, view.at]).into_iter().filter_map(move |span| outage(server, span))
+    });
     let arrow = |(_, hop): (usize, &MessageHop)| {
         let (ends, start) = (hop.lost.unwrap_or(hop.due).min(view.at), y(hop.from)?);
         let progress = ends.0.checked_sub(hop.sent.0)? as f64 / (hop.due.0 - hop.sent.0).max(1) as f64;
@@ -105,6 +120,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
             <svg class="people-picture" role="img" viewBox={format!("0 0 {} {}", coord(width), coord(height))}
                 aria-label="The latest messages over time. The log describes their results in words.">
                 <g>{ for lanes.iter().map(lane) }</g>
+                <g>{ for outages }</g>
                 <g>{ for system.hops_near(view.at, window).filter_map(arrow) }</g>
                 <g>{ for remarks }</g>
                 <text class="start soft" x={coord(LEFT)} y={coord(height - 3.0)} font-size="14">{ format_time_rounded(from) }</text>
@@ -112,6 +128,19 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
             </svg>
         </figure>
     }
+}
+
+/// Returns the intervals between two times in which a server is down.
+fn downtimes(views: &TimeSeries<ServerView>, [from, until]: [Tick; 2]) -> Vec<[Tick; 2]> {
+    let (mut spans, mut since) = (Vec::new(), None);
+    for at in std::iter::once(from).chain(views.times().filter(|at| from < *at && *at < until)) {
+        match views.at(at).is_some_and(|server| server.is_down) {
+            true => since = since.or(Some(at)),
+            false => spans.extend(since.take().map(|since| [since, at])),
+        }
+    }
+    spans.extend(since.map(|since| [since, until]));
+    spans
 }
 
 /// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
@@ -137,21 +166,31 @@ fn guarantees(view: &LiveRunView) -> Html {
             Some(latest) => ("broken", "✗", format!("Violated. {}", model.explain_at(latest, view.at))),
             None => ("holds", "✓", "Holds so far.".to_owned()),
         };
-        html! {
-            <li {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span>
-                <div><strong>{ with_terms(name) }</strong><p>{ with_terms(&text) }</p></div>
-            </li>
-        }
+        verdict_item(name, [class, sign], &text)
     };
-    let list =
-        |row| html! { <ul class="verdicts">{ for view.strings.guarantees.iter().map(|it| verdict(it, row)) }</ul> };
+    let liveness = |Liveness { name, awaited }: &Liveness| match awaited {
+        Some(awaited) => verdict_item(name, ["untested", "…"], &format!("Not met yet. {awaited}")),
+        None => verdict_item(name, ["holds", "✓"], "Holds so far."),
+    };
+    let list = |row| {
+        let items = view.strings.guarantees.iter().map(|it| verdict(it, row)).chain(view.liveness.iter().map(liveness));
+        html! { <ul class="verdicts">{ for items }</ul> }
+    };
     let column = |&(name, row): &(&'static str, u8)| html! { <div><h3>{ name }</h3>{ list(Some(row)) }</div> };
     let content = match view.rows_of_systems {
         [] => list(None),
         systems => html! { <div class="beside-systems">{ for systems.iter().map(column) }</div> },
     };
     panel("guarantees", "Guarantees", vec![content])
+}
+
+fn verdict_item(name: &str, [class, sign]: [&'static str; 2], text: &str) -> Html {
+    html! {
+        <li {class}>
+            <span class="sign" aria-hidden="true">{ sign }</span>
+            <div><strong>{ with_terms(name) }</strong><p>{ with_terms(text) }</p></div>
+        </li>
+    }
 }
 
 fn log(view: &LiveRunView) -> Html {
@@ -191,4 +230,18 @@ fn log(view: &LiveRunView) -> Html {
         false => html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> },
     };
     panel("log-panel", LOG, vec![content])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn downtimes_are_cut_to_the_window() {
+        let mut views = TimeSeries::default();
+        for (at, is_down) in [(0, false), (10, true), (30, false), (50, true), (90, false)] {
+            views.push(Tick(at), ServerView { is_down, ..ServerView::default() });
+        }
+        assert_eq!(downtimes(&views, [Tick(20), Tick(60)]), [[Tick(20), Tick(30)], [Tick(50), Tick(60)]]);
+    }
 }

@@ -132,6 +132,7 @@ impl<C: LiveLab> SimPage<C> {
             strings: self.config().strings(),
             rows_of_systems: self.config().rows_of_systems(),
             describe_change: C::describe_change,
+            liveness: C::liveness(&run.model, at),
         })
     }
 }

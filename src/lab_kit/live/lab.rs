@@ -17,6 +17,13 @@ use yew::Html;
 /// A guarantee's name, which may link a glossary term, and whether a result is known to violate it at a time.
 pub type Guarantee = (&'static str, fn(&ClientResult, Tick) -> bool);
 
+/// A guarantee that must be met eventually, so that a run which goes on cannot violate it.
+pub struct Liveness {
+    pub name: &'static str,
+    /// A sentence about what has yet to happen, if anything has.
+    pub awaited: Option<String>,
+}
+
 /// The guarantees of a store whose clients write and read.
 pub const READ_WRITE_GUARANTEES: &[Guarantee] = &[
     ("No [stale reads](term:stale-read)", |result, _| result.status == OpStatus::Anomaly),
@@ -80,6 +87,11 @@ pub trait LiveLab: SimConfig {
 
     /// Explains in a sentence or two what the current settings imply.
     fn explain_settings(&self) -> String;
+
+    /// Returns the state at `at` of a guarantee that must be met eventually, if the lab has one.
+    fn liveness(_model: &LiveViewModel, _at: Tick) -> Option<Liveness> {
+        None
+    }
 
     /// Describes a setting change as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);

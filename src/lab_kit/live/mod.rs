@@ -32,7 +32,7 @@ pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
 pub use essential_hops::{Essential, essential_hops};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, Simulate};
+pub use lab::{Guarantee, LiveLab, LiveStrings, Liveness, READ_WRITE_GUARANTEES, Simulate};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::Membership;
-use faultline_model::protocols::membership::{MembershipViews, Message};
+use faultline_model::protocols::membership::{MembershipViews, Message, State};
 use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
@@ -14,12 +14,12 @@ use yew::Html;
 
 use super::monitor::{self, MONITOR, Monitor};
 use super::monitor_picture::{self, monitor_layout};
-use super::observations::{LATE, downtime_bands, history_rows, last_transition};
+use super::observations::{LATE, downtime_bands, history_rows, last_transition, name};
 use super::ring::{self, ring_layout};
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Counter, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus,
-    Panel, Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
+    ClientResult, ClusterLayout, Counter, GoalContext, LiveLab, LiveStrings, LiveViewModel, Liveness, MessageGlyph,
+    OpStatus, Panel, Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
 use crate::ui::format::milliseconds;
 use crate::viz::cluster::canvas::OverlayContext;
@@ -131,6 +131,14 @@ impl LiveLab for MembershipConfig {
         format!("Each server sends a heartbeat every {interval}, and is declared dead after {timeout} of silence.")
     }
 
+    fn liveness(model: &LiveViewModel, at: Tick) -> Option<Liveness> {
+        let names: Vec<String> =
+            undetected(&model.panels[0], at).into_iter().map(|server| name(server).to_string()).collect();
+        let awaited = (!names.is_empty())
+            .then(|| format!("Down, but not yet declared dead by every watcher: {}.", names.join(", ")));
+        Some(Liveness { name: "Completeness: every crash is eventually detected", awaited })
+    }
+
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let value = value.replace("ms", " ms");
         (format!("The timeout is now {value}, from each server’s next heartbeat on."), value)
@@ -167,6 +175,21 @@ impl LiveLab for MembershipConfig {
     fn summariser(&self) -> Summarise {
         summarise
     }
+}
+
+/// Returns the servers that are down at `at`, and that not all their watchers count as dead.
+fn undetected(panel: &Panel, at: Tick) -> Vec<u8> {
+    let n = panel.servers.len();
+    let is_down = |server: usize| panel.servers[server].at(at).is_some_and(|view| view.is_down);
+    let matrix = panel.lab_data.get::<MembershipViews>().map(|views| views.at(at));
+    let is_missed = |server: usize| match (panel.lab_data.get::<Monitor>(), &matrix) {
+        (Some(monitor), _) => monitor.servers.get(server).is_some_and(|watched| {
+            !matches!(watched.verdict.at(at), Some(monitor::Verdict::Dead | monitor::Verdict::FalsePositive))
+        }),
+        (_, Some(matrix)) => (0..n).any(|other| !is_down(other) && matrix[other * n + server] != State::Dead),
+        _ => false,
+    };
+    (0..n).filter(|server| is_down(*server) && is_missed(*server)).map(|server| server as u8).collect()
 }
 
 /// Gives the latest detection time, and counts the false positives.
@@ -265,6 +288,21 @@ mod tests {
             let text = report(&format!("{query}&do=500 partition {cut_off} | r2;1500 crash r2"));
             assert!(!text.contains("after 0 ms"), "{text}");
             assert_eq!(text.contains("Some had already declared it dead"), is_detected, "{text}");
+        }
+    }
+
+    #[test]
+    fn completeness_waits_until_a_crash_is_detected() {
+        for (query, in_the_end) in [
+            ("watch=monitor&do=500 crash r0", &[][..]),
+            ("watch=monitor&do=400 crash r3;500 crash r0", &[0]),
+            ("servers=3&way=timeout&do=500 crash r0", &[]),
+        ] {
+            let config =
+                MembershipConfig::from_query(&encode_query(&format!("live=2s&every=100ms&silence=250ms&{query}"))).0;
+            let model = MembershipConfig::simulate(&[(Tick::ZERO, config)], Tick(2_000_000));
+            assert_eq!(undetected(&model.panels[0], Tick(510_000)), [0], "{query}");
+            assert_eq!(undetected(&model.panels[0], Tick(2_000_000)), in_the_end, "{query}");
         }
     }
 }

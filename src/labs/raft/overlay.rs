@@ -153,12 +153,24 @@ impl LogTable {
                 format!("term {}", state.term),
             )
         });
+        // Otherwise a log that has scrolled out of view would look wiped.
+        let earlier = (1..self.first).contains(&state.log_len).then(|| {
+            text(
+                "start soft",
+                (self.area.entries_left + 6.0, y + 5.0),
+                14.0,
+                format!("… ends at index {}", state.log_len),
+            )
+        });
+        let n_shown = if earlier.is_some() { 0 } else { self.n_slots as usize };
+        let entries = self.indexes().zip(&self.texts[usize::from(server)]).take(n_shown);
         html! {
             <g class={classes!("log-row", class)} role="img" aria-label={label}>
                 { rect("band", (left + 3.0, y - row_height / 2.0 + 1.0), (right - left - 6.0, row_height - 2.0)) }
                 { text("", (left + 16.0, y + 6.0), if is_narrow { 16.0 } else { 19.0 }, name(server).to_owned()) }
                 { text("start role", (left + 30.0, y + 5.0), if is_narrow { 13.0 } else { 14.5 }, role) }
-                <g>{ for self.indexes().zip(&self.texts[usize::from(server)]).map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
+                <g>{ for entries.map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
+                <g>{ for earlier }</g>
                 <path class="commit-marker" d={marker} />
                 <g>{ for overwritten.map(|entry| overwritten_mark(entry, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
                 <g>{ for term }</g>

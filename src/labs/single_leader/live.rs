@@ -77,6 +77,8 @@ impl LiveLab for LeaderConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
+        let switches = phases.windows(2).filter(|pair| pair[0].1.acks == 0 && pair[1].1.acks > 0);
+        let switches: Vec<Tick> = switches.map(|pair| pair[1].0).collect();
         let phases: Vec<Phase<WithOptions<Batched>>> =
             phases.iter().map(|(from, config)| config.phase(*from)).collect();
         let mut logs = LogRecorder::with_initial_leader(config.followers + 1, config.failover.fencing);
@@ -97,7 +99,10 @@ impl LiveLab for LeaderConfig {
             times.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
             times
         };
-        with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain))
+        with_late_switches(
+            with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain)),
+            &switches,
+        )
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -165,6 +170,16 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
         }
     }
     model
+}
+
+/// Explains the losses that one of the `switches` to synchronous replication came too late to prevent.
+fn with_late_switches(model: LiveViewModel, switches: &[Tick]) -> LiveViewModel {
+    let is_late = |write: &ClientResult| switches.iter().any(|at| write.invoked < *at && Some(*at) <= write.lost_at);
+    let (are_late, explain): (Vec<bool>, _) = (model.results.iter().map(is_late).collect(), model.explain.clone());
+    let explain = move |nth| {
+        explain(nth) + if are_late[nth] { " Replication was still asynchronous when Ana sent it." } else { "" }
+    };
+    LiveViewModel { explain: std::rc::Rc::new(explain), ..model }
 }
 
 /// Returns the glyph of a message between replicas, and whether it is part of a write.
@@ -308,5 +323,17 @@ mod tests {
         let model = simulate("followers=5&do=156.1 crash r0;156.2 partition r1 | r2", until);
         let lost = model.results.iter().filter(|result| result.lost_at.is_some());
         assert_eq!(lost.filter_map(|write| write.values[0]).collect::<Vec<_>>(), [6, 8]);
+    }
+
+    #[test]
+    fn a_write_from_before_the_switch_to_synchronous_says_so() {
+        for (switch, is_late) in [("43.05ms", true), ("90ms", false)] {
+            let query = format!(
+                "live=120ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=43.1+crash+r0&set={switch}+acks=2"
+            );
+            let text =
+                crate::lab_kit::live::live_summary(&LeaderConfig::from_query(&query).0).expect("a live run").text;
+            assert_eq!(text.contains("still asynchronous"), is_late, "{text}");
+        }
     }
 }

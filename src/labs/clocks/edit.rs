@@ -68,9 +68,26 @@ pub fn with_event(diagram: &Diagram, slot: Slot, is_broadcast: bool) -> Option<E
 
 /// Adds a message. A local event at `from` becomes its send.
 pub fn with_message(diagram: &Diagram, from: Slot, to: Slot) -> Option<Edited> {
-    let (name, to) = (new_name(diagram), free_from(diagram, (to.0, to.1.max(from.1 + 1)))?);
+    connected(diagram, from, free_from(diagram, (to.0, to.1.max(from.1 + 1)))?)
+}
+
+/// Like [`with_message`], but a later local event at `to` becomes the receive.
+pub fn with_drawn_message(diagram: &Diagram, from: Slot, to: Slot) -> Option<Edited> {
+    let is_local = diagram.at(to.0, to.1).is_some_and(|event| diagram.events()[event].kind == EventKind::Local);
+    if is_local && to.1 > from.1 { connected(diagram, from, to) } else { with_message(diagram, from, to) }
+}
+
+/// Passes on what a receive has learned, by a message to the local event at `to`.
+pub fn relayed(diagram: &Diagram, index: usize, to: Slot) -> Option<Edited> {
+    let Event { process, tick, .. } = diagram.events()[index];
+    diagram.at(to.0, to.1).filter(|event| to.0 != process && diagram.events()[*event].kind == EventKind::Local)?;
+    with_drawn_message(diagram, free_from(diagram, (process, tick))?, to)
+}
+
+fn connected(diagram: &Diagram, from: Slot, to: Slot) -> Option<Edited> {
+    let name = new_name(diagram);
     changed(diagram, to, |events| {
-        events.retain(|event| (event.process, event.tick) != from || event.kind != EventKind::Local);
+        events.retain(|event| ![from, to].contains(&(event.process, event.tick)) || event.kind != EventKind::Local);
         events.extend([event(from, EventKind::Send, &name), event(to, EventKind::Receive, &name)]);
     })
 }
@@ -126,5 +143,15 @@ mod tests {
     fn an_edit_keeps_the_names_of_the_processes() {
         let diagram: Diagram = "P1: local@1 ; Alice:".parse().unwrap();
         assert_eq!(text(with_message(&diagram, (0, 1), (1, 3))), "P1: send(m1)@1; Alice: recv(m1)@3");
+    }
+
+    #[test]
+    fn dragging_from_event_to_event_makes_a_chain() {
+        let diagram: Diagram = "A: local@2; B: local@7; C: local@13".parse().unwrap();
+        let (first, receive) = with_drawn_message(&diagram, (0, 2), (1, 7)).unwrap();
+        assert_eq!(
+            text(relayed(&first, receive.unwrap(), (2, 13))),
+            "A: send(m1)@2; B: recv(m1)@7 send(m2)@8; C: recv(m2)@13"
+        );
     }
 }

@@ -59,7 +59,7 @@ pub fn results(session: &Session<ClocksConfig>, scene: &Scene, can_edit: bool) -
                 let cut = cut.clone();
                 session.change(false, move |config| (config.cut, config.has_markers) = (cut, !has_markers));
             });
-            let name = if has_markers { "Remove the markers" } else { "Run Chandy–Lamport from the first handle" };
+            let name = if has_markers { "Remove the markers" } else { "Run Chandy–Lamport from the top handle" };
             let button = action_button("", name, Some(toggle).filter(|_| !embed::locks("markers")));
             vec![note("wide-words", "Drag a handle, or press its line, to move the cut.".to_owned()), button]
         }

@@ -222,15 +222,15 @@ fn dragged(Drag { held, diagram, has_moved }: &Drag, to: Slot, is_broadcast: boo
             let event = &diagram.events()[index];
             match event.kind {
                 EventKind::Local if to.0 != event.process => {
-                    edit::with_message(diagram, (event.process, event.tick), to)
+                    edit::with_drawn_message(diagram, (event.process, event.tick), to)
                 }
-                EventKind::Receive => {
-                    edit::moved(diagram, index, to).or_else(|| edit::moved(diagram, index, (event.process, to.1)))
-                }
+                EventKind::Receive => edit::moved(diagram, index, to)
+                    .or_else(|| edit::relayed(diagram, index, to))
+                    .or_else(|| edit::moved(diagram, index, (event.process, to.1))),
                 _ => edit::moved(diagram, index, (event.process, to.1)),
             }
         }
-        Held::Line(from) if from.0 != to.0 && !is_broadcast => edit::with_message(diagram, from, to),
+        Held::Line(from) if from.0 != to.0 && !is_broadcast => edit::with_drawn_message(diagram, from, to),
         Held::Line(_) | Held::Handle(_) => has_moved.then(|| (Diagram::clone(diagram), None)),
     }
 }

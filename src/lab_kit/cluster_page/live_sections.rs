@@ -169,7 +169,7 @@ fn guarantees(view: &LiveRunView) -> Html {
         verdict_item(name, [class, sign], &text)
     };
     let liveness = |Liveness { name, awaited }: &Liveness| match awaited {
-        Some(awaited) => verdict_item(name, ["untested", "…"], &format!("Not met yet. {awaited}")),
+        Some(awaited) => verdict_item(name, ["unknown", "…"], &format!("Not met yet. {awaited}")),
         None => verdict_item(name, ["holds", "✓"], "Holds so far."),
     };
     let list = |row| {

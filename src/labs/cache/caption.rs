@@ -103,7 +103,8 @@ fn evicts(policy: EvictionPolicy) -> String {
     let victim = match policy {
         EvictionPolicy::Fifo => "the oldest entry, however popular it is",
         EvictionPolicy::Lru => "the least recently used entry",
-        EvictionPolicy::Clock | EvictionPolicy::Sieve => "an entry that has not been used since its last sweep",
+        EvictionPolicy::Clock => "the oldest entry, but moves it to the back if it has had a hit since its last turn",
+        EvictionPolicy::Sieve => "like CLOCK, but leaves a spared entry in place, so unused new entries go sooner",
         EvictionPolicy::S3Fifo => "new entries quickly unless they are used again",
         EvictionPolicy::Lfu => "the least frequently used entry",
         EvictionPolicy::Belady => "the entry that will be needed latest",

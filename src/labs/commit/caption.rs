@@ -61,7 +61,7 @@ fn agreed(run: &Execution, decision: Decision) -> String {
     }
     if bank_that(Resolution::Recovered).is_some() {
         return format!(
-            "A [majority](term:majority) stores the votes, so a replica takes over and {}s before any bank in doubt times out.",
+            "A [majority](term:majority) stores the votes, so a replica takes over and {}s. This assumes that no bank in doubt times out first.",
             verb(decision)
         );
     }

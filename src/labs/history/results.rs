@@ -79,17 +79,13 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
     match assessment.filter(|_| !history.ops.is_empty()).map(|assessment| &assessment.evidence) {
         Some(Evidence::Conflict(conflict)) => {
             parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
-                (true, 1) => "This operation alone breaks the model. Others may break it too.",
+                (true, 1) => "This operation violates the model. Others may violate it too.",
                 (true, _) => "This model cannot allow all of these operations together.",
                 (false, _) => "A conflict. There may be a smaller one.",
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note(
-                "The values read here were written by ",
-                names(&mut conflict.sources.iter().copied()),
-                ".",
-            ));
+            parts.extend(note("What is read here comes from ", names(&mut conflict.sources.iter().copied()), "."));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

@@ -125,10 +125,10 @@ impl LiveLab for MultiConfig {
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
         match (key, value) {
-            ("gap", "0ms") => ("Ana and Cleo now write at the same time.".to_owned(), "0 ms after".to_owned()),
+            ("gap", "0ms") => ("Ana and Cleo now write at the same time.".to_owned(), "0 ms apart".to_owned()),
             ("gap", gap) => {
                 let gap = gap.replace("ms", " ms");
-                (format!("Cleo now writes {gap} after Ana."), format!("{gap} after"))
+                (format!("Cleo now writes {gap} after Ana."), format!("{gap} apart"))
             }
             (_, "lww") => ("Conflicts are now resolved by last write wins.".to_owned(), "LWW".to_owned()),
             (_, "merge") => (MERGE_NOTE.to_owned(), "Merge".to_owned()),

@@ -30,6 +30,9 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     let cause = match setup.work {
         ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
         _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
+        _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && mean < service * 1.01 => {
+            " Requests wait only in rare peaks, when every server is busy."
+        }
         _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
         ServiceTimeDist::Even => " Constant service times halve the wait.",
         ServiceTimeDist::Random | ServiceTimeDist::Uneven => "",

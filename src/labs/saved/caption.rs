@@ -76,7 +76,7 @@ fn cause(snapshot: &Snapshot) -> &'static str {
     let position = |step| snapshot.done().iter().position(|done| *done == step);
     let is_logged = position(Step::Log).is_some();
     if snapshot.pages().contains(&Page::Garbage) {
-        "without a [checksum](term:checksum), recovery redid an incomplete log, and took old bytes for an entry"
+        "without a [checksum](term:checksum), recovery redid an incomplete log, and mistook old bytes for a log record"
     } else if !power_cut::cuts(&with_working_fsync)[snapshot.at].disks.contains(&snapshot.disk) {
         "[fsync](term:fsync) reported success without flushing the data"
     } else if is_logged && position(Step::Clear) > position(Step::Log) && !snapshot.disk.has_end() {

@@ -165,7 +165,7 @@ fn mistakes_in_a_diagram_are_named() {
         Alice has two events at time 1; move one of them
         A has two lines; join them
         A’s clock can be off by at most 50 ms
-        `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to 4 characters for a message. An event may have a name of up to 3, as in `b=send(m1)`
+        `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to 4 characters for a message and 3 for an event’s name, as in `b=send(m1)`
         times run from 1 to 15
         A has two events at time 1; move one of them
         nobody sends m1; add `send(m1)` to another process

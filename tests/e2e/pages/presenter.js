@@ -48,6 +48,12 @@ function layoutProblems(page, minFontSize) {
       const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
       if (element.textContent.trim() && size < minFontSize) found.push(`${size} px: ${describe(element)}`);
     }
+    const stage = document.querySelector(".stage").getBoundingClientRect();
+    for (const element of shown(".ballot li")) {
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const overlaps = left < stage.right - 1 && right > stage.left + 1 && top < stage.bottom - 1 && bottom > stage.top + 1;
+      if (overlaps) found.push(`behind the stage: ${describe(element)}`);
+    }
     if (document.documentElement.scrollHeight > innerHeight + 1) found.push("the page scrolls");
     return [...new Set(found)];
   }, minFontSize);

@@ -166,7 +166,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let (client, reply) = match corner {
         Corner::Untested => {
             let awaited = |client| {
-                [format!("waiting for {}’s", participant_name(Participant::Client(client))), "next request".to_owned()]
+                [format!("{} asked too", participant_name(Participant::Client(client))), "early to test it".to_owned()]
             };
             let is_new = network == Network::Connected && !verdict.has_changed;
             let untested =

@@ -86,6 +86,20 @@ fn relation(rng: &mut SimRng, answer: usize) -> Draft {
     fits.then(|| pair.ask(Stamp::Vector, 2, words, choices, correct))
 }
 
+/// Derives an event's Lamport timestamp from the last receive at which its process's counter jumps.
+fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
+    let (stamps, first) = (diagram.timestamps(), diagram.lane(diagram.events()[event].process).start);
+    let before = |event: usize| if event == first { 0 } else { stamps[event - 1].lamport };
+    let jump = (first..=event).rfind(|it| stamps[*it].lamport > before(*it) + 1)?;
+    let (name, message, own, result) =
+        (diagram.name(jump), &diagram.events()[jump].message, before(jump), stamps[jump].lamport);
+    let rest = match jump == event {
+        true => String::new(),
+        false => format!(" Each later event adds 1, so {} has {}.", diagram.name(event), stamps[event].lamport),
+    };
+    Some(format!("{name} receives {message}: max({own}, {}) + 1 = {result}.{rest}", result - 1))
+}
+
 fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
     let (pair, correct) = (Pair::draw(rng)?, answer % 4);
     let (name, Timestamp { lamport, vector, .. }) = (&pair.names[0], &pair.stamps[0]);
@@ -95,10 +109,7 @@ fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
     }
     let words = [
         format!("What is the Lamport timestamp of {name}? Counters start at 0, and every event adds 1."),
-        format!(
-            "A receive takes the larger of the two counters, and every event adds 1. For {name}, that is {} + 1 = {lamport}.",
-            lamport - 1
-        ),
+        lamport_working(&pair.diagram, pair.events[0])?,
     ];
     Some(pair.ask(
         Stamp::Lamport,
@@ -228,5 +239,14 @@ mod tests {
             answers.insert((number % 6, correct));
         }
         assert_eq!(answers.len(), 3 + 3 + 4 + 4 + 2 + 2);
+    }
+
+    #[test]
+    fn the_lamport_working_shows_the_jump() {
+        let diagram: Diagram = "A: local recv(m) local; B: local send(m)".parse().unwrap();
+        assert_eq!(
+            lamport_working(&diagram, 2).unwrap(),
+            "a2 receives m: max(1, 2) + 1 = 3. Each later event adds 1, so a3 has 4."
+        );
     }
 }

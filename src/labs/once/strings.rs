@@ -35,8 +35,8 @@ pub const CRASHES_LABEL: &str = "Consumers that crash at the same point";
 pub const ROW_LABEL: &str = "Crash before step number (0: no crash)";
 pub const LOSS_LABEL: &str = "Message loss (%)";
 
-pub const AT_MOST_ONCE: &str = "At-most-once: Ana is never charged twice";
-pub const AT_LEAST_ONCE: &str = "At-least-once: no payment is lost";
+pub const AT_MOST_ONCE: &str = "Charged at most once: Ana never pays twice";
+pub const AT_LEAST_ONCE: &str = "Charged at least once: no payment is lost";
 
 /// The caption while a question is open.
 pub const ASKING: &str = "The queue delivers Ana’s payment to consumer A, which takes these steps in order.";

@@ -2,7 +2,7 @@
 //!
 //! It uses no figure that fluctuates from second to second, because screen readers announce every change.
 
-use faultline_model::maths::storm::{ClosedForm, closed_form, load_in_storm};
+use faultline_model::maths::storm::{ClosedForm, closed_form, load_in_storm, tipping_outage};
 use faultline_model::retry_storm::{
     EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, ServiceOutcome, Settings,
 };
@@ -120,6 +120,9 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
         () if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries => {
             "failed requests left no backlog"
         }
+        () if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) => {
+            "few requests arrived during the outage, for a server of this capacity"
+        }
         () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
         () if settings.order == QueueDiscipline::NewestFirst => {
             "it serves the newest requests first, before they time out"
@@ -146,6 +149,7 @@ mod tests {
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&queue=300", "s after the incident ended, because"),
+            ("run=60s&load=1&queue=1", "few requests arrived"),
             ("run=60s&load=1", "almost at once"),
             ("run=60s&load=1&at=1s", "1 request a second"),
             ("run=60s&order=newest", "newest requests first"),

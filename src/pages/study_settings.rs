@@ -115,10 +115,7 @@ fn exam_plan(schedule: &Schedule) -> Option<String> {
         0 => String::new(),
         n_started => format!(" ({} left)", n_new.saturating_sub(n_started)),
     };
-    let more = NEW_PER_DAY.iter().find(|n| usize::from(**n) > n_new);
-    let or_more = more
-        .map(|n| format!(", or raise “New cards a day” to {n}: the plan overrides lower values"))
-        .unwrap_or_default();
+    let or_more = higher_limit(n_new);
     (exam > schedule.today).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
         (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
         (None, true) => format!(
@@ -129,4 +126,21 @@ fn exam_plan(schedule: &Schedule) -> Option<String> {
              “New cards a day”."
         ),
     })
+}
+
+/// Returns a clause with the lowest daily limit that would give more than `n_new` cards, or nothing if none would.
+fn higher_limit(n_new: usize) -> String {
+    let limit = NEW_PER_DAY.iter().find(|limit| usize::from(**limit) > n_new);
+    limit.map(|limit| format!(", or raise “New cards a day” to at least {limit}")).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_limit_that_helps_is_advised() {
+        assert!(higher_limit(40).ends_with("at least 50"));
+        assert_eq!(higher_limit(100), "");
+    }
 }

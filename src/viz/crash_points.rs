@@ -87,6 +87,11 @@ impl CrashPoints {
         let outline = is_chosen.then(|| rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
         // The space keeps the words of two lines apart for assistive technology.
         let label = point.label.replace('\n', " \n");
+        let note = (!point.is_crash).then(|| match self.is_upright {
+            true => text("soft", [x, y + 32], SMALL, "no crash"),
+            false => text("start soft", [x + 35, y + 4], SMALL, "(no crash)"),
+        });
+        let dot = html! { <>{ dot }<g>{ for note }</g></> };
         let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], point.tone, SMALL, &label) }</> };
         let Some(on_choose) = on_choose else { return html! { <g>{ dot }{ verdict }</g> } };
         let [cx, cy] = point.at.map(|n| n.to_string());

@@ -52,7 +52,7 @@ pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], ov
 /// Renders a list of guarantees, each with a description of the row that violates it, if any.
 pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
     const HOLDS: &str = "Holds at every crash point.";
-    const FAILS: &str = "Violated. The earliest case:";
+    const FAILS: &str = "Violated.";
     let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
     let guarantee = |(name, violation): (&'static str, Option<String>)| {
         let (class, sign) = style(violation.is_some());

@@ -59,7 +59,7 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         Some((after, _)) => format!("{burn}. Ana is paged when it gets that high, after {after}."),
         None if at < settings.end => format!("{burn}. No paging rule has fired yet."),
         None if outcome.counts.n_failed(at) == 0 => {
-            "With so little traffic, no request has happened to fail, so Ana sleeps on.".to_owned()
+            "With so little traffic, no request has met an error so far, so Ana sleeps on.".to_owned()
         }
         None if settings.has_rule[..2] == [false; 2] => {
             format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")

@@ -104,7 +104,7 @@ fn evicts(policy: EvictionPolicy) -> String {
         EvictionPolicy::Fifo => "the oldest entry, however popular it is",
         EvictionPolicy::Lru => "the least recently used entry",
         EvictionPolicy::Clock => "the oldest entry, but moves it to the back if it has had a hit since its last turn",
-        EvictionPolicy::Sieve => "like CLOCK, but leaves a spared entry in place, so unused new entries go sooner",
+        EvictionPolicy::Sieve => "the next entry without a hit since its last check. Spared entries stay in place",
         EvictionPolicy::S3Fifo => "new entries quickly unless they are used again",
         EvictionPolicy::Lfu => "the least frequently used entry",
         EvictionPolicy::Belady => "the entry that will be needed latest",

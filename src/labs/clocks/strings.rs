@@ -266,7 +266,7 @@ fn causality_caption(scene: &Scene) -> Caption {
     if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
         let (message, [sent, received]) = (scene.message(send), [send, receive].map(|event| stamps[event].wall_ms));
         let reason = format!(
-            "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the send."
+            "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the older one."
         );
         return violation("The timestamps contradict causality.", reason);
     }

@@ -43,7 +43,9 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         );
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
-        (false, true) if config.lost > 0 => "Reed–Solomon restores what is missing.",
+        (false, true) if config.lost > 0 => {
+            "Reed–Solomon restores what is missing. The bank does not try that with the other codes."
+        }
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon also corrects it from its check characters.",

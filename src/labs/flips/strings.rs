@@ -24,7 +24,7 @@ pub const BANK_COMPUTES: &str = "Bank computes";
 /// Shown in place of check bits that cannot be recomputed, because characters are missing.
 pub const INCOMPLETE: &str = "gap";
 /// The key to the ring in the wide and in the narrow picture.
-pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory takes to be wrong, and flips", "= ECC’s own flip"];
+pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory changes as its repair", "= ECC’s repair"];
 pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const ONLY_SHORT: &str = "Set the message length back to 64 bits to compare all five codes.";
 pub const ONLY_LENGTH: &str = "The message and the erasures apply only at a length of 64 bits.";

@@ -208,7 +208,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     let restore_button = props.quantity.is_some().then(|| {
         let name = match props.value.as_str() {
             "" => "Clear".to_owned(),
-            value if value.len() > 16 => "Restore the last value".to_owned(),
+            value if value.len() > 32 => "Restore the last value".to_owned(),
             value => format!("Restore {value}"),
         };
         let input = input.clone();

@@ -136,7 +136,7 @@ impl LiveLab for MembershipConfig {
             undetected(&model.panels[0], at).into_iter().map(|server| name(server).to_string()).collect();
         let awaited = (!names.is_empty())
             .then(|| format!("Down, but not yet declared dead by every watcher: {}.", names.join(", ")));
-        Some(Liveness { name: "Completeness: every crash is eventually detected", awaited })
+        Some(Liveness { name: "Completeness: a watched server’s crash is eventually detected", awaited })
     }
 
     fn describe_change(_: &str, value: &str) -> (String, String) {

@@ -15,7 +15,7 @@ test("the story and the settings drive the picture and the tables", async ({ pag
   await expect(lab.caption).toContainText("the herd effect");
   await lab.story.follow("Go back to two choices");
   await expect(rule).toHaveValue("two");
-  await expect(lab.story.region).toContainText("Herds stay small");
+  await expect(lab.story.region).toContainText("The herds are much smaller");
 
   await lab.reopen("trouble=slow&busy=60");
   await lab.tabs.showAll();

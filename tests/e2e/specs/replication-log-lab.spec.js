@@ -36,7 +36,7 @@ test("the story can be followed in the picture and with the switches", async ({ 
 test("the lag, an example and a typed script drive the picture", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "replication_log");
   await lab.reopen("script=insert author=ana at=NOW()");
-  await lab.setting("Replication lag (0: clock skew instead)").fill("7");
+  await lab.setting("Replication lag").fill("7");
   await expect(lab.stage).toContainText("stores 12:00:08, not 12:00:01");
   await lab.setting("Script for the leader").selectOption({ label: "Auto-increment ids" });
   await expect(lab.stage).toContainText("A’s row 1 becomes row 2 on B");

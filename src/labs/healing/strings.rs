@@ -196,13 +196,13 @@ fn after(after_s: Option<u32>) -> String {
 fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static str {
     let is_healed = outcome.errors_end_after_s().is_some() && outcome.converged_after_s().is_some();
     match settings.trouble {
-        _ if !is_healed => "it does not recover within the run",
-        Incident::Silent if fails_empty_node(settings, outcome) => "no repair was needed: no pod was lost",
+        _ if !is_healed => "nobody: it does not recover",
+        Incident::Silent if fails_empty_node(settings, outcome) => "nobody had to: no pod was lost",
         Incident::Silent => "the Deployment, which made new pods",
-        Incident::Load if outcome.equivalent_downtime_ms() == 0 => "no repair was needed",
+        Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
         Incident::Load => "the autoscaler",
         Incident::Update => "the rolling update, which waits for its new pods",
-        Incident::Database => "no repair was needed: the database became quick again",
+        Incident::Database => "nobody had to: the database became quick again",
         Incident::Bug => "the kubelet",
     }
 }

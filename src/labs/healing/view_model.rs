@@ -215,7 +215,7 @@ mod tests {
         let settings = Settings { n_nodes: 10, ..SILENT };
         let rows = strings::results(&settings, &run(&settings));
         assert!(rows.iter().all(|[.., formula]| formula.is_empty()), "{rows:?}");
-        assert!(rows.iter().any(|[_, result, _]| result == "no repair was needed: no pod was lost"), "{rows:?}");
+        assert!(rows.iter().any(|[_, result, _]| result == "nobody had to: no pod was lost"), "{rows:?}");
     }
 
     #[test]

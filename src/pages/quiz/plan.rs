@@ -116,11 +116,7 @@ fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: 
     // Today's quota includes the cards that have already been started today.
     let n_planned = n_unseen + n_started;
     let n_new = forecast::new_card_quota(StudySettings { exam, ..progress.settings }, today, n_planned);
-    let so_far = if n_started > 0 {
-        format!(" Today, that includes the {n_started} that you have already done.")
-    } else {
-        String::new()
-    };
+    let so_far = if n_started > 0 { format!(" You have already done {n_started} today.") } else { String::new() };
     let daily = format!("{} a day", pluralise(n_new, "new card"));
     let n_days = exam.map_or(0, |exam| exam.since(today));
     let days = pluralise(n_days as usize, "day");

@@ -28,7 +28,7 @@ test("the story drives the picture, and its crash and steps work by keyboard", a
   await chargedTwice.press("Enter");
   await expect(lab.region("Event log")).toContainText("A crashes before “store key”.");
   await expect(lab.region("Event log")).toContainText("B charges Ana £80.");
-  await expect(lab.verdicts.violated("At-most-once")).toHaveCount(1);
+  await expect(lab.verdicts.violated("Charged at most once")).toHaveCount(1);
   await lab.slider("Crash point").press("ArrowRight");
   await lab.expectParameter("row", "3");
   await expect(lab.picture).toContainText("key found");

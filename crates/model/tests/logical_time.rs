@@ -216,3 +216,12 @@ fn events_keep_the_names_that_a_textbook_gives_them() {
     assert_eq!("A: x; B: x".parse::<Diagram>(), Err("two events are called x; rename one".to_owned()));
     assert!(["A: rcv m1; B:", "A: a B: b; C:", "A: snd(m1); B:"].iter().all(|text| text.parse::<Diagram>().is_err()));
 }
+
+#[test]
+fn a_misspelt_kind_is_not_taken_for_a_local_event() {
+    for word in ["snd", "rec", "tx"] {
+        let error = format!("A: {word} m1; B:").parse::<Diagram>().unwrap_err();
+        assert!(error.starts_with(&format!("`{word}` is not an event")), "{error}");
+    }
+    assert_eq!("A: e12 ack=local; B:".parse::<Diagram>().unwrap().to_text("; "), "A: e12=local@4 ack=local@12; B:");
+}

@@ -8,7 +8,8 @@
 //! ```
 //!
 //! `;` or a new line separates processes. The number in brackets is a clock's skew in milliseconds, and `@` gives the
-//! tick. If no event has one, each happens as early as it can. `b=` names an event, and a name alone is a local event.
+//! tick. If no event has one, each happens as early as it can. `b=` names an event. A name such as `a` or `e12`
+//! alone is a local event.
 
 use std::str::FromStr;
 
@@ -16,7 +17,7 @@ use super::{Diagram, Event, EventKind, LAST_TICK, Process};
 
 /// The longest name of a message that fits an event's circle.
 const NAME_MAX: usize = 4;
-/// The longest name of an event. It is short enough that a misspelt `send` is not taken for one.
+/// The longest name of an event.
 const LABEL_MAX: usize = 3;
 /// The longest name of a process, in characters.
 const PROCESS_NAME_MAX: usize = 12;
@@ -164,9 +165,11 @@ fn split_label(word: &str) -> (String, String) {
     let is_label = label.len() <= LABEL_MAX
         && label.starts_with(|c: char| c.is_ascii_alphabetic())
         && !KINDS.iter().any(|(kind, _)| kind.eq_ignore_ascii_case(label));
+    // Otherwise a misspelling such as `snd m1` would pass as two local events.
+    let can_stand_alone = is_label && label.bytes().skip(1).all(|byte| byte.is_ascii_digit());
     match rest.bytes().next() {
         Some(b'=' | b':') if is_label => (label.to_owned(), rest[1..].to_owned()),
-        Some(b'@') | None if is_label => (label.to_owned(), format!("local{rest}")),
+        Some(b'@') | None if can_stand_alone => (label.to_owned(), format!("local{rest}")),
         _ => (String::new(), word.to_owned()),
     }
 }

@@ -6,7 +6,7 @@
 //! count   7   2.667   1,000,000   4k   4 thousand   2/3
 //! ```
 //!
-//! Some input is ambiguous: `4,000` may have a decimal or a thousands separator, `8:45` may be hours or minutes, and
+//! Some input is ambiguous: `4,125` may have a decimal or a thousands separator, `8:45` may be hours or minutes, and
 //! `0.5` a percentage or a fraction. A student's answer is accepted if any plausible reading is right ([`readings`]),
 //! whereas an author's must be unambiguous ([`parse`]). Values are parsed into integers, and probabilities with their
 //! complement, so `99.9999` loses no precision.
@@ -19,7 +19,7 @@ use faultline_model::tick::Tick;
 use self::numeral::{Number, number, ratio};
 use super::value::{MILLION, Value};
 use crate::content::Unit;
-use crate::platform::number::{count_of_nines, to_ascii};
+use crate::platform::number::{count_of_nines, is_ambiguous, to_ascii};
 use crate::platform::query::truncate;
 
 /// Maximum input length, in characters.
@@ -60,8 +60,13 @@ pub struct Readings {
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     let input = normalise(text)?;
     let first = parse(&input, unit);
-    let mut spellings = vec![strip_thousands_separators(&input), input.replace(',', ".")];
+    let mut spellings = vec![strip_thousands_separators(&input)];
     let (digits_part, name) = input.split_at(input.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(input.len()));
+    // Nobody writes two as `2,000`, but a percentage may well be `99,900`.
+    let numeral = digits_part.trim_end();
+    if matches!(unit, Unit::Percent | Unit::Share) || !(is_ambiguous(numeral) && numeral.ends_with("00")) {
+        spellings.push(input.replace(',', "."));
+    }
     let is_bare = name.is_empty() && !input.contains(['%', '/']);
     match unit {
         Unit::Percent if is_bare => spellings.push(format!("{input} %")),
@@ -386,7 +391,9 @@ mod tests {
             ("8.75 hours per year", Unit::Duration, "8 h 45 min"),
             ("8.75 h/year", Unit::Duration, "8 h 45 min"),
             ("45", Unit::Duration, "45 min, 45 s, 1 d 21 h, 45 d, if right"),
-            ("4,000", Unit::Count, "4000, 4"),
+            ("4,000", Unit::Count, "4000"),
+            ("2,667", Unit::Count, "2667, 2.667"),
+            ("0,500", Unit::Count, "0.5"),
             ("4.000", Unit::Count, "4, 4000"),
             ("4 000", Unit::Count, "4000"),
             ("4'000", Unit::Count, "4000"),
@@ -395,7 +402,7 @@ mod tests {
             ("4 thousand", Unit::Count, "4000"),
             ("4 thousand requests", Unit::Count, "4000"),
             ("1.5 million", Unit::Count, "1500000"),
-            ("1,500 ms", Unit::Ms, "1500 ms, 1.5 ms"),
+            ("1,500 ms", Unit::Ms, "1500 ms"),
             ("4x4", Unit::Count, "“4x4” cannot be read here: write a number in digits, such as 40 or 2.5"),
         ] {
             check_readings(text, unit, expect);

@@ -296,9 +296,10 @@ fn text_of(event: &Event) -> String {
     }
 }
 
-/// Renders a one-sentence error.
+/// Renders a one-sentence error. What a parser has “expected” becomes an instruction.
 pub fn error_sentence<E: std::fmt::Display>(error: E) -> Html {
-    message(&error.to_string())
+    let error = error.to_string();
+    message(&error.strip_prefix("expected ").map(|wanted| format!("Enter {wanted}.")).unwrap_or(error))
 }
 
 #[cfg(test)]

@@ -76,7 +76,7 @@ fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
     };
     let imported = &file.imported;
     let validate: Validator = Rc::new(|text| match text.trim() {
-        "" => Err(error_sentence("enter a value, such as 0, or nil for a key that does not exist yet")),
+        "" => Err(error_sentence("Enter a value, such as 0, or nil for a key that does not exist yet.")),
         text => Ok(text.to_owned()),
     });
     let on_input = on_change.reform(|InputValue { text, .. }| Change::Initial(text));

@@ -282,7 +282,7 @@ test("the selected block is edited in its fields", async ({ page }) => {
     await expect(result).toContainText("98.118 %");
     await value.blur();
     await value.fill("often");
-    await expect(value).toHaveAccessibleDescription(/expected a value such as/);
+    await expect(value).toHaveAccessibleDescription(/Enter a value such as/);
     await expect(result).toBeHidden();
     await lab.tool("Restore mtbf 365d mttr 7d").click();
     await expect(result).toContainText("98.118 %");
@@ -353,7 +353,7 @@ test("the settings drive the results", async ({ page }) => {
     await expect(page.getByText("For the a stage alone, 99.9999999 % needs 3 replicas")).toBeVisible();
     await lab.expectParameter("target", "99.9999999");
     await target.fill("all");
-    await expect(target).toHaveAccessibleDescription(/expected a number/);
+    await expect(target).toHaveAccessibleDescription(/Enter a number/);
     await expect(result).toContainText("Misses the target of 99.9999999 %");
   });
 

@@ -241,7 +241,7 @@ test("settings make the link, and the link the settings", async ({ page }) => {
   await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
   await expect(page).toHaveURL(/n=10/);
   await page.getByRole("textbox", { name: "Seed" }).press("Enter");
-  await expect(page.getByText("expected a whole number such as 7, not many")).toBeVisible();
+  await expect(page.getByText("Enter a whole number such as 7, not many.")).toBeVisible();
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("many");
   await page.getByRole("textbox", { name: "Seed" }).fill("42");
   await page.getByRole("textbox", { name: "Seed" }).press("Enter");

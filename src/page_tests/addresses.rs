@@ -4,7 +4,7 @@ use super::page::{open, press, set};
 use crate::content;
 use crate::lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, scene};
 use crate::lab_kit::setting::Config;
-use crate::labs::{commit, quorum};
+use crate::labs::{commit, healing, quorum};
 
 type Commit = PageState<commit::Spec>;
 
@@ -190,4 +190,12 @@ fn a_locked_setting_that_the_url_omits_keeps_its_value() {
     }
     let live = quorum_with_lock("w", "live=100ms&do=");
     assert!(set(&live, "set", "50ms n=5").screen() != live.screen());
+}
+
+#[test]
+fn a_link_that_changes_what_its_goal_locks_opens_in_play() {
+    let opened =
+        |pods: u8| -> PageState<healing::Spec> { open(&format!("challenge=healing-two-minutes&pods={pods}&run=8")) };
+    assert!(opened(9).mode().goal().is_some());
+    assert_eq!(opened(2).to_query(), "pods=2&run=8");
 }

@@ -140,6 +140,10 @@ impl<C: Config> PageState<C> {
                     false => scene::is_same(given, &own.scene),
                 };
                 let given = given.filter(applies);
+                // A link from before the goal locked a setting keeps its run, but cannot win with it.
+                if given.as_ref().is_some_and(|given| own.mode.forbids(&own.scene, given)) {
+                    return free(given, Mode::Play);
+                }
                 let own = with_phase(own, params);
                 let is_shown = matches!(own.mode.exercise(), Some((_, Phase::Attempt { help: Help::Solution, .. })));
                 let solution = || exercise.solution.as_deref().filter(|_| is_shown).map(scene::parse);

@@ -12,6 +12,7 @@ use super::list::ChallengeList;
 use super::prediction::prediction_panel;
 use super::story_step::use_step_extras;
 use crate::content::{Exercise, Requirement};
+use crate::lab_kit::autoplay::has_played;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::browser::{self, IS_BROWSER};
@@ -72,9 +73,12 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             on_move.emit(Move::GoalReached);
         }
     });
-    // On a phone, the picture lies between the goal and its verdict.
-    use_effect_with(is_reached, |is_reached| {
-        if *is_reached && browser::is_narrow() && !embed::is_embedded() {
+    // On a phone, the picture lies between a challenge and its verdict.
+    let is_answered = layout.mode.is_prediction() && layout.has_moved && !layout.is_asking();
+    let is_marked =
+        is_answered && layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
+    use_effect_with(is_reached || is_marked, |has_verdict| {
+        if *has_verdict && browser::is_narrow() && !embed::is_embedded() {
             browser::reveal(".challenge-host .takeaway");
         }
     });

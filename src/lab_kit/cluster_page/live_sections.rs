@@ -8,11 +8,11 @@ use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
 use crate::ui::term::with_terms;
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{dynamic_text, hint, panel};
-use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
+use crate::viz::cluster::actions::DescribeChange;
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{
-    ClientResult, ClusterRun, Expression, MessageHop, Panel, Participant, ServerView, TimeSeries,
+    ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, TimeSeries,
 };
 use crate::viz::strings::format_time_rounded;
 
@@ -34,8 +34,8 @@ pub struct LiveRunView<'a> {
     pub strings: &'static LiveStrings,
     /// Each system's name with its row of results, if several are side by side.
     pub rows_of_systems: &'static [(&'static str, u8)],
-    pub describe_change: fn(&str, &str) -> (String, String),
-    pub liveness: Option<Liveness>,
+    pub describe_change: DescribeChange,
+    pub liveness: fn(&LiveViewModel, Tick) -> Option<Liveness>,
 }
 
 /// Renders the recent messages of each system, with a lane for each client and server.
@@ -168,12 +168,17 @@ fn guarantees(view: &LiveRunView) -> Html {
         };
         verdict_item(name, [class, sign], &text)
     };
-    let liveness = |Liveness { name, awaited }: &Liveness| match awaited {
+    let liveness = |Liveness { name, awaited }: Liveness| match awaited {
         Some(awaited) => verdict_item(name, ["unknown", "…"], &format!("Not met yet. {awaited}")),
         None => verdict_item(name, ["holds", "✓"], "Holds so far."),
     };
     let list = |row| {
-        let items = view.strings.guarantees.iter().map(|it| verdict(it, row)).chain(view.liveness.iter().map(liveness));
+        let items = view
+            .strings
+            .guarantees
+            .iter()
+            .map(|it| verdict(it, row))
+            .chain((view.liveness)(model, view.at).map(liveness));
         html! { <ul class="verdicts">{ for items }</ul> }
     };
     let column = |&(name, row): &(&'static str, u8)| html! { <div><h3>{ name }</h3>{ list(Some(row)) }</div> };
@@ -215,10 +220,7 @@ fn log(view: &LiveRunView) -> Html {
         }
     }
     for action in actions.iter().filter(|action| action.at <= view.at) {
-        let sentence = match &action.kind {
-            UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
-            UserActionKind::Set(key, value) => (view.describe_change)(key, value).0,
-        };
+        let sentence = action.describe(model, view.describe_change);
         entries.insert(entries.partition_point(|(at, _)| *at <= action.at), (action.at, sentence));
     }
     let entry = |(at, sentence): &(Tick, String)| {

@@ -49,24 +49,11 @@ impl<C: LiveLab> SimPage<C> {
         let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
         let is_live = self.live.is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
-        let mut all = self.layout.render_sections(&props, own, memo_key);
-        let n_own = all.len();
-        all.extend(match is_live {
-            true => {
-                let timeline =
-                    dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline));
-                let log = dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
-                    page.live_section(live_sections::guarantees_and_log)
-                });
-                self.shared_sections([timeline, log], memo_key)
-            }
-            false => self.finite_sections(memo_key),
-        });
-        if is_live {
-            // A lab's own sections describe other runs than the live one, so they follow it.
-            let own: Vec<_> = all.drain(..n_own).collect();
-            all.extend(own);
-        }
+        let own = self.layout.render_sections(&props, own, memo_key);
+        // A lab's own sections describe other runs than the live one, so they follow it.
+        let (mut all, rest) =
+            if is_live { (self.live_sections(memo_key), own) } else { (own, self.finite_sections(memo_key)) };
+        all.extend(rest);
         let of_settings = tab_set.judge(&props, memo_key);
         let judge = self.live.as_ref().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
         let reported = page.clone();
@@ -118,6 +105,15 @@ impl<C: LiveLab> SimPage<C> {
         Some(config)
     }
 
+    /// Renders the sections that every live run has.
+    fn live_sections(&self, memo_key: &str) -> Vec<RenderedSection> {
+        let timeline = dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline));
+        let log = dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
+            page.live_section(live_sections::guarantees_and_log)
+        });
+        self.shared_sections([timeline, log], memo_key)
+    }
+
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
     fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
         let Some(live) = self.live.as_ref().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
@@ -132,7 +128,7 @@ impl<C: LiveLab> SimPage<C> {
             strings: self.config().strings(),
             rows_of_systems: self.config().rows_of_systems(),
             describe_change: C::describe_change,
-            liveness: C::liveness(&run.model, at),
+            liveness: C::liveness,
         })
     }
 }

@@ -16,10 +16,11 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     let (setup, mean, p99) = (&run.setup, run.mean.value, format::response_time(run.p99().0 as f64));
     let service = setup.service.0 as f64;
     let has_waits = run.outcome.n_waited > 0;
+    // The sample's own service times vary a little, so a short wait would not add up.
+    let is_wait_tiny = mean < service * 1.01;
     // With a slow server, the mean service time depends on how many requests that server takes.
     let parts = match setup.slowness {
-        // The sample's own service times vary a little, so a short wait would not add up.
-        1 if !has_waits || mean < service * 1.01 => ", with hardly any wait on average".to_owned(),
+        1 if !has_waits || is_wait_tiny => ", with hardly any wait on average".to_owned(),
         1 => format!(
             ": {} in the queue plus {} of service",
             format::response_time(mean - service),
@@ -30,7 +31,7 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     let cause = match setup.work {
         ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
         _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
-        _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && mean < service * 1.01 => {
+        _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && is_wait_tiny => {
             " Requests wait only in rare peaks, when every server is busy."
         }
         _ if setup.n_servers > 1 => " A request waits only if every server is busy.",

@@ -33,11 +33,11 @@ pub fn recovery(settings: &Settings, outcome: &ServiceOutcome) -> Recovery {
     Recovery::After(Tick(n_wasted as u64 * Tick::SECOND.0))
 }
 
-/// Returns whether more than a tenth of the requests before the incident were rejected.
+/// Returns whether more than a tenth of the requests before the incident were rejected, although the load fits.
 pub fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
     let before = outcome.slots.iter().take((settings.trouble_at.0 / SLOT.0) as usize);
     let (n_refused, n_sent) = before.fold((0, 0), |(refused, sent), it| (refused + it.n_refused, sent + it.n_sent));
-    n_refused > n_sent / 10
+    settings.asked_per_s <= settings.capacity_per_s && n_refused > n_sent / 10
 }
 
 /// Builds the playback index. It has a stop for each event, and one every half second because the state changes

@@ -278,7 +278,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         lines[0].status = VerdictStatus::NotTested;
         lines[0].sentence = "The run ends before the incident does.".to_owned();
     }
-    if !has_recovered && settings.asked_per_s <= settings.capacity_per_s && sheds_when_healthy(settings, outcome) {
+    if !has_recovered && sheds_when_healthy(settings, outcome) {
         lines[0].sentence += " The queue limit is so low that requests were rejected even before the incident.";
     }
     if settings.breaker.is_some() {

@@ -360,7 +360,7 @@ fn notes(
     };
     let copes = goodput(outcome, [Tick::ZERO, settings.trouble_at]) * 10 >= settings.asked_per_s as usize * 8;
     let copes = copes && settings.asked_per_s <= settings.capacity_per_s;
-    let sheds = settings.asked_per_s <= settings.capacity_per_s && sheds_when_healthy(settings, outcome);
+    let sheds = sheds_when_healthy(settings, outcome);
     let before = match copes {
         _ if sheds && outcome.recovery == Recovery::StillDown => strings::FEWER_ANSWERS,
         true => strings::IN_TIME,

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 
 use super::draw::{name_among, participant_name};
 use super::hops::to_participant;
-use super::view_model::Participant;
+use super::view_model::{LiveViewModel, Participant};
 
 /// A timed user action.
 #[derive(Debug, Clone, PartialEq)]
@@ -21,6 +21,19 @@ pub enum UserActionKind {
     Step(Action),
     /// A setting change: its key and new value.
     Set(&'static str, String),
+}
+
+/// Describes a setting's key and new value as a sentence and as a short label.
+pub type DescribeChange = fn(&str, &str) -> (String, String);
+
+impl UserAction {
+    /// Describes the action in a sentence, with the server names of `model`.
+    pub fn describe(&self, model: &LiveViewModel, describe_change: DescribeChange) -> String {
+        match &self.kind {
+            UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
+            UserActionKind::Set(key, value) => describe_change(key, value).0,
+        }
+    }
 }
 
 /// Converts a participant to the simulator's endpoint.

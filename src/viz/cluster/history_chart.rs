@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::action_markers::{Marker, arrange};
-use super::actions::{UserAction, UserActionKind, describe_action_among};
+use super::actions::{DescribeChange, UserAction, UserActionKind};
 use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
 use crate::platform::browser;
@@ -41,8 +41,7 @@ pub struct HistoryChart<'a> {
     pub actions: &'a Rc<Vec<UserAction>>,
     /// Row labels. The last row shows user actions.
     pub rows: &'a [&'static str],
-    /// Describes a setting change as a sentence and as a short label.
-    pub describe_change: fn(&str, &str) -> (String, String),
+    pub describe_change: DescribeChange,
     pub is_narrow: bool,
     /// Whether marks are wide enough for amounts of money.
     pub has_wide_marks: bool,
@@ -80,12 +79,7 @@ impl ChartGeometry {
     }
 
     /// Places the markers of those actions that are right of `from`.
-    fn markers(
-        &self,
-        actions: &[UserAction],
-        from: f64,
-        describe_change: fn(&str, &str) -> (String, String),
-    ) -> Vec<Marker> {
+    fn markers(&self, actions: &[UserAction], from: f64, describe_change: DescribeChange) -> Vec<Marker> {
         let marker = |(index, action): (usize, &UserAction)| match &action.kind {
             UserActionKind::Set(setting, value) => {
                 Marker::label(index, self.x(action.at), describe_change(setting, value).1)
@@ -147,11 +141,7 @@ impl HistoryChart<'_> {
                 let markers = geometry.markers(&actions[..n_actions], visible_range.0, describe_change);
                 let action = |marker: &Marker| {
                     let action = &actions[marker.index];
-                    let title = match &action.kind {
-                        UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
-                        UserActionKind::Set(setting, value) => describe_change(setting, value).0,
-                    };
-                    render_action(marker, action, title, &geometry, n_rows)
+                    render_action(marker, action, action.describe(&model, describe_change), &geometry, n_rows)
                 };
                 html! {
                     <g>
@@ -223,13 +213,14 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
 fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: &ChartGeometry, n_rows: usize) -> Html {
     let top = geometry.row_height * (n_rows as f64 - 1.0) + 4.0;
     let (class, face) = match &action.kind {
-        UserActionKind::Step(action) => {
-            ("deed", html! { <path class="icon" transform="translate(10) scale(.82)" d={action_icon(action)} /> })
-        }
-        UserActionKind::Set(..) => ("deed rule", html! { <text y="5">{ marker.label.clone() }</text> }),
+        UserActionKind::Step(action) => (
+            "user-action",
+            html! { <path class="icon" transform="translate(10) scale(.82)" d={action_icon(action)} /> },
+        ),
+        UserActionKind::Set(..) => ("user-action rule", html! { <text y="5">{ marker.label.clone() }</text> }),
     };
     html! {
-        <g key={format!("deed-{}", marker.index)} {class}>
+        <g key={format!("user-action-{}", marker.index)} {class}>
             <path d={format!("M{} 2V{}", coord(geometry.x(action.at)), coord(top))} />
             <g transform={format!("translate({} {})", coord(marker.left), coord(top + geometry.row_height / 2.0))}>{ face }</g>
             <title>{ title }</title>

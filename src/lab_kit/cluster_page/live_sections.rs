@@ -73,7 +73,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         }
     };
     let outage = |server: u8, [start, end]: [Tick; 2]| {
-        let (left, right, y) = (x(start), x(end), y(Participant::Server(server))?);
+        let (left, right, y) = (x(start), x(end).max(x(start) + 6.0), y(Participant::Server(server))?);
         Some(html! {
             <g class="outage">
                 <path d={format!("M{} {}H{}v16H{}z", coord(left), coord(y - 8.0), coord(right), coord(left))} />
@@ -133,7 +133,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
 /// Returns the intervals between two times in which a server is down.
 fn downtimes(views: &TimeSeries<ServerView>, [from, until]: [Tick; 2]) -> Vec<[Tick; 2]> {
     let (mut spans, mut since) = (Vec::new(), None);
-    for at in std::iter::once(from).chain(views.times().filter(|at| from < *at && *at < until)) {
+    for at in std::iter::once(from).chain(views.times().filter(|at| from < *at && *at <= until)) {
         match views.at(at).is_some_and(|server| server.is_down) {
             true => since = since.or(Some(at)),
             false => spans.extend(since.take().map(|since| [since, at])),
@@ -245,5 +245,6 @@ mod tests {
             views.push(Tick(at), ServerView { is_down, ..ServerView::default() });
         }
         assert_eq!(downtimes(&views, [Tick(20), Tick(60)]), [[Tick(20), Tick(30)], [Tick(50), Tick(60)]]);
+        assert_eq!(downtimes(&views, [Tick(40), Tick(50)]), [[Tick(50); 2]], "a crash in a paused run");
     }
 }

@@ -195,7 +195,7 @@ fn undetected(panel: &Panel, at: Tick) -> Vec<u8> {
 /// Gives the latest detection time, and counts the false positives.
 fn summarise(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
     let latest = results.iter().rev().find_map(|result| result.values[0]);
-    let detection = latest.map_or_else(|| "No crash detected".to_owned(), |ms| format!("Last detection took {ms} ms"));
+    let detection = latest.map_or_else(|| "No detection".to_owned(), |ms| format!("Last detection: {ms} ms"));
     let false_positives = match results.iter().filter(|result| result.status == OpStatus::Anomaly).count() {
         0 => ("no false positives".to_owned(), false),
         n => (format!("[{n} false positive{}](term:false-positive)", if n == 1 { "" } else { "s" }), true),

@@ -36,8 +36,9 @@ pub fn theory(is_narrow: bool) -> Html {
                 .to_owned(),
         ],
         figure: figure.view(is_narrow),
-        note: "A false positive, with a timeout of 2½ intervals. Chandra and Toueg, 1996, name the two goals completeness and \
-               accuracy."
-            .into(),
+        note:
+            "The figure shows a false positive, with a timeout of 2½ intervals. Chandra and Toueg, 1996, name the two \
+               goals completeness and accuracy."
+                .into(),
     })
 }

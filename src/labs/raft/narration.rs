@@ -63,7 +63,9 @@ fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) ->
     let is_running = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
     Some(match *note {
         Note::Wonders { .. } => {
-            format!("{me}’s election timeout expires. {me} first asks whether it could win (pre-vote).")
+            format!(
+                "{me}’s election timeout expires. {me} first asks whether it could win ([pre-vote](term:pre-vote))."
+            )
         }
         Note::Stands { term } => format!(
             "{me} has timed out and becomes a [candidate](term:leader-election) in term {term}. It votes for itself and sends RequestVote."

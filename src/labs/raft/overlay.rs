@@ -129,7 +129,11 @@ impl LogTable {
             _ => role,
         };
         let terms: Vec<String> = self.indexes().filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
-        let log = if terms.is_empty() { "none".to_owned() } else { terms.join(" ") };
+        let log = match state.log_len {
+            0 => "none".to_owned(),
+            last if terms.is_empty() => format!("none, as its log ends at index {last}"),
+            _ => terms.join(" "),
+        };
         let label = format!(
             "{}: {role}, term {}, commit index {}. Terms from index {}: {log}",
             name(server),

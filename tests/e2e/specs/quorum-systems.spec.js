@@ -53,7 +53,7 @@ test("sets are typed, and an error gives its place", async ({ page }) => {
   await enter(reads, "A | B > X");
   await expect(lab.controls).toContainText("at character 9, expected a replica from A to L");
   await enter(reads, "A | B > C");
-  await expect(lab.controls).toContainText("A read from A is stale after a write to BC");
+  await expect(lab.controls).toContainText("After a write to BC, a read from A is stale");
   await enter(page.getByRole("textbox", { name: "Write quorums" }), "");
   await expect(lab.controls).toContainText("Every read overlaps every write");
 });

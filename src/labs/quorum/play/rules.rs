@@ -34,7 +34,7 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
         session.actions_so_far().iter().any(|it| matches!(it.kind, UserActionKind::Set("n" | "w", _)));
     let sentence = match (disjoint.map(|(one, other)| (letters(one), letters(other))), is_for_writes) {
         (Some((write, read)), false) => {
-            format!("A read from {read} is [stale](term:stale-read) after a write to {write}.")
+            format!("After a write to {write}, a read from {read} is [stale](term:stale-read).")
         }
         (Some((one, other)), true) => format!("Writes to {one} and {other} do not overlap."),
         (None, _) if config.is_sloppy() => SLOPPY_OVERLAP.to_owned(),

@@ -69,11 +69,11 @@ impl CrashPoints {
 
     fn headings(&self) -> Html {
         if self.is_upright {
-            return lines("soft", [326, 14], SMALL, "If it fails\nhere:");
+            return lines("soft", [326, 14], SMALL, "Crash\npoints:");
         }
         html! {
             <>
-                { lines("soft", [38, 295], SMALL, "If it\nfails here:") }
+                { lines("soft", [38, 295], SMALL, "Crash\npoints:") }
                 { text("end soft", [622, 307], SMALL, "time") }
                 { text("end soft", [678, 291], SMALL, "not to scale") }
                 { arrow("", straight([628, 303], [678, 303]), Tone::Plain) }

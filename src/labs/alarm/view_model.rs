@@ -190,7 +190,7 @@ fn time_ticks(settings: &Settings, metrics: &AlertMetrics, layout: &Layout) -> V
     let steps = [5, 20, 120, 360, 1_440, 7_200].map(|minutes| minutes * Tick::MINUTE.0);
     let step = steps.into_iter().find(|step| settings.end.0 / step <= 6).unwrap_or(settings.end.0);
     let round = (1..settings.end.0 / step).map(|nth| Tick(nth * step));
-    for at in [settings.end, Tick::ZERO].into_iter().chain(incident).chain(round) {
+    for at in [settings.end].into_iter().chain(incident).chain([Tick::ZERO]).chain(round) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
             times.push((short_duration(at), x));

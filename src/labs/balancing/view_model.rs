@@ -95,7 +95,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
             match score(rival) == score(decision.queue) {
                 true => format!("{pair}: a tie, so it takes {server}."),
                 false if decision.age > Tick::ZERO => format!("{pair}: {server} seems emptier."),
-                false => format!("{pair}, and takes the emptier: {server}."),
+                false => format!("{pair}: server {server} is emptier."),
             }
         }
         (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),

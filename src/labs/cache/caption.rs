@@ -104,7 +104,7 @@ fn evicts(policy: EvictionPolicy) -> String {
         EvictionPolicy::Fifo => "the oldest entry, however popular it is",
         EvictionPolicy::Lru => "the least recently used entry",
         EvictionPolicy::Clock => "the oldest entry, but moves it to the back if it has had a hit since its last turn",
-        EvictionPolicy::Sieve => "the next entry without a hit since its last check. Spared entries stay in place",
+        EvictionPolicy::Sieve => "in sweeps from old to new, and spares each entry that was used since the last sweep",
         EvictionPolicy::S3Fifo => "new entries quickly unless they are used again",
         EvictionPolicy::Lfu => "the least frequently used entry",
         EvictionPolicy::Belady => "the entry that will be needed latest",

@@ -132,9 +132,9 @@ pub fn capacity(capacity: u32) -> String {
     format!("capacity {}/s", format_thousands(capacity.into()))
 }
 
-/// Formats the cache's occupancy: `434 of 2,000 photos`.
+/// Formats the cache's occupancy: `434 of 2,000 slots`.
 pub fn filled(cached: u32, size: u32) -> String {
-    format!("{} of {}", format_thousands(cached.into()), format::pluralise_large(size.into(), "photo"))
+    format!("{} of {}", format_thousands(cached.into()), format::pluralise_large(size.into(), "slot"))
 }
 
 /// Returns the legend that says how many requests a square in the queue represents.

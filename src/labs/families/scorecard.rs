@@ -27,7 +27,11 @@ impl Scorecard {
         let row_name = |(row, design): (i32, _)| {
             text("start", [3, 371 + row * 24], SMALL, family(design).trim_end_matches("-leader"))
         };
-        let hint = if self.on_run.is_some() { "Press a column to run it" } else { "" };
+        let hint = match (&self.on_run, self.current) {
+            (None, _) => "",
+            (_, None) => "Other runs: press one to play it",
+            _ => "Press a column to run it",
+        };
         let surround: Html = match geometry.is_narrow {
             true => (0..).zip(FAMILIES).map(row_name).collect(),
             false => html! {
@@ -47,6 +51,8 @@ impl Scorecard {
         let cell = |row: i32| {
             let score = scores.as_ref().map(|scores| &scores[row as usize]);
             let (label, tone) = score.map_or(("?", Tone::Ghost), |score| (&score.text, tone(score.grade)));
+            // Beside a run of the user's own, a red or green result would seem to be about that run.
+            let tone = if self.current.is_none() { Tone::Ghost } else { tone };
             match is_narrow {
                 true => chip([x, 367 + row * 24], [width, 21], tone, SMALL, label),
                 false => chip([x, middle(row) + 2], [width, 58], tone, SMALL, &label.replace(' ', "\n")),

@@ -224,7 +224,9 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
             "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
         }
         (Incident::Update, _) => "The run ends before the update has settled. You can lengthen it under Settings.",
-        (Incident::Bug, _) => "Every restart hits the same bug, so the pods stay in a crash loop.",
+        (Incident::Bug, _) => {
+            "Every restart hits the same bug, so the pods stay in a crash loop (CrashLoopBackOff). The wait between restarts doubles, up to a limit."
+        }
         _ => "The run ends while requests are still failing or pods are missing.",
     }
 }

@@ -313,6 +313,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(recovery(settings, outcome)) } else { NO_INCIDENT.to_owned() };
+    let rest = rest.into_iter().filter(|[_, value]| value != NO_FORMULA);
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
 
@@ -339,7 +340,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("Circuit breaker", "Circuit breaker", breaker),
         ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
         (
-            "Shortest outage whose backlog outlasts the timeout, with no remedy, by formula",
+            "Outage whose backlog outlasts the timeout (formula, no remedy)",
             "Closed form, shortest outage that starts a storm",
             match settings.asked_per_s > settings.capacity_per_s {
                 true => "no outage is needed: the load alone exceeds the capacity".to_owned(),

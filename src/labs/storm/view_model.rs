@@ -250,7 +250,8 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let (sent, answered) = (points(|slot| slot.n_sent), points(|slot| slot.n_answered));
     let peak = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
     let capacity = Some(settings.capacity_per_s).filter(|capacity| *capacity <= 3 * peak);
-    let y_max = peak.max(capacity.unwrap_or_default());
+    // With room for one retry each, a remedy lowers the line instead of changing the scale.
+    let y_max = peak.max(capacity.unwrap_or_default()).max(settings.asked_per_s * u32::from(settings.n_tries.min(2)));
     let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(y_max)) as i32;
     let line = |values: &[u32]| {
         let points = values.iter().zip(0..).map(|(value, nth)| format!("{} {}", left + nth * STEP, y(*value)));
@@ -262,6 +263,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let missing = missing.map(|(value, nth)| format!("M{} {demand_y}V{}", left + nth * STEP, y(*value)));
     let end_x = left + n_points * STEP;
     let has_storm = y(peak) < demand_y - 14;
+    let is_label_below_line = y(peak) < top.midpoint(demand_y);
     let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), demand_y)];
     // Add a tick at the fully amplified load, if the run reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
@@ -277,7 +279,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
             [x(settings.trouble_at), x(settings.incident_end().min(settings.end)).max(x(settings.trouble_at) + 2)]
         }),
         breaker_open: breaker_open_intervals(settings, outcome).into_iter().map(|span| span.map(x)).collect(),
-        notes: notes(settings, outcome, layout, (demand_y, has_storm)),
+        notes: notes(settings, outcome, layout, (demand_y, has_storm && is_label_below_line)),
         demand_y,
         capacity_y: capacity.map(y),
     }

@@ -36,7 +36,7 @@ pub const LONG: &str = "Long messages";
 pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC detects every error with that many flipped bits. \
     Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C, which detects any odd number of flips.";
 pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
-pub const SETTINGS: &str = "Message and length";
+pub const SETTINGS: &str = "Message length";
 pub const GUARANTEES: &str = "Each code’s verdict";
 pub const RESET: &str = "Start again";
 
@@ -179,7 +179,7 @@ pub fn up_to(length: Option<u32>) -> String {
 
 /// Describes the challenge condition that `codes` accept a corrupt message.
 pub fn goal_fooled(codes: &[Code]) -> String {
-    format!("The error is missed by: {}", names(codes))
+    format!("A wrong message gets past: {}", names(codes))
 }
 
 pub fn goal_repaired(codes: &[Code]) -> String {
@@ -187,7 +187,7 @@ pub fn goal_repaired(codes: &[Code]) -> String {
 }
 
 pub fn goal_detected(codes: &[Code]) -> String {
-    format!("Detects the error without correcting it: {}", names(codes))
+    format!("Detected, but not corrected, by: {}", names(codes))
 }
 
 pub fn goal_min_flips(n: u32) -> String {

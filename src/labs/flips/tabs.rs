@@ -101,9 +101,5 @@ fn long_messages_tab(is_open: bool) -> Html {
 fn settings_tab(session: &Session<FlipsConfig>) -> Html {
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
     let note = if session.config.is_long() { hint(strings::ONLY_LENGTH) } else { placeholder() };
-    panel(
-        "more-settings",
-        strings::SETTINGS,
-        vec![fields(session, "many", &["message", "lost", "length"]), note, tools],
-    )
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["length"]), note, tools])
 }

@@ -10,8 +10,9 @@ use super::settings::FlipsConfig;
 use super::svg::render;
 use super::tabs::{self, FlipsTabProps};
 use super::{crc_view, strings};
-use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::{Session, use_session};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
@@ -44,7 +45,15 @@ pub fn FlipsLab() -> Html {
             <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
         </>
     };
-    let controls = if config.is_long() { field(&session, "length") } else { restore_button(&session) };
+    let controls = match config.is_long() {
+        true => field(&session, "length"),
+        false => html! {
+            <>
+                <div hidden={*session.mode() != Mode::Play}>{ fields(&session, "", &["message", "lost"]) }</div>
+                { restore_button(&session) }
+            </>
+        },
+    };
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],

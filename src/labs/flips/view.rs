@@ -12,7 +12,6 @@ use super::tabs::{self, FlipsTabProps};
 use super::{crc_view, strings};
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::layout::{PageSlots, use_layout};
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::{Session, use_session};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
@@ -49,7 +48,7 @@ pub fn FlipsLab() -> Html {
         true => field(&session, "length"),
         false => html! {
             <>
-                <div hidden={*session.mode() != Mode::Play}>{ fields(&session, "", &["message", "lost"]) }</div>
+                <div hidden={session.mode().is_scripted()}>{ fields(&session, "", &["message", "lost"]) }</div>
                 { restore_button(&session) }
             </>
         },

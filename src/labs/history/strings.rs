@@ -115,7 +115,7 @@ pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'s
         }
         (Verdict::Undecided(obstacle), _) => ("Not decided.", obstacle.sentence()),
     };
-    let is_linearizable = model == Model::Linearizable && reason == text.witness;
+    let is_linearizable = matches!(assessment.verdict(Model::Linearizable), Verdict::Allowed) && reason != EQUAL_TIMES;
     let note =
         if is_linearizable && misses_a_touching_write(history) { " Bars that touch count as concurrent." } else { "" };
     (verdict, format!("{reason}{note}"))

@@ -147,7 +147,10 @@ fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) ->
         Some(0) if contents.topics().is_empty() => NO_EXAM_CARDS.to_owned(),
         Some(0) => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
         Some(n) if n < n_wanted => {
-            format!("The exam has only {}. Add a topic for more.", pluralise(n, "question"))
+            format!(
+                "The exam has only {}, because the course has no more. Add a topic to reach {n_wanted}.",
+                pluralise(n, "question")
+            )
         }
         _ => String::new(),
     }

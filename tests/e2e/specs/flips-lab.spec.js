@@ -34,3 +34,15 @@ test("the story drives the picture, and bits are flipped by pointer and by keybo
   await lab.button("Undo all flips").click();
   await expect(flipped).toHaveAttribute("aria-pressed", "false");
 });
+
+test("on a phone, a prediction's verdict comes into view, and Play has the message's field", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const lab = await openLab(page, "flips", "challenge=three-bits-in-memory");
+  await lab.button("It detects the error").click();
+  await expect(page.getByText("You said")).toBeInViewport({ ratio: 1 });
+
+  await lab.reopen("mode=play");
+  const message = page.getByRole("textbox", { name: "Message" });
+  await message.fill("Pay £50");
+  await expect(message).toHaveAccessibleDescription(/^Enter 1 to 8 ASCII characters/);
+});

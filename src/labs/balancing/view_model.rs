@@ -157,8 +157,8 @@ mod tests {
         expect![[r#"
             Picks server 10 at random. It does not look at the queues.
             It is the turn of server 6. It does not look at the queues.
-            Picks servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
-            Picks servers 2 and 4, and takes the emptier: 4. Its load data is up to date.
+            Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
+            Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Compares all: server 4 seems the emptiest. Its data is 709 ms old. Server 4 got 88 since.
             Picks servers 2 and 4: 2 seems emptier. Its data is 709 ms old. Server 2 got 15 since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));

@@ -7,7 +7,8 @@ use super::actions::with_server;
 use super::caption::caption;
 use super::cases::{CASES, Case};
 use super::comparison::Comparison;
-use super::run::FamiliesRun;
+use super::lane::Lane;
+use super::run::{FamiliesRun, Family};
 use super::score::scores;
 use super::settings::FamiliesConfig;
 use super::strings;
@@ -182,4 +183,18 @@ fn a_hint_that_its_holder_has_overwritten_does_not_save_a_write() {
     let config = crate::lab_kit::page_state::scene::parse(&format!("between=20ms&acks=2&r=1&w=1&do={steps}"));
     let [.., leaderless] = super::run::FamiliesRun::compute(&config).sides;
     assert_eq!(leaderless.n_violations(faultline_model::checks::Property::NoAckedWriteLost), 1);
+}
+
+#[test]
+fn with_any_server_down_an_acknowledged_item_is_either_served_or_shown_as_lost() {
+    for config in all_cases().chain([config("acks=0&run=both")]) {
+        for config in [0, 1, 2].map(|server| with_server(&config, server, false)) {
+            let (lane, end) = (Lane::finite(Family::Leaderless, &config.leaderless(), &config), Tick::HOUR);
+            for request in lane.requests.iter().filter(|request| request.operation.outcome.is_done()) {
+                let serves =
+                    |server| !lane.faults_at(end).is_down(server) && lane.stores.has(server, end, &request.operation);
+                assert_ne!((0..3).any(serves), request.loss.is_some(), "{}", config.to_query());
+            }
+        }
+    }
 }

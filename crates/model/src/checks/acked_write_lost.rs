@@ -11,7 +11,7 @@
 //! **A crashed replica's data does not count if the others continue**, because they serve requests without it. If a
 //! step restarts the replica, the write is back, unless it was replaced in the meantime. The same applies to a hint on
 //! a crashed replica; a hint on a live replica counts, since it will be handed off, unless that replica already serves
-//! a later write in its place.
+//! a write that has replaced it.
 //!
 //! **Unavailable is not lost.** If a majority is required and is down, the others cannot continue. They wait for the
 //! crashed replicas, and the write returns with them. Only the protocol knows when this is the case
@@ -60,9 +60,10 @@ pub fn check_with_awaited(
     awaited: &[StoredValue],
     end: Tick,
 ) -> Verdict {
-    let up = replicas.iter().filter(|(_, is_up)| *is_up).map(|(held, _)| held);
-    let stored: Vec<&StoredValue> =
-        up.flat_map(|held| held.iter().filter(|value| !is_superseded_hint(value, held))).collect();
+    let mut stored: Vec<&StoredValue> = Vec::new();
+    for (replica, (held, _)) in replicas.iter().enumerate().filter(|(_, (_, is_up))| *is_up) {
+        stored.extend(held.iter().filter(|value| !is_superseded_hint(value, replica, held, write_order.operations)));
+    }
     let all = || stored.iter().copied().chain(awaited);
     let survives = CausalPast::new(write_order, origins).reachable(all().map(|value| value.write));
     let acked =
@@ -78,10 +79,14 @@ pub fn check_with_awaited(
     Verdict::new(Property::NoAckedWriteLost, acked.clone().count(), found.collect())
 }
 
-/// Returns whether `value` is a hint for a key of which its holder serves only later writes.
-fn is_superseded_hint(value: &StoredValue, held: &[StoredValue]) -> bool {
+/// Returns whether `value` is a hint that adds nothing to what its holder serves for that key.
+fn is_superseded_hint(value: &StoredValue, holder: usize, held: &[StoredValue], operations: &[Operation]) -> bool {
     let served = held.iter().filter(|other| !other.is_hint && other.key == value.key);
-    value.is_hint && served.map(|other| other.write.0).min().is_some_and(|oldest| oldest > value.write.0)
+    // A coordinator has stored the write itself, so what it serves has won, whichever write was invoked first.
+    let is_coordinator =
+        || operations.get(value.write.0 as usize).is_some_and(|write| usize::from(write.replica) == holder);
+    value.is_hint
+        && served.map(|other| other.write.0).min().is_some_and(|oldest| oldest > value.write.0 || is_coordinator())
 }
 
 /// Returns the acknowledged writes that are unavailable but not lost: those that survive only in `awaited`.

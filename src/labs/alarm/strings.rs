@@ -162,7 +162,12 @@ pub fn budget_left(permille: u32) -> String {
 
 /// Formats the monthly error budget as a number of requests.
 pub fn budget(settings: &Settings) -> String {
-    format!("{} failures", format_thousands(settings.budget_millionths() / 1_000_000))
+    // In a small budget, the fraction shows in the percentage that is left.
+    match settings.budget_millionths() {
+        1_000_000 => "1 failure".to_owned(),
+        small @ ..100_000_000 => format!("{} failures", from_millionths(small as i64 / 1_000 * 1_000)),
+        large => format!("{} failures", format_thousands(large / 1_000_000)),
+    }
 }
 
 /// Returns the chart label for the first page.
@@ -461,5 +466,11 @@ mod tests {
     fn the_end_of_the_run_is_not_a_reset() {
         let settings = AlarmConfig::from_query("errors=10m 100%25; 20m 0%25&run=30m").0.run;
         assert!(reset_time(&metrics(&settings, &outcome(&settings))).starts_with("over 10"));
+    }
+
+    #[test]
+    fn a_small_budget_keeps_its_fraction() {
+        let budgets = ["load=10", ""].map(|query| budget(&AlarmConfig::from_query(query).0.run));
+        assert_eq!(budgets, ["7.2 failures", "72,000 failures"]);
     }
 }

@@ -17,7 +17,7 @@ pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
 pub const TIMEOUT: &str = "Mark requests older than";
-pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
+pub const BUSY: &str = "Utilisation: offered load, in % of capacity";
 pub const STALENESS: &str = "Maximum age of the load data (ms or s)";
 pub const FAULT: &str = "Server 1";
 pub const WORKERS: &str = "Concurrent requests per server";
@@ -34,7 +34,8 @@ pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
 pub const COMPARED: &str = "All algorithms on the same requests";
-pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. Near full load, queues change so slowly that \
+pub const COMPARED_HINT: &str = "Times count only successful requests, and are unbounded if a server gets more \
+    than it can handle. ± gives the 95 % confidence interval. Near full load, queues change so slowly that \
     a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
     exact only in the limit of many servers.";
 

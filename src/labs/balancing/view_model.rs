@@ -70,9 +70,10 @@ impl BalancerView {
             latest: latest.map(|decision| decision.at),
             earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
             reason: match latest {
-                Some(decision) => {
-                    [reason(setup.rule, decision), remark(decision, decided, setup.n_queues <= QUEUES_SHOWN)]
-                }
+                Some(decision) => [
+                    reason(setup.rule, decision),
+                    remark(setup.rule, decision, decided, setup.n_queues <= QUEUES_SHOWN),
+                ],
                 None => ["No new request has gone to these servers yet.".to_owned(), String::new()],
             },
         }
@@ -108,12 +109,13 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
     }
 }
 
-fn remark(decision: &Decision, decided: &[Decision], are_all_shown: bool) -> String {
+fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], are_all_shown: bool) -> String {
     if decision.scores.is_empty() {
         return "It does not look at the queues.".to_owned();
     }
     if decision.age == Tick::ZERO {
-        return "Its load data is up to date.".to_owned();
+        let is_estimate = policy == BalancingPolicy::Quickest;
+        return if is_estimate { "It estimates from past replies." } else { "Its load data is up to date." }.to_owned();
     }
     let since = decided.iter().rev().take_while(|earlier| earlier.at >= decision.at - decision.age);
     let n_sent = since.filter(|earlier| earlier.queue == decision.queue).count();

@@ -69,7 +69,7 @@ pub fn share(part: u32, whole: u32) -> String {
 
 /// Formats an availability. It is truncated, so that a design never seems to meet a target that it misses.
 pub fn availability(availability: Probability) -> String {
-    let decimals = (availability.nines() as u32).clamp(2, 6);
+    let decimals = (availability.nines() as u32).clamp(2, 8);
     let unit = 10_u64.pow(decimals) as f64;
     match availability.down {
         ..=0.0 => with_percent_sign(100),

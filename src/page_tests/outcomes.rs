@@ -145,8 +145,10 @@ fn links_to_the_steps_of_earlier_stories_open_the_step_with_that_number() {
 #[test]
 fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
     let asked = press(&open::<crate::labs::flips::Spec>(""), Move::OpenStep(1));
-    assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does it detect the error?"));
+    assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does the checksum detect the error?"));
     assert!(
-        Page::new(&press(&asked, Move::Answer(Some(1)))).text_of(&["asked"]).starts_with("Does it detect the error?")
+        Page::new(&press(&asked, Move::Answer(Some(1))))
+            .text_of(&["asked"])
+            .starts_with("Does the checksum detect the error?")
     );
 }

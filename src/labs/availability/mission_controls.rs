@@ -124,7 +124,7 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
         (None, _) => String::new(),
     };
     let label = match (context.selection.is_some(), names.len()) {
-        (false, _) => "MTTF or failure rate of all",
+        (false, _) => "MTTF or failure rate of each block",
         (true, 1) => "Its MTTF or failure rate",
         (true, _) => "MTTF or failure rate of each",
     };

@@ -34,6 +34,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (None, Some(_), Network::Crashed(2..)) => {
             ("A lost", "To the servers that are left, crashes look like a partition.")
         }
+        (None, Some(_), _) if verdicts.iter().any(|it| it.availability == Corner::Kept) => {
+            ("A lost", "One system failed a request, while another kept answering.")
+        }
         (None, Some(_), _) => ("A lost", "A running server could not reach enough of the others in time."),
         (None, None, Network::Partitioned) if verdicts.iter().any(|it| it.early_client.is_some()) => {
             ("C or A", "A request that began before the last fault does not count. The next one will.")

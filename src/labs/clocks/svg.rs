@@ -256,11 +256,12 @@ impl Picture<'_> {
                 words = words.replace(" ms", "");
             }
             let (process, width) = (events[event].process, words.len() as i32 * if is_narrow { 6 } else { 7 });
-            is_flipped = !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width;
+            is_flipped =
+                !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width + 4;
             let is_above = (process + 1 < scene.diagram.processes().len()) != is_flipped;
             let own = arrows.iter().find(|ends| ends.contains(&event));
             let is_crossed = own.is_some_and(|ends| (events[ends[0] + ends[1] - event].process < process) == is_above);
-            let shift = if is_crossed && !is_narrow { width / 3 } else { 0 };
+            let shift = if is_crossed && !(is_narrow && scene.stamp == Stamp::Vector) { width / 3 } else { 0 };
             let x = if events[event].kind == EventKind::Receive { x + shift } else { x - shift };
             let is_wrong = own.is_some_and(|ends| ends[1] == event && scene.is_backwards(*ends));
             let at = [x.min(size[0] - width / 2 - 2), if is_above { y - radius - 8 } else { y + radius + 18 }];

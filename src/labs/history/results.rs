@@ -35,7 +35,7 @@ pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Op
     };
     html! {
         <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
-            <p>{ "Which models allow this history? An arrow means “implies”." }</p>
+            <p><span>{ "Which models allow this history? " }</span>{ "An arrow means “implies”." }</p>
             { for Model::ALL.map(button) }
         </div>
     }
@@ -85,7 +85,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("Read from ", names(&mut conflict.sources.iter().copied()), "."));
+            parts.extend(note("The values come from ", names(&mut conflict.sources.iter().copied()), "."));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([
@@ -93,7 +93,11 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
                 order_row(history, String::new(), order, false),
             ]);
             let unused = names(&mut (0..history.ops.len()).filter(|op| !order.contains(op)));
-            parts.extend(note("Left out of this order: ", unused, ". What times out may or may not take effect."));
+            parts.extend(note(
+                "Left out of this order: ",
+                unused,
+                ". A timed-out operation may or may not take effect.",
+            ));
         }
         Some(Evidence::Views { views, .. }) if !views.is_empty() => {
             parts.push(hint(match views[0].key {

@@ -300,7 +300,7 @@ fn notes(scene: &Scene) -> Vec<Html> {
         0 if history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
         0 if history.ops.iter().any(|op| op.kind == OpKind::Cas) => match scene.is_narrow {
             true => format!("CAS: compare-and-set. Start: {}.", history.initial),
-            false => format!("CAS(x)0→1 finds 0 in x and sets it to 1. Keys start as {}.", history.initial),
+            false => format!("CAS(x)a→b finds a in x and sets it to b. Keys start as {}.", history.initial),
         },
         0 if scene.is_narrow => format!("W: write. R: read. Keys start as {}.", history.initial),
         0 => format!("W(x)1 writes 1 to x. R(x)0 is a read that returned 0. Keys start as {}.", history.initial),

@@ -224,7 +224,7 @@ fn legend((x, y): Point) -> Html {
     let label = |x: f64, label: &str| text("start soft", (x, y + 4.0), 13.0, label.to_owned());
     html! {
         <g>
-            { key("log-entry committed", x) }{ label(x + 20.0, "known as committed") }
+            { key("log-entry committed", x) }{ label(x + 20.0, "known committed") }
             { key("log-entry", x + 166.0) }{ label(x + 186.0, "stored") }
             <path class="commit-marker" d={commit_marker((x + 246.0, y - 1.0), 16.0)} />{ label(x + 253.0, "commit index") }
         </g>

@@ -268,6 +268,10 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     // Add a tick at the fully amplified load, if the run reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
     levels.extend((has_storm && storm <= peak).then(|| (storm.to_string(), y(storm))));
+    // At a low load, chance alone takes the lines far above the other ticks.
+    if levels.iter().all(|(_, y)| *y > top.midpoint(bottom) + 4) {
+        levels.push((y_max.to_string(), top));
+    }
     Curves {
         answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
         missing: missing.collect(),

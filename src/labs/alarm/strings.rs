@@ -11,8 +11,8 @@ use super::windows::{HeldBack, RuleStatus};
 use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::service_inputs::DerivedMetrics;
 use crate::ui::format::{
-    duration_against, exact_percent, fixed, format_thousands, percent_from_permille, pluralise, short_duration,
-    with_percent_sign,
+    duration_against, exact_percent, fixed, format_thousands, from_millionths, percent_from_permille, pluralise,
+    short_duration, with_percent_sign,
 };
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 

@@ -330,4 +330,10 @@ mod tests {
             );
         }
     }
+
+    #[test]
+    fn equal_timestamps_of_a_send_and_its_receive_are_pointed_out() {
+        let config = ClocksConfig::from_query(&encode_query("stamp=wall&d=A: send(m)@1;B(-20): recv(m)@3")).0;
+        assert!(caption(&Scene::new(&config, true)).reason.contains("at the same timestamp"));
+    }
 }

@@ -7,8 +7,7 @@ use super::actions::with_server;
 use super::caption::caption;
 use super::cases::{CASES, Case};
 use super::comparison::Comparison;
-use super::lane::Lane;
-use super::run::{FamiliesRun, Family};
+use super::run::FamiliesRun;
 use super::score::scores;
 use super::settings::FamiliesConfig;
 use super::strings;
@@ -189,11 +188,12 @@ fn a_hint_that_its_holder_has_overwritten_does_not_save_a_write() {
 fn with_any_server_down_an_acknowledged_item_is_either_served_or_shown_as_lost() {
     for config in all_cases().chain([config("acks=0&run=both")]) {
         for config in [0, 1, 2].map(|server| with_server(&config, server, false)) {
-            let (lane, end) = (Lane::finite(Family::Leaderless, &config.leaderless(), &config), Tick::HOUR);
-            for request in lane.requests.iter().filter(|request| request.operation.outcome.is_done()) {
+            let (comparison, end) = (Comparison::new(&config, Tick::ZERO), Tick::HOUR);
+            let requests = comparison.lanes.iter().flat_map(|lane| lane.requests.iter().map(move |it| (lane, it)));
+            for (lane, request) in requests.filter(|(_, request)| request.operation.outcome.is_done()) {
                 let serves =
                     |server| !lane.faults_at(end).is_down(server) && lane.stores.has(server, end, &request.operation);
-                assert_ne!((0..3).any(serves), request.loss.is_some(), "{}", config.to_query());
+                assert_ne!((0..3).any(serves), request.loss.is_some(), "{:?}: {}", lane.family, config.to_query());
             }
         }
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::autoplay::use_autoplay;
+use super::autoplay::{has_played, use_autoplay};
 use super::controls::session_tools;
 use super::layout::{LabLayout, PageSlots, use_layout};
 use super::service_inputs::sidebar_controls;
@@ -48,6 +48,8 @@ pub struct TimelinePage {
     pub layout: LabLayout,
     pub playhead: Playhead,
     trace_index: Rc<TraceIndex>,
+    /// Whether seeking could show the answer to one of the story's questions.
+    has_question_ahead: bool,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
     memo_key: Rc<str>,
@@ -88,7 +90,9 @@ pub fn use_timeline_page<C: Config>(
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
     let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
-    TimelinePage { layout, playhead, trace_index: trace_index.clone(), memo_key, permalink }
+    let has_question_ahead =
+        *use_memo((session.state.n_cues, session.mode().is_scripted()), |_| session.state.has_question_ahead());
+    TimelinePage { layout, playhead, trace_index: trace_index.clone(), has_question_ahead, memo_key, permalink }
 }
 
 impl TimelinePage {
@@ -113,13 +117,15 @@ impl TimelinePage {
     }
 
     fn stage(&self, visualisation: Html, tools: Option<Html>, caption: &str, progress_bar: Html) -> Html {
+        let is_over = self.layout.mode.shown().is_some_and(|step| has_played(step, Some(&self.playhead)));
+        let limit = self.has_question_ahead.then_some(if is_over { "reached" } else { "ahead" });
         html! {
             <>
                 <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP}
-                    onkeydown={(!self.layout.is_asking()).then(|| self.playhead.on_key())}>
+                    onkeydown={(!self.layout.is_asking() && limit.is_none()).then(|| self.playhead.on_key())}>
                     { visualisation }
                 </div>
-                <div class="under-picture">
+                <div class="under-picture" data-limit={limit}>
                     { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
                     <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
                 </div>

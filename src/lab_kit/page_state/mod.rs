@@ -175,6 +175,15 @@ impl<C: Config> PageState<C> {
         }
     }
 
+    /// Returns whether the story has yet to ask a question about the run on screen.
+    pub fn has_question_ahead(&self) -> bool {
+        let ahead = self.exercises().story.iter().skip(self.n_passed);
+        let mut questions = ahead.filter(|step| step.is_question());
+        matches!(self.mode(), Mode::Story { .. })
+            && self.mode().is_scripted()
+            && questions.any(|question| scene::is_same(self.scene(), &scene::parse(&question.scene.query)))
+    }
+
     /// Returns the state after `action`.
     pub fn reduce(&self, action: Action<C>) -> PageState<C> {
         let mut next = self.clone();

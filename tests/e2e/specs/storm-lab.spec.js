@@ -43,3 +43,14 @@ test("the lesson's figure gives the time of its long run in seconds", async ({ p
   const figure = page.getByRole("figure", { name: /The server stops from 20 to 30 s/ });
   await expect(figure.getByRole("slider", { name: "Time" })).toHaveAttribute("aria-valuetext", "60.0 s");
 });
+
+test("the story's run cannot be played ahead until its question is answered", async ({ page }) => {
+  const lab = await openLab(page, "storm");
+  const scrubber = page.getByRole("slider", { name: "Time", exact: true });
+  await lab.story.follow("Stop the server for 10 seconds");
+  await expect(scrubber).toBeHidden();
+  await lab.playback.keyboardTarget.press("End");
+  await expect(lab.caption).not.toContainText("cannot drain");
+  await lab.story.follow("Predict the recovery", "At once");
+  await expect(scrubber).toBeVisible();
+});

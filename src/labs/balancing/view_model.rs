@@ -111,7 +111,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
 
 fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], are_all_shown: bool) -> String {
     if decision.scores.is_empty() {
-        return "It does not look at the queues.".to_owned();
+        return "The balancer ignores the queues.".to_owned();
     }
     if decision.age == Tick::ZERO {
         let is_estimate = policy == BalancingPolicy::Quickest;
@@ -157,8 +157,8 @@ mod tests {
             BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
         });
         expect![[r#"
-            Picks server 10 at random. It does not look at the queues.
-            It is the turn of server 6. It does not look at the queues.
+            Picks server 10 at random. The balancer ignores the queues.
+            It is the turn of server 6. The balancer ignores the queues.
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Compares all: server 4 seems the emptiest. Its data is 709 ms old. Server 4 got 88 since.

@@ -59,7 +59,7 @@ pub const RESUME: &str = "Continue";
 pub fn view(view: View) -> &'static str {
     match view {
         View::ColdStart => "A cache restart",
-        View::Policies => "Eviction policies compared",
+        View::Policies => "Eviction policies",
         View::Steps => "Your own requests, step by step",
     }
 }

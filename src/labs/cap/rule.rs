@@ -32,7 +32,7 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
         (None, Some(_), Network::Healed) => ("A lost", "The failed request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {
-            ("A lost", "To the servers that are left, crashes look like a partition.")
+            ("A lost", "Crashes are not a partition, but a server cannot tell them apart.")
         }
         (None, Some(_), _) if verdicts.iter().any(|it| it.availability == Corner::Kept) => {
             ("A lost", "One system failed a request, while another kept answering.")

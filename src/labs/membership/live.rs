@@ -134,8 +134,8 @@ impl LiveLab for MembershipConfig {
     fn liveness(model: &LiveViewModel, at: Tick) -> Option<Liveness> {
         let names: Vec<String> =
             undetected(&model.panels[0], at).into_iter().map(|server| name(server).to_string()).collect();
-        let awaited = (!names.is_empty())
-            .then(|| format!("Down, but not yet declared dead by every watcher: {}.", names.join(", ")));
+        let awaited =
+            (!names.is_empty()).then(|| format!("Not every watcher has detected the crash of {}.", names.join(", ")));
         Some(Liveness { name: "Completeness: a watched server’s crash is eventually detected", awaited })
     }
 

@@ -109,7 +109,7 @@ impl LiveLab for MultiConfig {
     fn explain_settings(&self) -> String {
         let knows = match self.latency {
             Latency::Constant(latency) if self.gap < latency => {
-                format!("Replication takes {} ms, so the writes are concurrent.", ms(latency))
+                format!("Replication needs at least {} ms, so the writes are concurrent.", ms(latency))
             }
             Latency::Constant(_) => "While the link works, Ana’s write reaches B before Cleo writes.".to_owned(),
             _ => "The writes are concurrent if Cleo’s reaches B before Ana’s.".to_owned(),
@@ -358,7 +358,7 @@ mod tests {
     fn the_explanations_follow_the_latency() {
         let config = |more: &str| MultiConfig::from_query(&format!("live=200ms&followers=0&between=0ms&do=&{more}")).0;
         for (more, start) in [
-            ("lat=15ms", "Replication takes 15 ms"),
+            ("lat=15ms", "Replication needs at least 15 ms"),
             ("lat=2ms&gap=5ms", "While the link works"),
             ("lat=5ms..20ms", "The writes are concurrent if"),
         ] {

@@ -32,7 +32,7 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
         ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
         _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
         _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && is_wait_tiny => {
-            " Requests wait only in rare peaks, when every server is busy."
+            " Requests wait only in rare peaks, when every server is busy. The picture may show such a peak."
         }
         _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
         ServiceTimeDist::Even => " Constant service times halve the wait.",

@@ -74,7 +74,7 @@ pub fn queueing(queueing: Queueing) -> &'static str {
     match queueing {
         Queueing::Shared => "One shared queue",
         Queueing::RoundRobin => "One per server, round robin",
-        Queueing::Random => "One per server, chosen at random",
+        Queueing::Random => "One per server, random",
     }
 }
 

@@ -79,7 +79,7 @@ pub fn backoff(backoff: RetryBackoff) -> &'static str {
     match backoff {
         RetryBackoff::None => "None",
         RetryBackoff::Doubling => "Exponential: 1 s, 2 s, 4 s",
-        RetryBackoff::Jitter => "Exponential with jitter (random)",
+        RetryBackoff::Jitter => "Exponential + jitter",
     }
 }
 

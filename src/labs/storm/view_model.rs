@@ -265,9 +265,9 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let has_storm = y(peak) < demand_y - 14;
     let is_label_below_line = y(peak) < top.midpoint(demand_y);
     let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), demand_y)];
-    // Add a tick at the fully amplified load, if the run reaches it.
+    // Add a tick at the fully amplified load, if the axis reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
-    levels.extend((has_storm && storm <= peak).then(|| (storm.to_string(), y(storm))));
+    levels.extend((storm <= y_max && y(storm) < demand_y - 14).then(|| (storm.to_string(), y(storm))));
     // At a low load, chance alone takes the lines far above the other ticks.
     if levels.iter().all(|(_, y)| *y > top.midpoint(bottom) + 4) {
         levels.push((y_max.to_string(), top));

@@ -205,7 +205,7 @@ fn query_caption(config: &ExampleConfig, outcome: &ExampleOutcome, ends: [usize;
     match config.is_hashed() {
         _ if first == last => format!("A lookup computes the position of {first}, and asks only its server."),
         true => format!("A hash scatters neighbours, so {query} must ask every server."),
-        false => format!("Neighbours stay together, so {query} asks {}.", pluralise(outcome.n_queried(), "server")),
+        false => format!("With sorted keys, {query} asks {}.", pluralise(outcome.n_queried(), "server")),
     }
 }
 

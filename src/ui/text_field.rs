@@ -299,7 +299,12 @@ fn text_of(event: &Event) -> String {
 /// Renders a one-sentence error. What a parser has “expected” becomes an instruction.
 pub fn error_sentence<E: std::fmt::Display>(error: E) -> Html {
     let error = error.to_string();
-    message(&error.strip_prefix("expected ").map(|wanted| format!("Enter {wanted}.")).unwrap_or(error))
+    message(
+        &error
+            .strip_prefix("expected ")
+            .map(|wanted| format!("Enter {}.", wanted.strip_suffix(", not ``").unwrap_or(wanted)))
+            .unwrap_or(error),
+    )
 }
 
 #[cfg(test)]

@@ -271,11 +271,14 @@ fn causality_caption(scene: &Scene) -> Caption {
         return violation("The timestamps contradict causality.", reason);
     }
     let Some(centre) = scene.centre() else {
-        let has_tie = diagram.arrows().iter().any(|&[send, receive]| stamps[send].wall_ms == stamps[receive].wall_ms);
+        let tie = diagram.arrows().into_iter().find(|&[send, receive]| stamps[send].wall_ms == stamps[receive].wall_ms);
+        if let Some([send, _]) = tie.filter(|_| scene.stamp == Stamp::Wall) {
+            let message = scene.message(send);
+            return plain(format!(
+                "{message} is sent and received at the same timestamp, so these clocks cannot tell cause from effect."
+            ));
+        }
         return plain(match scene.stamp {
-            Stamp::Wall if has_tie => {
-                "A message is sent and received at the same timestamp, so these clocks cannot tell cause from effect."
-            }
             Stamp::Wall if !has_small_skews(scene) => "No message appears to arrive before it was sent.",
             Stamp::Wall => {
                 "No message appears to arrive before it was sent, but only because the skews differ by at most the delay."

@@ -125,7 +125,11 @@ impl Picture<'_> {
         let region = |class, side: i32, xs: &[i32]| path(class, format!("M{side} 0L{}H{side}z", self.outline(xs)));
         if !scene.cut.is_empty() {
             let xs: Vec<i32> = scene.cut.iter().map(|tick| geometry.x_after(*tick)).collect();
-            let class = if scene.crossings.is_consistent() { "cut-edge" } else { "cut-edge at-fault" };
+            let class = match scene.crossings.is_consistent() {
+                _ if !scene.shows_results => "cut-edge unjudged",
+                true => "cut-edge",
+                false => "cut-edge at-fault",
+            };
             return vec![region("causal-past", 0, &xs), path(class, format!("M{}", self.outline(&xs)))];
         }
         let Some(centre) = scene.centre() else { return Vec::new() };

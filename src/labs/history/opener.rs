@@ -17,7 +17,8 @@ use crate::ui::widgets::{error_message, hint};
 
 const TITLE: &str = "Open a history";
 const FORMATS: &str = "Or drop it on the picture. It stays on your device. It can be Jepsen’s EDN or log, the text \
-                       notation, or CSV or JSON lines with client, op, key, value, expected, start, end and outcome.";
+                       notation, or CSV or JSON lines with client, op, key, value, expected, start, end and outcome. \
+                       To type or paste one, use “History as text” in Play.";
 
 /// A built-in history, with the name of its button and a sentence about its origin.
 struct Sample {

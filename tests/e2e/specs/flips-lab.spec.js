@@ -45,4 +45,6 @@ test("on a phone, a prediction's verdict comes into view, and Play has the messa
   const message = page.getByRole("textbox", { name: "Message" });
   await message.fill("Pay £50");
   await expect(message).toHaveAccessibleDescription(/^Enter 1 to 8 ASCII characters/);
+  await message.clear();
+  await expect(message).toHaveAccessibleDescription(/or emoji\)\.$/);
 });

@@ -138,7 +138,7 @@ test("the cluster is changed by pointer, as text and by keyboard", async ({ page
 
   await test.step("an invalid change is reported and stays in the field", async () => {
     await enter(changes, "add; explode");
-    await expect(page.getByText(/expected a change such as add, remove n2/)).toBeVisible();
+    await expect(page.getByText(/Enter a change such as add, remove n2/)).toBeVisible();
     await expect(changes).toHaveValue("add; explode");
     await enter(changes, "remove n1; grow 2");
     await expect(summary).toContainText("The data grows to 2 times its size");

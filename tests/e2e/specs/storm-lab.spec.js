@@ -46,7 +46,7 @@ test("the lesson's figure gives the time of its long run in seconds", async ({ p
 
 test("the story's run cannot be played ahead until its question is answered", async ({ page }) => {
   const lab = await openLab(page, "storm");
-  const scrubber = page.getByRole("slider", { name: "Time", exact: true });
+  const scrubber = lab.playback.playhead;
   await lab.story.follow("Stop the server for 10 seconds");
   await expect(scrubber).toBeHidden();
   await lab.playback.keyboardTarget.press("End");

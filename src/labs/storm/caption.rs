@@ -8,7 +8,7 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
-use super::run::{recovery, sheds_when_healthy};
+use super::run::sheds_when_healthy;
 use super::strings;
 use super::view_model::{ServerState, is_cut_off, sends_retries, server_state};
 use crate::ui::format::{format_thousands, pluralise_large, short_seconds};
@@ -17,7 +17,7 @@ use crate::ui::format::{format_thousands, pluralise_large, short_seconds};
 pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> String {
     let load = pluralise_large(settings.asked_per_s.into(), "request");
     let capacity = format_thousands(settings.capacity_per_s.into());
-    let recovery = recovery(settings, outcome);
+    let recovery = outcome.goodput_recovery(settings);
     let has_recovered = matches!(recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     match server_state(settings, outcome, at) {
         _ if at >= settings.end && !settings.reaches_incident() => {

@@ -4,7 +4,7 @@ use faultline_model::job;
 use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::{Tick, parse_duration};
 
-use super::{run, strings};
+use super::strings;
 use crate::lab_kit::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -12,7 +12,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
     let seconds = || parse_duration(&format!("{value}s")).ok();
     let (label, is_met) = match name {
         "back_max" => {
-            let recovery = run::recovery(settings, outcome);
+            let recovery = outcome.goodput_recovery(settings);
             let is_met = match recovery {
                 Recovery::After(after) => after <= seconds()?,
                 Recovery::NeverDown => true,

@@ -97,7 +97,7 @@ impl Job for TrialsJob {
         let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
         self.run = None;
         self.n_done += 1;
-        match super::run::recovery(&settings, &outcome) {
+        match outcome.goodput_recovery(&settings) {
             Recovery::NeverDown => self.after_s.push(0.0),
             Recovery::After(after) => self.after_s.push(after.0 as f64 / 1e6),
             Recovery::StillDown => {}

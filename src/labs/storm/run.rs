@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::retry_storm::{EventKind, Recovery, SLOT, ServiceJob, ServiceOutcome, Settings, Slot};
+use faultline_model::retry_storm::{EventKind, SLOT, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::last_result::LastResult;
@@ -18,19 +18,6 @@ thread_local! {
 /// Runs the model, or returns the cached result if the settings are unchanged.
 pub fn outcome(settings: &Settings) -> Rc<ServiceOutcome> {
     LAST_RESULT.with(|cache| cache.get_or_compute(settings, |settings| job::run(ServiceJob::new(settings))))
-}
-
-/// Returns when goodput came back. The model counts a recovery once no client gives up, which retries can achieve while
-/// the servers still spend most of their time on requests that have timed out.
-pub fn recovery(settings: &Settings, outcome: &ServiceOutcome) -> Recovery {
-    if outcome.recovery != Recovery::After(Tick::ZERO) {
-        return outcome.recovery;
-    }
-    let later = outcome.slots.get((settings.incident_end().0 / SLOT.0) as usize..).unwrap_or_default();
-    let half = Tick::SECOND.0 * u64::from(settings.n_servers) / 2;
-    let is_wasted = |second: &&[Slot]| second.iter().map(|slot| slot.wasted.0).sum::<u64>() > half;
-    let n_wasted = later.chunks((Tick::SECOND.0 / SLOT.0) as usize).take_while(is_wasted).count();
-    Recovery::After(Tick(n_wasted as u64 * Tick::SECOND.0))
 }
 
 /// Returns whether more than a tenth of the requests before the incident were rejected, although the load fits.

@@ -10,7 +10,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
-use super::run::{recovery, sheds_when_healthy};
+use super::run::sheds_when_healthy;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, pluralise, short_seconds};
@@ -67,7 +67,6 @@ pub const MITIGATIONS_HINT: &str = "The same incident with one remedy at a time,
 pub const MITIGATIONS_HEAD: [&str; 2] = ["Remedy", "Time to recover"];
 pub const MITIGATIONS_PROGRESS: &str = "Running each remedy ten times …";
 const NO_INCIDENT: &str = "the run has no incident";
-pub const NO_FORMULA: &str = "no formula";
 pub const TRY_IT: &str = "Try it";
 pub const CONTENTION: &str = "When does jitter help?";
 pub const CONTENTION_HINT: &str = "Jitter helps when a fixed group of clients competes. Here 100 clients \
@@ -244,7 +243,7 @@ pub fn recovered(recovery: Recovery) -> String {
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
-    let has_recovered = match recovery(settings, outcome) {
+    let has_recovered = match outcome.goodput_recovery(settings) {
         Recovery::NeverDown => true,
         Recovery::After(after) => after <= RECOVERY_TIME_MAX,
         Recovery::StillDown => false,
@@ -261,7 +260,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "The service recovers when the incident ends",
             has_recovered,
-            format!("Recovered: {}.", recovered(recovery(settings, outcome))),
+            format!("Recovered: {}.", recovered(outcome.goodput_recovery(settings))),
         ),
         line(
             "Little work is wasted",
@@ -307,13 +306,14 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
-    let [asked, answered, failed, rest @ ..] =
+    let [asked, answered, failed, rest @ .., by_formula, shortest] =
         measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
-    let recovered = if has_incident { recovered(recovery(settings, outcome)) } else { NO_INCIDENT.to_owned() };
-    let rest = rest.into_iter().filter(|[_, value]| value != NO_FORMULA);
+    let recovered = if has_incident { recovered(outcome.goodput_recovery(settings)) } else { NO_INCIDENT.to_owned() };
+    let by_formula = storm::closed_form(settings).filter(|_| has_incident).map(|_| by_formula);
+    let rest = rest.into_iter().chain(by_formula).chain([shortest]);
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
 
@@ -354,7 +354,7 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 pub fn closed_form(settings: &Settings) -> String {
     match storm::closed_form(settings) {
         _ if !settings.reaches_incident() => NO_INCIDENT.to_owned(),
-        None => NO_FORMULA.to_owned(),
+        None => "no formula".to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
         Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
         Some(ClosedForm::Never) => "never".to_owned(),

@@ -10,7 +10,7 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
-use super::run::{recovery, sheds_when_healthy};
+use super::run::sheds_when_healthy;
 use super::strings;
 use crate::ui::format::short_seconds;
 use crate::viz::avatar::Expression;
@@ -262,12 +262,13 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
         answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > demand_y + 6 && is_short(*nth));
     let missing = missing.map(|(value, nth)| format!("M{} {demand_y}V{}", left + nth * STEP, y(*value)));
     let end_x = left + n_points * STEP;
-    let has_storm = y(peak) < demand_y - 14;
+    let clears_demand = |load: u32| y(load) < demand_y - 14;
+    let has_storm = clears_demand(peak);
     let is_label_below_line = y(peak) < top.midpoint(demand_y);
     let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), demand_y)];
     // Add a tick at the fully amplified load, if the axis reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
-    levels.extend((storm <= y_max && y(storm) < demand_y - 14).then(|| (storm.to_string(), y(storm))));
+    levels.extend((storm <= y_max && clears_demand(storm)).then(|| (storm.to_string(), y(storm))));
     // At a low load, chance alone takes the lines far above the other ticks.
     if levels.iter().all(|(_, y)| *y > top.midpoint(bottom) + 4) {
         levels.push((y_max.to_string(), top));
@@ -383,7 +384,7 @@ fn notes(
     if let Some([from, to]) = longest {
         put(strings::OPEN, x(from), x(to), bottom - 9, false);
     }
-    match recovery(settings, outcome) {
+    match outcome.goodput_recovery(settings) {
         Recovery::StillDown => put(shortfall(settings, outcome, settings.end), end, right, middle, true),
         Recovery::After(after) => {
             let recovery_x = x((settings.incident_end() + after).min(settings.end));

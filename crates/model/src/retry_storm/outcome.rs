@@ -129,6 +129,19 @@ impl ServiceOutcome {
         sum(|slot| slot.n_failed) * 100 > sum(|slot| slot.n_asked) * BAD_PERCENT
     }
 
+    /// Returns when goodput came back. [`ServiceOutcome::recovery`] counts a recovery once no client gives up, which
+    /// retries can achieve while the servers still spend most of their time on requests that have timed out.
+    pub fn goodput_recovery(&self, settings: &Settings) -> Recovery {
+        if self.recovery != Recovery::After(Tick::ZERO) {
+            return self.recovery;
+        }
+        let later = self.slots.get((settings.incident_end().0 / SLOT.0) as usize..).unwrap_or_default();
+        let half = Tick::SECOND.0 * u64::from(settings.n_servers) / 2;
+        let is_wasted = |second: &&[Slot]| second.iter().map(|slot| slot.wasted.0).sum::<u64>() > half;
+        let n_wasted = later.chunks(SLOTS_IN_SECOND).take_while(is_wasted).count();
+        Recovery::After(Tick(n_wasted as u64 * Tick::SECOND.0))
+    }
+
     /// Sums a counter over the whole run.
     pub fn sum(&self, count: fn(&Slot) -> u32) -> u64 {
         self.slots.iter().map(|slot| u64::from(count(slot))).sum()

@@ -12,9 +12,20 @@ use faultline_model::tick::Tick;
 /// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
 pub fn fixed(number: f64, decimals: u32) -> String {
     let decimals = decimals.min(6);
-    let unit = 10_u64.pow(decimals);
     // Rounds to nearest. The cast saturates if the value is out of range.
-    let scaled = (number * unit as f64 + 0.5) as u64;
+    with_decimal_point((number * 10_u64.pow(decimals) as f64 + 0.5) as u64, decimals)
+}
+
+/// Formats a number of up to ten digits, rounded down to `decimals`.
+pub fn fixed_rounded_down(number: f64, decimals: u32) -> String {
+    // Above the rounding error of ten digits, so that 99.99 does not become 99.98.
+    const GUARD: f64 = 1e-5;
+    with_decimal_point((number * 10_u64.pow(decimals) as f64 + GUARD) as u64, decimals)
+}
+
+/// Formats `scaled / 10^decimals`.
+fn with_decimal_point(scaled: u64, decimals: u32) -> String {
+    let unit = 10_u64.pow(decimals);
     match decimals {
         0 => scaled.to_string(),
         _ => format!("{}.{:0width$}", scaled / unit, scaled % unit, width = decimals as usize),
@@ -219,11 +230,8 @@ pub fn short_seconds(time: Tick) -> String {
 }
 
 fn truncated_seconds(time: Tick, decimals: u32) -> String {
-    let (whole, us) = (time.0 / Tick::SECOND.0, time.0 % Tick::SECOND.0);
-    match decimals.min(6) {
-        0 => whole.to_string(),
-        decimals => format!("{whole}.{:0width$}", us / 10_u64.pow(6 - decimals), width = decimals as usize),
-    }
+    let decimals = decimals.min(6);
+    with_decimal_point(time.0 / 10_u64.pow(6 - decimals), decimals)
 }
 
 /// Formats a time in whole milliseconds, rounded down: `250 ms`.

@@ -164,8 +164,8 @@ fn the_ring_of_the_chord_paper_can_be_entered_with_its_joining_node() {
 #[test]
 fn an_availability_is_truncated_however_many_nines_it_has() {
     let text = |down| super::words::availability(Probability { up: 1.0 - down, down }).replace('\u{a0}', " ");
-    let expected = ["98.89 %", "99.99985 %", "99.9999989 %", "> 99.999999 %", "100 %"];
-    assert_eq!([0.011_09, 1.41e-6, 1.027e-8, 9.9e-9, 0.0].map(text), expected);
+    let expected = ["98.89 %", "99.99985 %", "99.9999975 %", "99.9999989 %", "> 99.999999 %", "100 %"];
+    assert_eq!([0.011_09, 1.41e-6, 2.5e-8, 1.027e-8, 9.9e-9, 0.0].map(text), expected);
 }
 
 #[test]

@@ -9,7 +9,7 @@ use faultline_model::store::{
 use faultline_model::tick::Tick;
 
 use super::playable::Playable;
-use crate::ui::format::{from_millionths, join_words, pluralise, with_percent_sign};
+use crate::ui::format::{fixed_rounded_down, from_millionths, join_words, pluralise, with_percent_sign};
 
 pub fn region(region: u8) -> &'static str {
     ["Europe", "America", "Asia"][usize::from(region)]
@@ -70,12 +70,10 @@ pub fn share(part: u32, whole: u32) -> String {
 /// Formats an availability. It is truncated, so that a design never seems to meet a target that it misses.
 pub fn availability(availability: Probability) -> String {
     let decimals = (availability.nines() as u32).clamp(2, 8);
-    let unit = 10_u64.pow(decimals);
-    let scaled = (availability.up * 100.0 * unit as f64 + 1e-5) as u64;
     match availability.down {
         ..=0.0 => with_percent_sign(100),
         ..1e-8 => with_percent_sign("> 99.999999"),
-        _ => with_percent_sign(format!("{}.{:0width$}", scaled / unit, scaled % unit, width = decimals as usize)),
+        _ => with_percent_sign(fixed_rounded_down(availability.up * 100.0, decimals)),
     }
 }
 

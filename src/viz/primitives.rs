@@ -1,10 +1,8 @@
-//! SVG primitives (text, squares, server boxes), and the list of guarantees of a lab that tries every crash point.
+//! SVG primitives: text, squares and server boxes.
 //!
 //! All positions and sizes are integers in SVG units.
 
 use yew::prelude::*;
-
-use crate::ui::widgets::dynamic_text;
 
 /// Renders SVG text with the given font size.
 pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, content: impl Into<AttrValue>) -> Html {
@@ -47,21 +45,4 @@ pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], ov
             <path class="thick" d={thick} />
         </>
     }
-}
-
-/// Renders a list of guarantees, each with a description of the row that violates it, if any.
-pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
-    const HOLDS: &str = "Holds at every crash point.";
-    const FAILS: &str = "Violated.";
-    let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
-    let guarantee = |(name, violation): (&'static str, Option<String>)| {
-        let (class, sign) = style(violation.is_some());
-        html! {
-            <li key={name} {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span>
-                <div><strong>{ name }</strong><p>{ dynamic_text(violation.map_or_else(|| HOLDS.to_owned(), |case| format!("{FAILS} {case}"))) }</p></div>
-            </li>
-        }
-    };
-    html! { <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul> }
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::playback::Playhead;
 use super::strings;
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, panel};
 
 /// The view model of one verdict.
@@ -71,6 +72,25 @@ pub fn verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
 /// Like [`verdicts`], and appends `more(index)` to each verdict.
 pub fn verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
     html! { <ul class="verdicts">{ for lines.iter().enumerate().map(|(at, line)| verdict(line, playhead, more(at))) }</ul> }
+}
+
+/// Renders a list of guarantees, each with a description of the row that violates it, if any.
+pub fn guarantee_list<const N: usize>(all: [(&str, Option<String>); N]) -> Html {
+    let guarantee = |(name, violation): (&str, Option<String>)| match violation {
+        Some(case) => guarantee_item(name, ["broken", "✗"], &format!("Violated. {case}")),
+        None => guarantee_item(name, ["holds", "✓"], "Holds at every crash point."),
+    };
+    html! { <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul> }
+}
+
+/// Renders a guarantee that has no moment to jump to. Both texts may link glossary terms.
+pub fn guarantee_item(name: &str, [class, sign]: [&'static str; 2], text: &str) -> Html {
+    html! {
+        <li {class}>
+            <span class="sign" aria-hidden="true">{ sign }</span>
+            <div><strong>{ with_terms(name) }</strong><p>{ with_terms(text) }</p></div>
+        </li>
+    }
 }
 
 fn verdict(line: &VerdictLine, playhead: &Playhead, more: Html) -> Html {

@@ -15,6 +15,7 @@ use crate::viz::cluster::view_model::{
     ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, TimeSeries,
 };
 use crate::viz::strings::format_time_rounded;
+use crate::viz::verdicts::guarantee_item;
 
 /// The interval that the diagram shows, for a time scale of 1.
 const WINDOW: Tick = Tick(90_000);
@@ -166,11 +167,11 @@ fn guarantees(view: &LiveRunView) -> Html {
             Some(latest) => ("broken", "✗", format!("Violated. {}", model.explain_at(latest, view.at))),
             None => ("holds", "✓", "Holds so far.".to_owned()),
         };
-        verdict_item(name, [class, sign], &text)
+        guarantee_item(name, [class, sign], &text)
     };
     let liveness = |Liveness { name, awaited }: Liveness| match awaited {
-        Some(awaited) => verdict_item(name, ["unknown", "…"], &format!("Not met yet. {awaited}")),
-        None => verdict_item(name, ["holds", "✓"], "Holds so far."),
+        Some(awaited) => guarantee_item(name, ["unknown", "…"], &format!("Not met yet. {awaited}")),
+        None => guarantee_item(name, ["holds", "✓"], "Holds so far."),
     };
     let list = |row| {
         let items = view
@@ -187,15 +188,6 @@ fn guarantees(view: &LiveRunView) -> Html {
         systems => html! { <div class="beside-systems">{ for systems.iter().map(column) }</div> },
     };
     panel("guarantees", "Guarantees", vec![content])
-}
-
-fn verdict_item(name: &str, [class, sign]: [&'static str; 2], text: &str) -> Html {
-    html! {
-        <li {class}>
-            <span class="sign" aria-hidden="true">{ sign }</span>
-            <div><strong>{ with_terms(name) }</strong><p>{ with_terms(text) }</p></div>
-        </li>
-    }
 }
 
 fn log(view: &LiveRunView) -> Html {

@@ -13,6 +13,7 @@ use crate::ui::icon::{self, icon};
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
+use crate::viz::cluster::actions::DescribeChange;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::history_chart::action_icon;
@@ -44,7 +45,7 @@ pub struct Stage {
     pub has_wide_marks: bool,
     pub time_scale: f64,
     pub is_narrow: bool,
-    pub describe_change: fn(&str, &str) -> (String, String),
+    pub describe_change: DescribeChange,
     pub summarise: Summarise,
     /// Called before the user plays or steps the run by hand.
     pub on_advance: Callback<()>,

@@ -19,8 +19,8 @@ use crate::ui::format::{fixed, percent_number, plain_percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 use crate::viz::crash_points::crash_mark;
-use crate::viz::primitives::guarantee_list;
 use crate::viz::sketch;
+use crate::viz::verdicts::guarantee_list;
 
 /// Number of crashes in the Monte Carlo estimate.
 const N_CRASHES: u32 = 20_000;

@@ -21,7 +21,7 @@ use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
 use crate::ui::format::{fixed, percent};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
-use crate::viz::primitives::guarantee_list;
+use crate::viz::verdicts::guarantee_list;
 
 /// Number of messages in each Monte Carlo estimate.
 const N_MESSAGES: u32 = 50_000;

@@ -22,7 +22,7 @@ use crate::ui::format::{self, fixed};
 use crate::ui::sortable_list::sortable_list;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
-use crate::viz::primitives::guarantee_list;
+use crate::viz::verdicts::guarantee_list;
 
 /// Maximum number of disk states listed, worst first.
 const N_LISTED_MAX: usize = 16;

@@ -2,7 +2,7 @@
 
 use faultline_model::tick::Tick;
 
-use super::actions::{UserActionKind, describe_action_among, is_fault};
+use super::actions::{DescribeChange, UserActionKind, describe_action_among, is_fault};
 use super::draw::participant_name;
 use super::instant::Instant;
 use super::requests::{RequestKind, RequestSpan};
@@ -19,7 +19,7 @@ pub struct CaptionOptions {
     /// The caption before the first user action.
     pub hint: &'static str,
     /// Describes a setting change as a sentence and as a short label.
-    pub describe_change: fn(&str, &str) -> (String, String),
+    pub describe_change: DescribeChange,
     /// Whether to explain every result, not only anomalies and failures.
     pub explains_every_result: bool,
     /// Whether the latest result takes precedence over an earlier problem, because a question is about it.

@@ -118,7 +118,8 @@ impl Config for LogConfig {
                 lens: lens!(lag_s),
                 parse: parse_lag,
                 format: |seconds| format!("{seconds}s"),
-                control: Control::Slider { min: 0, max: LAG_MAX_S as i32, unit: "s" },
+                // 0 stands for clock skew, which has a checkbox.
+                control: Control::Slider { min: 1, max: LAG_MAX_S as i32, unit: "s" },
             },
         ),
         row(

@@ -18,7 +18,7 @@ use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{dynamic_text, hint, panel};
+use crate::ui::widgets::{checkbox, dynamic_text, hint, panel};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -126,6 +126,10 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
         let session = session.clone();
         Callback::from(move |input: InputValue| session.set("script", input))
     };
+    let on_skew = {
+        let session = session.clone();
+        move |is_skewed: bool| session.change(false, move |config| config.lag_s = u8::from(!is_skewed))
+    };
     let fields = html! {
         <div class="fields">
             <div data-key="script">
@@ -135,6 +139,7 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
             </div>
             { field(session, "older") }
             { field(session, "followers") }
+            <div data-key="lag">{ checkbox("skew", strings::SKEW_LABEL.to_owned(), session.config.lag_s == 0, on_skew) }</div>
             { field(session, "seed") }
         </div>
     };

@@ -42,7 +42,8 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
 
 impl LiveLab for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
-    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[(ONE_MONITOR.rows[1], "Found (ms)")];
+    const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] =
+        &[(ONE_MONITOR.rows[1], "Found (ms)"), (ONE_MONITOR.rows[2], "False positive")];
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const COUNTERS: &'static [Counter] = &[
         ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),

@@ -12,7 +12,7 @@ use crate::lab_kit::live::{Band, ClientResult, OpStatus, Participant, participan
 
 /// Returns the rows of the history chart, given the name of the row of actions.
 pub const fn history_rows(actions: &'static str) -> [&'static str; 4] {
-    ["Down", "Detected (ms)", "False positive", actions]
+    ["Down", "Detected (ms)", "False\u{a0}positive", actions]
 }
 
 /// A mark of the history chart with its explanation.

@@ -157,9 +157,11 @@ impl HistoryChart<'_> {
         let shift = (scroll / second).trunc() * second - scroll;
         let row = |(at, name): (usize, &&'static str)| {
             let y = geometry.row_height * (at as f64 + 0.5) + 8.0;
-            // The narrow layout shows only the client's name.
-            let name = if self.is_narrow { name.split(' ').next().unwrap_or(name) } else { name };
-            html! { <text key={at} class="label" x={if self.is_narrow { "10" } else { "14" }} y={coord(y)}>{ name }</text> }
+            if self.is_narrow {
+                short_label(name, y)
+            } else {
+                html! { <text class="label" x="14" y={coord(y)}>{ *name }</text> }
+            }
         };
         html! {
             <svg class="paper" viewBox={format!("0 0 {} {}", coord(geometry.width), coord(height))} role="group"
@@ -183,6 +185,17 @@ impl HistoryChart<'_> {
                 { for self.rows.iter().enumerate().map(row) }
             </svg>
         }
+    }
+}
+
+/// Renders the first word of a row's name, which is usually the client. A word tied to it by a no-break space goes below.
+fn short_label(name: &'static str, y: f64) -> Html {
+    let name = name.split(' ').next().unwrap_or(name);
+    let (first, second) = name.split_once('\u{a0}').map_or((name, None), |(first, second)| (first, Some(second)));
+    html! {
+        <text class="label" x="6" y={coord(if second.is_some() { y - 6.0 } else { y })}>
+            { first }{ for second.map(|word| html! { <tspan x="6" dy="12">{ word }</tspan> }) }
+        </text>
     }
 }
 

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::review::navigator;
+use super::review::{navigator, retry_link};
 use super::setup::exam_link;
 use super::storage::AttemptHandle;
 use crate::content::{self, Topic};
@@ -30,7 +30,9 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let note = match (n_wrong, n - n_right - n_wrong) {
         (0, _) => "",
         (_, 0) => " The questions you missed are now in your cards.",
-        _ => " Your wrong answers are now in your cards. The questions you left blank are not.",
+        _ => {
+            " Your wrong answers are now in your cards. The questions you left blank join them once you practise them."
+        }
     };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
@@ -55,6 +57,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     <p class="actions">
                         { for revise }
                         { another_exam(site, report.config, n_right == n) }
+                        { for retry_link(report, "Practise what I missed") }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>

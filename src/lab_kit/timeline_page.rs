@@ -119,10 +119,11 @@ impl TimelinePage {
     fn stage(&self, visualisation: Html, tools: Option<Html>, caption: &str, progress_bar: Html) -> Html {
         let is_over = self.layout.mode.shown().is_some_and(|step| has_played(step, Some(&self.playhead)));
         let limit = self.has_question_ahead.then_some(if is_over { "reached" } else { "ahead" });
+        let has_keys = !self.layout.is_asking() && limit.is_none();
         html! {
             <>
-                <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP}
-                    onkeydown={(!self.layout.is_asking() && limit.is_none()).then(|| self.playhead.on_key())}>
+                <div class="squared" role="group" tabindex="0" aria-label={if has_keys { KEYBOARD_HELP } else { "The picture" }}
+                    onkeydown={has_keys.then(|| self.playhead.on_key())}>
                     { visualisation }
                 </div>
                 <div class="under-picture" data-limit={limit}>

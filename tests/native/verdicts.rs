@@ -164,7 +164,15 @@ fn an_isolated_leader_does_not_count_as_working() {
 
 #[test]
 fn a_write_lost_to_a_conflict_is_reported_with_the_conflict() {
-    check("families", "", &["Leaderless: Acknowledged writes lost: 1", "Leaderless: Conflicting writes: 1"], &[]);
+    // In the second run, both writes have the same coordinator.
+    for query in ["", "between=20ms&do=0 crash r0;10 add c0 cart=milk;12 add c1 cart=eggs"] {
+        check(
+            "families",
+            query,
+            &["Leaderless: Acknowledged writes lost: 1", "Leaderless: Conflicting writes: 1"],
+            &[],
+        );
+    }
 }
 
 // --- Timeouts

@@ -211,7 +211,8 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
             (Payload::Request(request), false) => {
                 if let Some(index) = index_of(request.op) {
                     *replica_past |= 1 << index | client_past(index, writes, &pasts);
-                    pasts[index] = *replica_past;
+                    let rivals = if P::IS_ORDERED_ON_REQUEST { rivals(writes[index], writes) } else { 0 };
+                    pasts[index] = *replica_past & !rivals;
                 }
             }
             (Payload::Answer(answer), true) if !P::IS_ORDERED_ON_REQUEST => {
@@ -228,6 +229,17 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
         }
     }
     pasts
+}
+
+/// Returns the other read-modify-writes that changed the same version as `write`. None of them builds on another,
+/// even if they share a coordinator.
+fn rivals(write: &Operation, writes: &[&Operation]) -> WriteSet {
+    let modifies = |it: &Operation| it.outcome.is_done() && !matches!(it.action, Command::Write(_));
+    let is_rival = |other: &Operation| {
+        other.id != write.id && other.key == write.key && modifies(other) && other.outcome == write.outcome
+    };
+    let rivals = writes.iter().enumerate().filter(|(_, other)| modifies(write) && is_rival(other));
+    rivals.fold(0, |bits, (at, _)| bits | 1 << at)
 }
 
 /// Returns the writes that a write's client had already seen, together with their causal pasts.

@@ -126,7 +126,7 @@ impl TimelinePage {
                     onkeydown={has_keys.then(|| self.playhead.on_key())}>
                     { visualisation }
                 </div>
-                <div class="under-picture" data-limit={limit}>
+                <div class="under-picture one-row" data-limit={limit}>
                     { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
                     <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
                 </div>

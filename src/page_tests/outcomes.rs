@@ -152,3 +152,12 @@ fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
             .starts_with("Does the checksum detect the error?")
     );
 }
+
+#[test]
+fn only_total_order_draws_a_sequence_number() {
+    let draws = |order: &str| {
+        let state = open::<crate::labs::clocks::Spec>(&format!("mode=play&view=broadcast&order={order}"));
+        Page::new(&state).has_class("control-message")
+    };
+    assert_eq!(["causal", "total"].map(draws), [false, true]);
+}

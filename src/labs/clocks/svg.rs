@@ -205,7 +205,7 @@ impl Picture<'_> {
         let markers = scene.markers.iter().map(|it| {
             let ends = [(it.sent, it.from), (it.received, it.to)]
                 .map(|(tick, process)| [geometry.x_after(tick), geometry.y(process)]);
-            arrow("snapshot-marker", ends, 3, "", 0)
+            arrow("control-message", ends, 3, "", 0)
         });
         scene.diagram.arrows().into_iter().map(message).chain(markers).collect()
     }
@@ -227,12 +227,16 @@ impl Picture<'_> {
                 let offset = geometry.radius + 12 + row as i32 * 18;
                 let top = (geometry.y(process) + if process == 0 { -offset } else { offset } - 8)
                     .clamp(0, geometry.size[1] - 17);
+                if delivery.awaited == Some(Awaited::SequenceNumber) {
+                    let ends = [[geometry.x(delivery.delivered - 1), geometry.y(0)], [to, geometry.y(process)]];
+                    parts.push(arrow("control-message", ends, geometry.radius / 2, "", 0));
+                }
                 if let Some(awaited) = delivery.awaited {
                     let words = match awaited {
                         _ if to - from < 50 => String::new(),
                         _ if to - from < 170 => "held".to_owned(),
                         Awaited::Message(message) => format!("held back for {}", scene.message(message)),
-                        Awaited::SequenceNumber => "held back for its number".to_owned(),
+                        Awaited::SequenceNumber => "awaits sequence number".to_owned(),
                     };
                     parts.push(rect("held-back", [from, top], [to - from, 17]));
                     parts.push(text("soft", [(from + to - half) / 2, top + 13], 13, words));

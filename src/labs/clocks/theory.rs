@@ -20,13 +20,14 @@ pub fn theory(config: &ClocksConfig) -> Html {
     let rows = pairs.into_iter().map(|[name, lamport, vector]| row(name, vec![lamport, vector])).collect();
     main_idea(Chapter {
         part: "",
-        title: "A smaller Lamport time does not prove a cause",
+        title: "A smaller Lamport timestamp does not imply happens-before",
         paragraphs: vec![
             "One event happens before another if a chain of local steps and messages leads from it to the other. \
              Without such a chain in either direction, the two are *concurrent*."
                 .to_owned(),
-            "Lamport times grow along every chain, but they order concurrent events too. Vector times tell the cases \
-             apart: an event happens before another *exactly if* its vector differs and is nowhere larger."
+            "Lamport timestamps grow along every chain, but they order concurrent events too. Vector timestamps tell the \
+             cases apart: an event happens before another *if and only if* its vector is smaller in some entry and \
+             larger in none."
                 .to_owned(),
         ],
         figure: table("Ordered and concurrent events", &head(&["Events", "Lamport", "Vector"]), rows),

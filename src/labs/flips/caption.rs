@@ -49,7 +49,7 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon also corrects it from its check characters.",
-        (false, false) => "No code has enough check bits to correct it.",
+        (false, false) => "The damage is beyond what ECC memory and Reed–Solomon can repair.",
     };
     let detection =
         if config.lost > 0 { "the bank knows where the gap is: an erasure" } else { "every code detects the error" };

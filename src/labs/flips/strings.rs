@@ -5,7 +5,7 @@ use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
-use crate::ui::format::{format_thousands, percent_number, plain_percent, pluralise_large};
+use crate::ui::format::{format_thousands, join_words, percent_number, plain_percent, pluralise_large};
 
 pub const VISUALISATION: &str = "The message and the five codes";
 pub const CONTROLS: &str = "Story and controls";
@@ -179,27 +179,31 @@ pub fn up_to(length: Option<u32>) -> String {
 
 /// Describes the challenge condition that `codes` accept a corrupt message.
 pub fn goal_fooled(codes: &[Code]) -> String {
-    format!("A wrong message gets past: {}", names(codes))
+    format!("A wrong message gets past {}", names(codes))
 }
 
 pub fn goal_repaired(codes: &[Code]) -> String {
-    format!("Corrected by: {}", names(codes))
+    format!("The error is corrected by {}", names(codes))
 }
 
 pub fn goal_detected(codes: &[Code]) -> String {
-    format!("Detected, but not corrected, by: {}", names(codes))
+    format!("The error is detected, but not corrected, by {}", names(codes))
 }
 
 pub fn goal_min_flips(n: u32) -> String {
-    format!("{FLIPS_LABEL}: at least {n}")
+    format!("At least {}", pluralise_large(n.into(), "flipped bit"))
 }
 
 pub fn goal_max_flips(n: u32) -> String {
-    format!("{FLIPS_LABEL}: at most {n}")
+    format!("At most {}", pluralise_large(n.into(), "flipped bit"))
 }
 
 fn names(codes: &[Code]) -> String {
-    codes.iter().map(|other| code(*other)).collect::<Vec<_>>().join(", ")
+    let name = |it: &Code| match it {
+        Code::Parity | Code::Sum => format!("the {}", code(*it).to_lowercase()),
+        _ => code(*it).to_owned(),
+    };
+    join_words(&codes.iter().map(name).collect::<Vec<_>>(), "and")
 }
 
 /// Parses the code names in a challenge condition: `parity sum`.

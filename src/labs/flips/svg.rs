@@ -74,7 +74,7 @@ impl Geometry {
         html! {
             <>
                 { text("soft", [self.characters[0] + VALUE_OFFSET / 2, above_bits], SMALL, strings::SENT) }
-                { text("soft", [self.bits[0] + 4 * self.pitch[0], above_bits], SMALL, strings::ON_THE_WAY) }
+                { text("start soft", [self.bits[0] + 4, above_bits], SMALL, strings::ON_THE_WAY) }
                 { text("soft", [self.characters[1] + VALUE_OFFSET / 2, above_bits], SMALL, strings::ARRIVES) }
                 { text("start soft", [self.table[0], above_table], SMALL, strings::CHECK_BITS) }
                 { text("soft", [self.columns[0], above_table], SMALL, strings::ANA_SENDS) }
@@ -133,7 +133,7 @@ impl Geometry {
         let ring = |[x, y]: [i32; 2], [width, height]: [i32; 2]| {
             html! { <g class="ecc-ring">{ rounded_rect([x - width / 2, y - height / 2], [width, height], 6, Tone::Ink) }</g> }
         };
-        let [x, y] = if is_narrow { [self.columns[2] + 12, self.table[2] - 11] } else { [self.table[0] + 6, 308] };
+        let [x, y] = if is_narrow { [self.bits[0] + 140, self.bits[1] - 11] } else { [self.table[0] + 6, 308] };
         html! {
             <>
                 { ring(self.bit_centre(number), self.bit_size().map(|side| side + 6)) }

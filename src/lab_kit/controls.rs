@@ -152,7 +152,9 @@ impl Field {
         let emit = self.emitter();
         let on_slide = Callback::from(move |(number, is_gesture)| emit(format!("{number}{unit}"), is_gesture));
         let value = self.text.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default().to_owned();
-        slider(Slider { id: self.key, label: self.label, min, max, value, value_text: self.text }, drag, on_slide)
+        let is_whole = !unit.is_empty() && self.text.strip_suffix(unit) == Some(&value);
+        let value_text = if is_whole { format!("{value}\u{a0}{unit}") } else { self.text };
+        slider(Slider { id: self.key, label: self.label, min, max, value, value_text }, drag, on_slide)
     }
 
     /// Renders a slider with discrete stops. A value from a URL that lies between two stops is shown at the lower one.

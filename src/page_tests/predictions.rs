@@ -65,3 +65,14 @@ fn problem<C: Config>(question: &Exercise, asked: &PageState<C>, answered: &Page
     };
     Some(format!("{problem}: {outcome}"))
 }
+
+#[test]
+fn the_player_is_withheld_only_before_a_question_about_the_same_run() {
+    use crate::labs::{alarm, healing, storm};
+    fn limits<C: Config>() -> [bool; 3] {
+        ["step=1", "step=5", "mode=play"].map(|query| Page::new(&open::<C>(query)).attribute("data-limit").is_some())
+    }
+    assert_eq!(limits::<storm::Spec>(), [true, false, false]);
+    assert_eq!(limits::<healing::Spec>(), [true, false, false]);
+    assert_eq!(limits::<alarm::Spec>(), [false; 3]);
+}

@@ -100,7 +100,7 @@ fn ExamField(ExamFieldProps { handle, today, topics }: &ExamFieldProps) -> Html 
     });
     html! {
         <label class="field">
-            <span>{ "Day of your exam" }</span>
+            <span>{ "Date of the exam" }</span>
             <input type="date" min={today.plus(1).to_string()} {value} {onchange} />
         </label>
     }
@@ -122,7 +122,7 @@ fn exam_plan(schedule: &Schedule) -> Option<String> {
             "Your exam is {when}. That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics{or_more}."
         ),
         (None, false) => format!(
-            "Your exam is {when}. To see every card before it, {n_new} are new today{left}. Until then, this replaces \
+            "Your exam is {when}. To cover every card, your plan has {n_new} new today{left}. The plan overrides \
              “New cards a day”."
         ),
     })

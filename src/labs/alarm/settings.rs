@@ -184,7 +184,7 @@ fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
         let (from, rate) = timed.or(text.strip_suffix('%').map(|rate| ("0s", rate))).ok_or_else(expected)?;
         let from = parse_duration_in(from, Tick::ZERO, LONGEST).map_err(|_| expected())?;
         let share = parse_percent(rate).map_err(|_| match rate.trim().parse::<u32>() {
-            Ok(percent) => format!("an error rate is at most 100%, not {percent}%"),
+            Ok(percent) => format!("expected an error rate of at most 100%, not {percent}%"),
             Err(_) => expected(),
         })?;
         Ok(ErrorSegment { from, failing_ppm: millionths(share) })
@@ -281,7 +281,7 @@ mod tests {
     fn an_error_rate_above_the_whole_is_named() {
         for text in ["120%", "120 %", "10m 5%; 20m 120%", "10m 120"] {
             let error = parse_curve(text).unwrap_err();
-            assert_eq!(error, "an error rate is at most 100%, not 120%", "{text}");
+            assert_eq!(error, "expected an error rate of at most 100%, not 120%", "{text}");
         }
     }
 

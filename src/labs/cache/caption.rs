@@ -42,7 +42,7 @@ fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> Stri
     if let Some(end) = end.filter(|end| *end <= second) {
         let reason = match () {
             () if remedies.has_short_queue => {
-                "[load shedding](term:load-shedding) kept the replies in time to refill the cache"
+                "[load shedding](term:load-shedding) let replies arrive in time to refill the cache"
             }
             () if remedies.keeps_late => "even the late replies refilled the cache",
             () if remedies.asks_once => "request coalescing removed the duplicate queries",

@@ -110,7 +110,7 @@ fn possible_values(rng: &mut SimRng) -> Question<HistoryConfig> {
         Some(format!("With {value}: {} ", assess_short(&changed, model, QUICK_BUDGET).conflict()?.sentence))
     };
     let objections: String = (0..3).filter_map(objection).collect();
-    let why = format!("{objections}The “?” is now {}.", history.describe(blank));
+    let why = format!("{objections}{} is allowed. Select that read to check each value.", history.describe(blank));
     let choices = VALUE_SETS.map(choice).to_vec();
     Question { marked: Some(vec![blank]), ..asking(&text, choices, correct, &why, HistoryConfig::of(history, model)) }
 }

@@ -85,7 +85,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("The values come from ", names(&mut conflict.sources.iter().copied()), "."));
+            parts.extend(note("What is read here was written by ", names(&mut conflict.sources.iter().copied()), "."));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

@@ -73,8 +73,8 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
         0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
         _ if loss == 0.0 => "of gaps exceed the timeout because of loss: no heartbeat is lost.".to_owned(),
-        1 => "of gaps exceed the timeout. It takes just one loss.".to_owned(),
-        n => format!("of gaps exceed the timeout. It takes {n} losses in a row."),
+        1 => "of gaps exceed the timeout. One lost heartbeat is enough.".to_owned(),
+        n => format!("of gaps exceed the timeout. That takes {n} lost heartbeats in a row."),
     };
     let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
     let power = html! { <span hidden={n_losses < 2 || loss == 0.0}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };

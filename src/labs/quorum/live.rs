@@ -329,7 +329,10 @@ mod tests {
         let report =
             crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(query));
         let report = report.expect("the run is live");
-        assert!(report.contains("B replied first, with 5. The last write failed, so reads may or may not"), "{report}");
+        assert!(
+            report.contains("B replied first, with 5. The last write is unconfirmed, so reads may or may not"),
+            "{report}"
+        );
     }
 
     #[test]

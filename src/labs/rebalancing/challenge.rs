@@ -63,7 +63,8 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
             let cost =
                 end.map(|state| Cost::for_scheme(config.scheme(config.kind), units(state), state.n_shards).n_entries);
             let n = cost.unwrap_or(u32::MAX);
-            (strings::goal_table(value, &format_thousands(n.into())), is_done && n <= value.parse().ok()?)
+            let max: u32 = value.parse().ok()?;
+            (strings::goal_table(&format_thousands(max.into()), &format_thousands(n.into())), is_done && n <= max)
         }
         "gone" => {
             let node = parse_node(value).ok()?;

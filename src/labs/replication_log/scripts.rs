@@ -108,7 +108,7 @@ impl Write {
             Write::Plain => "Insert plain values".to_owned(),
             Write::Now => "Insert with NOW()".to_owned(),
             Write::Random => "Insert with RANDOM()".to_owned(),
-            Write::Bulk => format!("Update {}", pluralise_large(n_bulk_rows(config).into(), "row")),
+            Write::Bulk => format!("Update {}", pluralise_large(n_bulk_rows(config).into(), "old row")),
         }
     }
 

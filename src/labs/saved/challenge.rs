@@ -32,7 +32,8 @@ pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoi
         "forces_max" => {
             let max = value.parse().ok()?;
             let forces = steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages));
-            (strings::goal_forces(max), forces.count() <= max as usize)
+            let n = forces.count();
+            (strings::goal_forces(max, n), n <= max as usize)
         }
         "per_second" => {
             let min = value.parse().ok()?;

@@ -286,8 +286,8 @@ pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
 }
 
 /// Describes the challenge condition that limits the number of forced writes.
-pub fn goal_forces(n: u32) -> String {
-    format!("Calls of fsync: at most {n}")
+pub fn goal_forces(max: u32, now: usize) -> String {
+    format!("At most {max} fsync{} (now {now})", if max == 1 { "" } else { "s" })
 }
 
 pub fn goal_has_step(name: &str) -> String {

@@ -77,9 +77,9 @@ fn rule(cluster: &Cluster) -> Html {
             format!("Counted inside {}, where reads and writes [overlap](term:quorum-overlap).", words::region(region)),
         ),
         None if overlap.is_guaranteed() => {
-            ((r, w, n), format!("N counts {replicas}. Reads and writes [overlap](term:quorum-overlap)."))
+            ((r, w, n), format!("N = {replicas}. Reads and writes [overlap](term:quorum-overlap)."))
         }
-        None => ((r, w, n), format!("N counts {replicas}. A read can be [stale](term:stale-read).")),
+        None => ((r, w, n), format!("N = {replicas}. A read can be [stale](term:stale-read).")),
     };
     html! {
         <p class={classes!("working", overlap.is_guaranteed().then_some("lit"))}>

@@ -69,7 +69,7 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
     let stale = match cluster.overlap().is_guaranteed() {
         _ if reveal.is_asking => figure(dynamic_text("?"), String::new()),
         true => figure(dynamic_text("Never"), "quorums overlap".to_owned()),
-        false => figure(html! { <span class="bad">{ "Possible" }</span> }, "quorums may not meet".to_owned()),
+        false => figure(html! { <span class="bad">{ "Possible" }</span> }, "may not overlap".to_owned()),
     };
     let cells = [
         cell("Cost", figure(dynamic_text(pluralise(n_nodes, "node")), copies)),

@@ -148,7 +148,7 @@ mod tests {
             ("run=60s&load=2000", "The 2,000 new requests a second alone exceed"),
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
-            ("run=60s&queue=300", "s after the incident ended, because"),
+            ("run=60s&queue=300", "recovered 2\u{a0}s after the incident ended, because"),
             ("run=60s&load=1&queue=1", "few requests arrived"),
             ("run=60s&load=1", "almost at once"),
             ("run=60s&load=1&at=1s", "1 request a second"),

@@ -270,7 +270,11 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "Retries add little load",
             load <= LOAD_MAX,
-            format!("Clients made {} attempts per request; up to {} counts as little.", times(load), times(LOAD_MAX)),
+            format!(
+                "Clients made {} attempts per request. The limit for this guarantee is {}.",
+                times(load),
+                times(LOAD_MAX)
+            ),
         ),
     ];
     if end >= settings.end && has_recovered {
@@ -437,7 +441,7 @@ pub fn goal_load(min: &str) -> String {
 }
 
 pub fn goal_tries(min: &str) -> String {
-    format!("Clients make at least {min} attempts")
+    format!("The limit on attempts is at least {min}")
 }
 
 pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> String {

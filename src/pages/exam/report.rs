@@ -30,9 +30,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let note = match (n_wrong, n - n_right - n_wrong) {
         (0, _) => "",
         (_, 0) => " The questions you missed are now in your cards.",
-        _ => {
-            " Your wrong answers are now in your cards. The questions you left blank join them once you practise them."
-        }
+        _ => " The questions you got wrong are now in your cards. To add those you left blank, retry them.",
     };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
@@ -57,7 +55,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     <p class="actions">
                         { for revise }
                         { another_exam(site, report.config, n_right == n) }
-                        { for retry_link(report, "Practise what I missed") }
+                        { for retry_link(report, "Retry the missed questions") }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>

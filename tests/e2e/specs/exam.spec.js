@@ -268,6 +268,7 @@ test("an exam from the Quiz page ends with Hand in, and its mistakes are revised
   await expect(dialog).toBeHidden();
   await handIn(page);
   await expect(score).toHaveText("0 of 6 correct");
+  await expect(page.getByRole("link", { name: "Retry the missed questions" })).toHaveAttribute("href", /cards\/\?/);
   await page.getByRole("button", { name: "Review my mistakes" }).click();
   for (let nth = 1; nth < 6; nth += 1) {
     await expect(question(page)).toHaveAccessibleName(`Question ${nth} of 6`);

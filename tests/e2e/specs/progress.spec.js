@@ -152,7 +152,7 @@ test("answers given in another tab are merged at once, and forgotten in both", a
 
 test("a day that is no exam's yet stays in its field while the page is drawn anew", async ({ page }) => {
   await open(page, "progress/");
-  const day = page.getByLabel("Day of your exam");
+  const day = page.getByLabel("Date of the exam");
   await day.fill("2099-03-04");
   await expect(page.getByText(/^Your exam is in/)).toBeVisible();
   await day.fill("0202-03-04");

@@ -18,10 +18,10 @@ test("the story can be followed in the picture and with the switches", async ({ 
 
   await button(lab.stage, "Insert with RANDOM()").press("Enter");
   await expect(lab.stage).toContainText("2 rows differ on B");
-  await expect(button(lab.stage, "Update 10,000 rows")).toBeFocused();
+  await expect(button(lab.stage, "Update 10,000 old rows")).toBeFocused();
   await button(lab.controls, "Rows").click();
   await expect(lab.stage).toContainText("B matches A");
-  await button(lab.stage, "Update 10,000 rows").press("Space");
+  await button(lab.stage, "Update 10,000 old rows").press("Space");
   await expect(lab.stage).toContainText("130 kB");
   await expect(button(page, "Undo")).toBeFocused();
 

@@ -229,8 +229,8 @@ test("the keys choose after a click anywhere on the page, and units are typed by
 test("an exam's day says how many cards are new, and the forecast shows both", async ({ page }) => {
   await study(page, { newADay: 5 });
   await open(page, "progress/");
-  await page.getByLabel("Day of your exam").fill("2026-12-05");
-  await expect(page.getByText(/^Your exam is in 14 days\. To see every card before it, \d\d are new today/)).toBeVisible();
+  await page.getByLabel("Date of the exam").fill("2026-12-05");
+  await expect(page.getByText(/^Your exam is in 14 days\. To cover every card, your plan has \d\d new today/)).toBeVisible();
   await expect(page.getByRole("img", { name: /cards due in the next 30 days/ }).getByText("exam")).toBeAttached();
   expect(await kept(page)).toMatch(/,new=5,exam=2026-12-05\n/);
   await page.getByRole("link", { name: "Choose the topics" }).click();
@@ -242,7 +242,7 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
 test("deleting all progress takes more than a double click, and clears the exam's day", async ({ page }) => {
   await study(page, { newADay: 5 });
   await open(page, "progress/");
-  const day = page.getByLabel("Day of your exam");
+  const day = page.getByLabel("Date of the exam");
   await day.fill("2026-12-05");
   await page.getByRole("button", { name: "Delete all progress" }).dblclick();
   const confirm = page.getByRole("button", { name: "Yes, delete all progress" });
@@ -255,15 +255,15 @@ test("deleting all progress takes more than a double click, and clears the exam'
 test("a day that is past stays in its field until another tab moves the exam", async ({ page, context }) => {
   await study(page, { newADay: 5 });
   await open(page, "progress/");
-  await page.getByLabel("Day of your exam").fill("2090-01-05");
+  await page.getByLabel("Date of the exam").fill("2090-01-05");
   await expect(page.getByText(/^Your exam is in/)).toBeVisible();
-  await expect(page.getByLabel("Day of your exam")).toBeFocused();
-  await page.getByLabel("Day of your exam").fill("2020-01-01");
+  await expect(page.getByLabel("Date of the exam")).toBeFocused();
+  await page.getByLabel("Date of the exam").fill("2020-01-01");
   const other = await context.newPage();
   await open(other, "progress/");
-  await expect(page.getByLabel("Day of your exam")).toHaveValue("2020-01-01");
-  await other.getByLabel("Day of your exam").fill("2090-12-05");
-  await expect(page.getByLabel("Day of your exam")).toHaveValue("2090-12-05");
+  await expect(page.getByLabel("Date of the exam")).toHaveValue("2020-01-01");
+  await other.getByLabel("Date of the exam").fill("2090-12-05");
+  await expect(page.getByLabel("Date of the exam")).toHaveValue("2090-12-05");
 });
 
 test("the progress page shows what was done, what is to come and how much is known", async ({ page }) => {

@@ -103,7 +103,9 @@ impl Round {
                 )
             }
             (None, _) if self.follows_failed_write => {
-                format!("{servers} {replied}, with {value}. The last write failed, so reads may or may not see it.")
+                format!(
+                    "{servers} {replied}, with {value}. The last write is unconfirmed, so reads may or may not see it."
+                )
             }
             (None, _) if self.overlaps_write => {
                 format!("{servers} {replied}, with {value}. That is not stale: the other write had not finished yet.")

@@ -542,7 +542,7 @@ pub fn goal_duration(max: &str, now: &str) -> String {
 }
 
 pub fn goal_table(max: &str, now: &str) -> String {
-    format!("A lookup needs a table of at most {max} entries (now {now})")
+    format!("The lookup table has at most {max} entries (now {now})")
 }
 
 pub fn goal_gone(node: u16) -> String {

@@ -4,7 +4,7 @@ use faultline_model::scenario::Action;
 use yew::prelude::*;
 
 use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
-use super::verdict::{has_cut_link, is_partitioned};
+use super::verdict::{connected_groups, has_cut_link, is_partitioned};
 use crate::lab_kit::controls::{basic_fields, wrapper_classes};
 use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::session::Session;
@@ -16,7 +16,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     let (config, actions) = (&session.config, session.actions_so_far());
     let is_live = config.scenario.live.until.is_some();
     let n_servers = if is_live { LIVE_NODES } else { config.nodes };
-    let is_split = is_partitioned(actions, NEVER, n_servers);
+    let is_split = is_partitioned(actions, NEVER, n_servers) || connected_groups(actions, NEVER, n_servers).len() > 1;
     let is_healthy = !has_cut_link(actions, NEVER, n_servers);
     let sides = if is_live { config.show.live_sides() } else { config.show.sides() };
     let system = |name, value: &'static str, show: Show| {

@@ -45,6 +45,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
             "C or A",
             "In a [partition](term:network-partition), a cut-off server must give up consistency or availability.",
         ),
+        (None, None, Network::OneSideDown) => {
+            ("Side down", "No running server is cut off from another, so this is like a crash.")
+        }
         (None, None, Network::Healed) => ("No harm", "No request was harmed by this partition."),
         _ if verdicts.iter().all(keeps_both) && verdicts.iter().any(|it| it.answers_alone) => {
             ("C and A", "For now. AP does not check, so a slow write can still make a read stale.")
@@ -62,7 +65,9 @@ fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
     match (corner, network) {
         (Corner::Lost(_, Reply::LostWrite), _) => "An acknowledged write has been lost.",
         (Corner::Lost(_, Reply::Conflicting), _) => "No single copy could have given all of these answers.",
-        (_, Network::Partitioned | Network::Healed) => "A server answered without hearing from the other side.",
+        (_, Network::Partitioned | Network::OneSideDown | Network::Healed) => {
+            "A server answered without hearing from the other side."
+        }
         _ => "A server answered before the write had reached it. That needs no partition.",
     }
 }

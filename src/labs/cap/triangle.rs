@@ -121,12 +121,14 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
     let (a_state, a_lines) = corner_text(availability, verdict, kept(1, ["every running", "server answers"]));
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
+        Network::OneSideDown => ("off", "but a side is down"),
         Network::Healed => ("off", "it has healed"),
         Network::Crashed(1) => ("off", "only a crash"),
         Network::Crashed(_) => ("off", "only crashes"),
         Network::CutLink => ("off", "only a cut link"),
         Network::Connected => ("off", "all servers connected"),
     };
+    let p_name = if is_p || network == Network::OneSideDown { "Partition" } else { "No partition" };
     let divider = match arrangement {
         Arrangement::Beside => format!("M{} 4V{}", coord(size.0 - arrangement.extra_size().0), coord(size.1 - 16.0)),
         _ => String::new(),
@@ -137,7 +139,7 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
             { edge(c, a, is_c && is_a) }
             { edge(p, c, is_p && is_c) }
             { edge(p, a, is_p && is_a) }
-            { corner(p, ('P', if is_p { "Partition" } else { "No partition" }), p_state, [p_line.to_owned(), String::new()]) }
+            { corner(p, ('P', p_name), p_state, [p_line.to_owned(), String::new()]) }
             { corner(c, ('C', "Consistency"), c_state, c_lines) }
             { corner(a, ('A', "Availability"), a_state, a_lines) }
         </g>

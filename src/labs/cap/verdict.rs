@@ -94,6 +94,8 @@ pub enum Network {
     CutLink,
     /// So many servers are down, and the rest are connected.
     Crashed(u8),
+    /// The links are split, but only one side has running servers.
+    OneSideDown,
     /// A partition is over, but the verdict includes requests that met it.
     Healed,
     Partitioned,
@@ -171,7 +173,9 @@ impl Verdict {
             let mut meanwhile = actions.iter().filter(|action| (it.invoked..=it.returned).contains(&action.at));
             !was_split(it) && !meanwhile.any(|action| is_partitioned(actions, action.at, n_servers))
         };
+        let network = network(actions, at, n_servers);
         let is_healed = match looks_back {
+            _ if network == Network::OneSideDown => false,
             true if inconsistent.is_none() && unanswered.is_some_and(missed_partition) => false,
             true => judged.iter().any(was_split),
             false => {
@@ -196,10 +200,7 @@ impl Verdict {
             is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
             early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
             unserved_client: unserved.filter(|_| has_answered),
-            network: match is_healed {
-                true => Network::Healed,
-                false => network(actions, at, n_servers),
-            },
+            network: if is_healed { Network::Healed } else { network },
             consistency: corner(inconsistent, is_read, answers_alone),
             availability: corner(unanswered, is_served, !answers_alone),
         })
@@ -209,6 +210,7 @@ impl Verdict {
 fn network(actions: &[UserAction], at: Tick, n_servers: u8) -> Network {
     match (0..n_servers).filter(|server| !is_up(actions, at, *server)).count() as u8 {
         _ if is_partitioned(actions, at, n_servers) => Network::Partitioned,
+        _ if connected_groups(actions, at, n_servers).len() > 1 => Network::OneSideDown,
         0 if has_cut_link(actions, at, n_servers) => Network::CutLink,
         0 => Network::Connected,
         n_down => Network::Crashed(n_down),
@@ -418,6 +420,7 @@ mod tests {
         let is_split = running.len() > 1 && !running.iter().all(|server| has_peer(*server));
         let network = match 3 - running.len() as u8 {
             _ if is_split => Network::Partitioned,
+            _ if is_cut.iter().filter(|is_cut| **is_cut).count() > 1 => Network::OneSideDown,
             0 if is_cut.contains(&true) => Network::CutLink,
             0 => Network::Connected,
             n_down => Network::Crashed(n_down),

@@ -35,7 +35,7 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         return match at < until + reset || metrics.is_reset_pending {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(
-                "Ana was paged {after} into the incident.{also_fired} The alert reset {} after the errors, once enough of them had left {window}.",
+                "Ana was paged {after} into the incident.{also_fired} The alert reset {} after the errors stopped, once enough of them had left {window}.",
                 short_duration(reset)
             ),
         };
@@ -177,11 +177,11 @@ mod tests {
             ("errors=10m 100%25; 20m 0%25&six=off&at=21m", "still firing"),
             (
                 "errors=10m 100%25; 20m 0%25&six=off",
-                "reset 4.9 min after the errors, once enough of them had left the rule’s short window (5",
+                "reset 4.9 min after the errors stopped, once enough of them had left the rule’s short window (5",
             ),
             (
                 "errors=10m 100%25; 20m 0%25",
-                "last 6 hours fired too. The alert reset 29.8 min after the errors, once enough of them had left that rule’s short window (30 minutes)",
+                "last 6 hours fired too. The alert reset 29.8 min after the errors stopped, once enough of them had left that rule’s short window (30 minutes)",
             ),
         ] {
             let config = AlarmConfig::from_query(query).0;

@@ -102,4 +102,12 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn a_minor_incident_without_a_page_tests_no_detection() {
+        let config = AlarmConfig::from_query(&query::encode_query("errors=10m 100%; 620s 0%&load=10&least=5")).0;
+        let lines = strings::verdicts(&metrics(&config.run, &outcome(&config.run)));
+        assert_eq!(lines[0].status, crate::viz::verdicts::VerdictStatus::NotTested, "{}", lines[0].sentence);
+        assert!(lines[0].sentence.contains("is serious above"), "{}", lines[0].sentence);
+    }
 }

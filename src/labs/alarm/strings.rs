@@ -229,10 +229,16 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
             format!("There was no incident. Everyday errors spent {used} of the error budget."),
         ),
         (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", short_duration(after))),
-        (_, None) => (
-            status_of(metrics.used_permille <= USED_MAX),
-            format!("Nobody was paged, and the errors spent {used} of the error budget."),
+        (_, None) if metrics.used_permille <= USED_MAX => (
+            VerdictStatus::NotTested,
+            format!(
+                "The errors spent {used} of the error budget. An incident is serious above {}.",
+                percent_from_permille(USED_MAX, 0)
+            ),
         ),
+        (_, None) => {
+            (VerdictStatus::Violated, format!("Nobody was paged, and the errors spent {used} of the error budget."))
+        }
     };
     let reset = match metrics.reset_time {
         _ if metrics.detection_time.is_none() || !metrics.has_ended => VerdictStatus::NotTested,
@@ -412,7 +418,7 @@ pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
         Some(after) => duration_against(after, limit, short_duration),
         None => reset_time(now),
     };
-    format!("The alert keeps firing for at most {max} minutes after the errors (now: {now})")
+    format!("The alert keeps firing for at most {max} minutes after the errors stop (now: {now})")
 }
 
 pub fn goal_false_alerts(max: &str, now: usize) -> String {

@@ -18,7 +18,7 @@ use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
-    TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "load", "short"] };
+    TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "short", "load"] };
 
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
 

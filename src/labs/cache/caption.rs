@@ -44,6 +44,9 @@ fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> Stri
             () if remedies.has_short_queue => {
                 "[load shedding](term:load-shedding) let replies arrive in time to refill the cache"
             }
+            () if remedies.keeps_late && remedies.asks_once => {
+                "late replies refilled the cache, and coalescing removed duplicate queries"
+            }
             () if remedies.keeps_late => "even the late replies refilled the cache",
             () if remedies.asks_once => "request coalescing removed the duplicate queries",
             () => "the cache refilled fast enough for the queue to drain",
@@ -65,7 +68,7 @@ fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> Stri
             "The cold cache sends more misses than the database can handle, so the queue grows and requests time out."
         }
         () if remedies.asks_once => {
-            "Even with request coalescing, the replies come too late to be cached, so the database stays overloaded."
+            "Request coalescing merges only queries for the same photo. Too many others remain, so replies come too late to be cached."
         }
         () => "The replies come too late to be cached. So the cache stays cold, and the database stays overloaded.",
     };

@@ -65,11 +65,14 @@ pub fn guarantees(props: &CacheTabProps) -> Html {
         sentence,
         show_at: outage.filter(|_| !holds).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
     };
-    let lines = [
+    let mut lines = [
         line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
         line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
         line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(run)),
     ];
+    if outage.is_none() {
+        lines[1].status = VerdictStatus::NotTested;
+    }
     panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
 }
 

@@ -254,6 +254,9 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
         line("No request fails", downtime_ms == 0, downtime),
         line("The cluster recovers by itself", is_healed, healed),
     ];
+    if fails_empty_node(settings, outcome) && is_healed {
+        lines[1].status = VerdictStatus::NotTested;
+    }
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
     lines
 }

@@ -17,11 +17,20 @@ const VALUE_SETS: [&[u8]; 6] = [&[0], &[1], &[2], &[0, 1], &[1, 2], &[0, 1, 2]];
 
 pub fn question(number: &u32) -> Question<HistoryConfig> {
     let rng = &mut prng::stream((*number).into(), "history-exam", "");
-    match number % 3 {
+    let mut question = match number % 3 {
         1 => strongest_model(rng),
         2 => is_linearizable(rng),
         _ => possible_values(rng),
+    };
+    let needs_real_time = number % 3 == 1 || question.scene.model == Model::Linearizable;
+    if needs_real_time && has_touching_operations(&question.scene.history) {
+        question.text += " A bar that starts just where another ends is concurrent with it.";
     }
+    question
+}
+
+fn has_touching_operations(History { ops, .. }: &History) -> bool {
+    ops.iter().any(|one| ops.iter().any(|other| one.client != other.client && one.end == other.start))
 }
 
 /// Returns the index of the strongest of the first four models that allows the history, or 4.
@@ -143,5 +152,11 @@ mod tests {
             answers.insert(answer.clone());
         }
         assert_eq!(answers.len(), 5 + 2 + 6);
+    }
+
+    #[test]
+    fn a_question_with_touching_bars_says_how_they_count() {
+        assert!(question(&36_240).text.ends_with("is concurrent with it."));
+        assert!(question(&532_056).text.ends_with("sequentially consistent?"));
     }
 }

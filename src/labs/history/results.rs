@@ -35,7 +35,7 @@ pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Op
     };
     html! {
         <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
-            <p><span>{ "Which models allow this history? " }</span>{ "An arrow means “implies”." }</p>
+            <p>{ "Which models allow it?" }<span>{ " An arrow means “implies”." }</span></p>
             { for Model::ALL.map(button) }
         </div>
     }
@@ -62,7 +62,13 @@ fn order_row(history: &History, name: String, order: &[usize], is_of_versions: b
             OpKind::Write => "op-write",
             OpKind::Cas => "op-cas",
         };
-        chip(class, format!("{op}{}", if op.completion == Completion::Failed { "!" } else { "" }))
+        // Equal operations differ only in their client.
+        let is_twin = |other: &usize| {
+            history.ops[*other].client != op.client && history.ops[*other].to_string() == op.to_string()
+        };
+        let client =
+            if order.iter().any(is_twin) { format!("{}: ", history.clients[op.client]) } else { String::new() };
+        chip(class, format!("{client}{op}{}", if op.completion == Completion::Failed { "!" } else { "" }))
     };
     let chips = is_of_versions.then(|| chip("", history.initial.clone())).into_iter().chain(order.iter().map(op_chip));
     html! { <div class="op-order"><b hidden={name.is_empty()}>{ dynamic_text(name) }</b><ol>{ for chips }</ol></div> }
@@ -85,7 +91,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
             parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("What is read here was written by ", names(&mut conflict.sources.iter().copied()), "."));
+            parts.extend(note("Also involved: ", names(&mut conflict.sources.iter().copied()), "."));
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

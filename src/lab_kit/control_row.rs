@@ -16,7 +16,8 @@ use crate::ui::widgets::dynamic_text;
 const MEASURE_DELAY_MS: u32 = 50;
 /// A little less than the height of the row.
 const LINE_HEIGHT_PX: f64 = 56.0;
-/// Marks the cell that has been moved to the front of the row. It stays there, so that it cannot vanish during a drag.
+/// Marks the cell that has been moved to the front of the row. It stays there until the next step, so that it
+/// cannot vanish during a drag.
 const PROMOTED: &str = "data-promoted";
 
 #[derive(Properties)]
@@ -57,8 +58,12 @@ pub fn ControlRow(
         let listener = window.map(|window| EventListener::new(&window, "resize", move |_| measure()));
         move || drop((timer, listener))
     });
-    let setter = is_open.setter();
-    use_effect_with(place, move |_| setter.set(false));
+    let (setter, node) = (is_open.setter(), row.clone());
+    use_effect_with(place, move |_| {
+        setter.set(false);
+        let promoted = || node.cast::<Element>()?.query_selector(&format!("[{PROMOTED}]:not(.marked *)")).ok()?;
+        while promoted().is_some_and(|cell| cell.remove_attribute(PROMOTED).is_ok()) {}
+    });
     // The keyboard reaches every control in turn, so one outside the row opens the rest.
     let (for_focus, for_key, for_click, node) = (is_open.setter(), is_open.clone(), is_open.clone(), row.clone());
     let onfocusin = Callback::from(move |event: FocusEvent| {

@@ -205,7 +205,8 @@ pub fn use_session<C: Config>() -> Session<C> {
         _ => None,
     };
     let has_open_goal = state.mode().goal().is_some() && !state.mode().is_goal_reached();
-    let next = state.next_step().map(|(_, next)| next).filter(|next| !next.is_task() && !has_open_goal);
+    let next =
+        state.next_step().map(|(_, next)| next).filter(|next| !next.is_task() && !next.is_goal() && !has_open_goal);
     let steps = step.into_iter().chain(next);
     Session {
         config: state.scene().clone(),

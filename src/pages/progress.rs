@@ -119,8 +119,7 @@ fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
     html! {
         <>
             { table("Cards by topic", &columns, topics.iter().map(|topic| topic_row(topic)).collect()) }
-            { hint("Known: answered correctly twice in a row, or once if the card cannot be guessed. Learning: any other \
-                    card that you have answered. A card that you know comes back shortly before you would forget it.") }
+            { hint("A card that you know comes back shortly before you would forget it.") }
         </>
     }
 }

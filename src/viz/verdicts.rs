@@ -77,7 +77,7 @@ pub fn verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(u
 /// Renders a list of guarantees, each with a description of the row that violates it, if any.
 pub fn guarantee_list<const N: usize>(all: [(&str, Option<String>); N]) -> Html {
     let guarantee = |(name, violation): (&str, Option<String>)| match violation {
-        Some(case) => guarantee_item(name, ["broken", "✗"], &format!("Violated. {case}")),
+        Some(case) => guarantee_item(name, ["broken", "✗"], &format!("Violated at one or more crash points. {case}")),
         None => guarantee_item(name, ["holds", "✓"], "Holds at every crash point."),
     };
     html! { <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul> }

@@ -205,7 +205,14 @@ impl Picture<'_> {
         let markers = scene.markers.iter().map(|it| {
             let ends = [(it.sent, it.from), (it.received, it.to)]
                 .map(|(tick, process)| [geometry.x_after(tick), geometry.y(process)]);
-            arrow("control-message", ends, 3, "", 0)
+            // Only a process's first marker makes it record its state.
+            arrow(
+                if it.received == scene.cut[it.to] { "control-message" } else { "control-message later-marker" },
+                ends,
+                3,
+                "",
+                0,
+            )
         });
         scene.diagram.arrows().into_iter().map(message).chain(markers).collect()
     }
@@ -269,7 +276,8 @@ impl Picture<'_> {
             let is_above = (process + 1 < scene.diagram.processes().len()) != is_flipped;
             let own = arrows.iter().find(|ends| ends.contains(&event));
             let is_crossed = own.is_some_and(|ends| (events[ends[0] + ends[1] - event].process < process) == is_above);
-            let shift = if is_crossed && !(is_narrow && scene.stamp == Stamp::Vector) { width / 3 } else { 0 };
+            let shift =
+                if is_crossed && (is_flipped || !(is_narrow && scene.stamp == Stamp::Vector)) { width / 3 } else { 0 };
             let x = if events[event].kind == EventKind::Receive { x + shift } else { x - shift };
             let is_wrong = own.is_some_and(|ends| ends[1] == event && scene.is_backwards(*ends));
             let at = [x.min(size[0] - width / 2 - 2), if is_above { y - radius - 8 } else { y + radius + 18 }];

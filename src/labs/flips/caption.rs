@@ -9,7 +9,7 @@ use super::strings::{arriving, bits, message};
 /// Describes the damage without giving away any code's outcome.
 pub fn question(config: &FlipsConfig) -> String {
     match config.is_long() {
-        true => format!("The message is {} long, and CRC-32 protects it.", bits(config.length)),
+        true => format!("The message is {} long, and the 32 check bits of its CRC follow it.", bits(config.length)),
         false => format!("Ana sends “{}”, and “{}” arrives.", message(config.message), arriving(config)),
     }
 }
@@ -44,7 +44,7 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
         (false, true) if config.lost > 0 => {
-            "Reed–Solomon restores what is missing. The bank does not try that with the other codes."
+            "Reed–Solomon restores what is missing. Here, no other code is used for erasures."
         }
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",

@@ -180,7 +180,7 @@ impl Geometry {
             Some(check) => (Tone::Lit, "≠", strings::check_bits(code, check)),
         };
         let (class, verdict, action) = match result.outcome {
-            _ if is_asking => ("start soft", "?".to_owned(), String::new()),
+            _ if is_asking => ("start soft", String::new(), String::new()),
             outcome => (verdict_class(outcome), strings::verdict_with_symbol(outcome), strings::action(result)),
         };
         let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };

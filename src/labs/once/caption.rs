@@ -13,10 +13,12 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
     };
     let is_put_aside = run.events.iter().any(|event| event.what == Kind::PutAside);
     let is_skipped = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
+    let dead_letter = format!(
+        " At its delivery limit of {}, the queue moves it to the [dead-letter queue](term:dead-letter-queue).",
+        plan.tries_max
+    );
     let elsewhere = match () {
-        () if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) => {
-            " At its delivery limit, the queue moves it to the [dead-letter queue](term:dead-letter-queue)."
-        }
+        () if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) => dead_letter.as_str(),
         () if run.n_paid != 1 || runs.len() == 1 => "",
         () if runs.iter().any(|other| other.n_paid != 1) => " Not every crash point is safe.",
         () if plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm)) => {

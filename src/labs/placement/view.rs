@@ -91,6 +91,7 @@ pub fn PlacementLab() -> Html {
         notice: state.as_ref().filter(|_| is_large).map_or_else(placeholder, missing_notice),
         stage,
         controls,
+        play: layout.play_tools(&session),
         below: state.clone().map_or_else(placeholder, render_tabs),
         ..PageSlots::default()
     };

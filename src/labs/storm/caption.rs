@@ -121,7 +121,7 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
             "failed requests left no backlog"
         }
         () if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) => {
-            "few requests arrived during the outage, for a server of this capacity"
+            "the backlog was small"
         }
         () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
         () if settings.order == QueueDiscipline::NewestFirst => {
@@ -149,7 +149,7 @@ mod tests {
             ("run=60s&budget=10", "the load is 308 a second"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&queue=300", "recovered 2\u{a0}s after the incident ended, because"),
-            ("run=60s&load=1&queue=1", "few requests arrived"),
+            ("run=60s&load=1&queue=1", "backlog was small"),
             ("run=60s&load=1", "almost at once"),
             ("run=60s&load=1&at=1s", "1 request a second"),
             ("run=60s&order=newest", "newest requests first"),

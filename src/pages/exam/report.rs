@@ -30,7 +30,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let note = match (n_wrong, n - n_right - n_wrong) {
         (0, _) => "",
         (_, 0) => " The questions you missed are now in your cards.",
-        _ => " The questions you got wrong are now in your cards. To add those you left blank, retry them.",
+        _ => " The questions you got wrong are now in your cards. Blank ones were not added.",
     };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {

@@ -51,7 +51,12 @@ pub fn QuizPage() -> Html {
     };
     let is_automatic =
         handle.selected_topics.is_empty() && handle.progress.settings.exam.is_none() && !selected.is_empty();
-    let note = note + if is_automatic { " Until you choose, the ticks will follow what you study." } else { "" };
+    let note = note
+        + if is_automatic {
+            " Until you choose, the ticks will follow the stories and lessons you finish."
+        } else {
+            ""
+        };
     let query = use_site().location.query;
     let from_teacher = teacher_note(&query, handle.progress.settings.exam).filter(|_| scope.is_loaded);
     let detail = |topic| cards_link(&handle.progress, topic);

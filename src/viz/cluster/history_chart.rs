@@ -225,6 +225,11 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
 /// Renders a user action: a vertical line at its time, and its icon or label.
 fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: &ChartGeometry, n_rows: usize) -> Html {
     let top = geometry.row_height * (n_rows as f64 - 1.0) + 4.0;
+    let x = geometry.x(action.at);
+    // The line bends towards a marker that others have pushed aside.
+    let is_pushed = marker.left > x && marker.right() > marker.left;
+    let leader =
+        if is_pushed { format!("L{} {}", coord(marker.left + 6.0), coord(top + 5.0)) } else { "v4".to_owned() };
     let (class, face) = match &action.kind {
         UserActionKind::Step(action) => (
             "user-action",
@@ -234,7 +239,7 @@ fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: 
     };
     html! {
         <g key={format!("user-action-{}", marker.index)} {class}>
-            <path d={format!("M{} 2V{}", coord(geometry.x(action.at)), coord(top))} />
+            <path d={format!("M{} 2V{}{leader}", coord(x), coord(top - 4.0))} />
             <g transform={format!("translate({} {})", coord(marker.left), coord(top + geometry.row_height / 2.0))}>{ face }</g>
             <title>{ title }</title>
         </g>

@@ -4,7 +4,7 @@ use faultline_model::quorum_system::members;
 use faultline_model::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part, node_name};
 use yew::prelude::*;
 
-use super::layout::{Layout, NodeBox};
+use super::layout::{Layout, NodeBox, Size};
 use super::shapes::{disc, glyph, path, point, rect, rounded, text};
 use crate::labs::store::frame::Frame;
 use crate::labs::store::words;
@@ -105,10 +105,10 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
         Some(rounded(&[from, from_corner, to_corner, to]))
     };
     let middle = f64::midpoint(layout.coordinator(0).0, layout.coordinator(n_regions.min(2) - 1).0);
-    let distance = match layout.is_wide() {
+    let distance = match layout.format {
         _ if n_regions == 1 || !epoch.faults.cut().is_empty() => "",
-        true => "82 ms round trip",
-        false => "82 ms",
+        Size::Wide | Size::Medium => "82 ms round trip",
+        Size::Narrow { .. } => "82 ms",
     };
     html! {
         <g>

@@ -173,13 +173,6 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     const MAIN_BUTTON: &str = ".beside .guide .moves > :not([hidden])";
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
     let is_summary = *mode == Mode::Summary;
-    let is_challenge = matches!(mode, Mode::Challenge { .. });
-    // The list of challenges may be longer than the screen.
-    use_effect_with(is_challenge, move |is_challenge| {
-        if *is_challenge && has_moved {
-            reveal_picture();
-        }
-    });
     use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.
@@ -269,6 +262,8 @@ impl LabLayout {
         let is_followed = matches!(self.mode, Mode::Story { index, .. } if index > 0 || self.own_story.is_some());
         let is_frozen = self.is_asking() && is_followed && !self.is_editing();
         let is_under_way = matches!(self.mode, Mode::Story { index, .. } if self.has_moved || index > 0);
+        let challenge =
+            if let Mode::Challenge { exercise, .. } = &self.mode { Some(exercise.id.clone()) } else { None };
         let under = Some(html! { <div class="under">{ page.under }</div> });
         let (under_in_row, under_stage) = if self.viewport.is_medium { (under, None) } else { (None, under) };
         let is_playing = playhead.is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
@@ -300,7 +295,8 @@ impl LabLayout {
                 <ContextProvider<RunStatus> context={RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false }}>
                     { page.below }
                 </ContextProvider<RunStatus>>
-                <UncoverPicture {is_under_way} n_cues={self.n_cues} has_run={page.fingerprint.is_some()} />
+                <UncoverPicture {is_under_way} {challenge} has_moved={self.has_moved}
+                    n_cues={self.n_cues} has_run={page.fingerprint.is_some()} />
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>
         }

@@ -1,4 +1,4 @@
-//! Keeps the story's panel off the picture on a phone.
+//! Scrolls the page so that a step or a challenge opens with its picture in view.
 
 use yew::prelude::*;
 
@@ -8,17 +8,33 @@ use crate::platform::{browser, embed};
 pub struct UncoverPictureProps {
     /// Whether the student is following the story.
     pub is_under_way: bool,
+    /// The id of the open challenge.
+    pub challenge: Option<String>,
+    /// Whether the latest change came from one of the page's own buttons.
+    pub has_moved: bool,
     /// Changes whenever a step opens.
     pub n_cues: u32,
     /// Whether the first run has been computed. Until then, the picture lacks its full height.
     pub has_run: bool,
 }
 
-/// Scrolls the page's header away for each step, as far as the picture needs.
+/// On a phone, scrolls the page's header away for each step or challenge whose picture needs the room.
 #[component]
-pub fn UncoverPicture(&UncoverPictureProps { is_under_way, n_cues, has_run }: &UncoverPictureProps) -> Html {
+pub fn UncoverPicture(
+    &UncoverPictureProps { is_under_way, ref challenge, has_moved, n_cues, has_run }: &UncoverPictureProps,
+) -> Html {
+    let is_phone = || browser::is_narrow() && !embed::is_embedded();
+    use_effect_with(challenge.clone(), move |challenge| {
+        if challenge.is_some() && has_moved {
+            // The list of challenges may be longer than the screen.
+            browser::scroll_up_to(".bench");
+            if is_phone() {
+                browser::scroll_past(".lab > :not(.core) .modes");
+            }
+        }
+    });
     use_effect_with((n_cues, has_run), move |_| {
-        if is_under_way && browser::is_narrow() && !embed::is_embedded() {
+        if is_under_way && is_phone() {
             browser::uncover(".bench > .stage", ".guide.story");
         }
     });

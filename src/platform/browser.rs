@@ -196,6 +196,14 @@ pub fn scroll_up_to(selector: &str) {
     }
 }
 
+/// Scrolls the first matching element just off the top of the screen.
+pub fn scroll_past(selector: &str) {
+    let element = document().and_then(|document| document.query_selector(selector).ok()?);
+    if let Some((window, element)) = window().zip(element) {
+        window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().bottom());
+    }
+}
+
 /// Scrolls down until the element `panel`, which stays at the bottom of the screen, no longer covers `covered`, or until
 /// that reaches the top.
 pub fn uncover(covered: &str, panel: &str) {

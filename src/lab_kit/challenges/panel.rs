@@ -80,6 +80,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     use_effect_with(is_reached || is_marked, |has_verdict| {
         if *has_verdict && browser::is_narrow() && !embed::is_embedded() {
             browser::reveal(".challenge-host .takeaway");
+            browser::reveal(".challenge-host .moves > :first-child");
         }
     });
     let host_goal = use_memo((), |()| embed::goal());

@@ -40,6 +40,10 @@ test("on a phone, a prediction's verdict comes into view, and Play has the messa
   const lab = await openLab(page, "flips", "challenge=three-bits-in-memory");
   await lab.button("It detects the error").click();
   await expect(page.getByText("You said")).toBeInViewport({ ratio: 1 });
+  await expect(lab.button("Next challenge")).toBeInViewport({ ratio: 0.9 });
+  await lab.button("Next challenge").click();
+  await expect(page.locator(".challenge-host .say")).toBeInViewport({ ratio: 1 });
+  await expect(lab.button("Story")).not.toBeInViewport();
 
   await lab.reopen("mode=play");
   const message = page.getByRole("textbox", { name: "Message" });

@@ -58,7 +58,7 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
     let onclick = Callback::from(move |_| open_tab.set(Some(Tab::RealSystem)));
     html! {
         <p class="real-offer">
-            { "This run lost an acknowledged write. Do real databases do that?" }
+            { "Do real databases lose acknowledged writes, as in this run?" }
             { button("Watch PostgreSQL lose one", onclick) }
         </p>
     }

@@ -27,7 +27,8 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     }
     if name == "any_crash" {
         let losing = losing_crash(config, experiment);
-        return Some(Condition { text: strings::goal_any_crash(losing), is_met: losing.is_none() });
+        let text = strings::goal_any_crash(losing, experiment.violates(Property::NoAckedWriteLost));
+        return Some(Condition { text, is_met: losing.is_none() });
     }
     if name == "reads_not" {
         return Some(Condition { text: strings::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
@@ -144,5 +145,11 @@ mod tests {
     fn the_other_challenges_have_solutions() {
         assert_eq!(unmet_conditions("the-right-time-out", &[("timeout", "30ms")]), [""; 0]);
         assert_eq!(unmet_conditions("promises-without-waiting", &[("reads", "own"), ("ask", "own")]), [""; 0]);
+    }
+
+    #[test]
+    fn a_run_that_already_loses_writes_blames_no_further_crash() {
+        let unmet = unmet_conditions("nothing-lost", &[]).concat();
+        assert!(unmet.contains("a loss even without that"), "{unmet}");
     }
 }

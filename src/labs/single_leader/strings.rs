@@ -178,12 +178,13 @@ fn cost_line(kind: Variant, cost: &FailoverCost) -> String {
 
 /// Describes the condition that one more crash loses no write. `losing` is a counterexample: a replica and a crash
 /// time.
-pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
+pub fn goal_any_crash(losing: Option<(u8, Tick)>, is_lost_anyway: bool) -> String {
     let goal = "No write is lost if one more server crashes permanently, at any time";
     match losing {
+        Some(_) if is_lost_anyway => format!("{goal} (now there is a loss even without that)"),
         Some((replica, at)) => {
             format!(
-                "{goal} (now one is lost if {} crashes just after {})",
+                "{goal} (now there is a loss if {} crashes just after {})",
                 display_name(Endpoint::Replica(replica)),
                 strings::duration(at - Tick(1))
             )

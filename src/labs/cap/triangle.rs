@@ -121,14 +121,18 @@ fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
     let (a_state, a_lines) = corner_text(availability, verdict, kept(1, ["every running", "server answers"]));
     let (p_state, p_line) = match network {
         Network::Partitioned => ("lit", "the network is split"),
-        Network::OneSideDown => ("off", "but a side is down"),
+        Network::OneSideDown => ("off", "as with a crash"),
         Network::Healed => ("off", "it has healed"),
         Network::Crashed(1) => ("off", "only a crash"),
         Network::Crashed(_) => ("off", "only crashes"),
         Network::CutLink => ("off", "only a cut link"),
         Network::Connected => ("off", "all servers connected"),
     };
-    let p_name = if is_p || network == Network::OneSideDown { "Partition" } else { "No partition" };
+    let p_name = match network {
+        Network::Partitioned => "Partition",
+        Network::OneSideDown => "One side is down",
+        _ => "No partition",
+    };
     let divider = match arrangement {
         Arrangement::Beside => format!("M{} 4V{}", coord(size.0 - arrangement.extra_size().0), coord(size.1 - 16.0)),
         _ => String::new(),
@@ -168,7 +172,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let (client, reply) = match corner {
         Corner::Untested => {
             let awaited = |client| {
-                [format!("{} asked too", participant_name(Participant::Client(client))), "early to test it".to_owned()]
+                [format!("awaiting {}’s", participant_name(Participant::Client(client))), "next request".to_owned()]
             };
             let is_new = network == Network::Connected && !verdict.has_changed;
             let untested =

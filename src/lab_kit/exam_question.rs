@@ -115,7 +115,7 @@ fn panel<C>(
         };
         html! {
             <>
-                <p class={classes!("verdict", is_right.then_some("right"))}>{ sign(Some(is_right)) }{ dynamic_text(text) }</p>
+                <p class={classes!("verdict", if is_right { "right" } else { "wrong" })}>{ sign(Some(is_right)) }{ dynamic_text(text) }</p>
                 <p>{ dynamic_text(question.why.clone()) }</p>
             </>
         }

@@ -30,7 +30,7 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
         "recovers_max" => {
             let latest = EMPTIED_S + number?;
             let has_recovered = |run| outage(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));
-            (strings::goal_recovers(value), cold_start.is_some_and(has_recovered))
+            (strings::goal_recovers(value, cold_start), cold_start.is_some_and(has_recovered))
         }
         "refuses" => (strings::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.mitigations.has_short_queue),
         "beats_lru" => {

@@ -534,8 +534,14 @@ pub fn goal_traffic(min: u32, now: u32) -> String {
     )
 }
 
-pub fn goal_recovers(max: &str) -> String {
-    format!("The site recovers within {max}\u{a0}s of the restart")
+pub fn goal_recovers(max: &str, run: Option<&ColdStartOutcome>) -> String {
+    let now = match run.map(outage) {
+        None => String::new(),
+        Some(None) => " (now: no outage)".to_owned(),
+        Some(Some((_, None))) => " (now: not within the run)".to_owned(),
+        Some(Some((_, Some(end)))) => format!(" (now {}\u{a0}s)", since_emptied(end)),
+    };
+    format!("The site recovers within {max}\u{a0}s of the restart{now}")
 }
 
 pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {

@@ -2,7 +2,7 @@
 //!
 //! The answer is drawn first, so that all answers are equally likely. Diagrams are then drawn until one fits.
 
-use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
+use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, Relation, Timestamp, random_diagram};
 use faultline_model::prng::{self, SimRng, between, pick};
 
 use super::settings::{ClocksConfig, Stamp, View};
@@ -95,6 +95,11 @@ fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
         (diagram.name(jump), &diagram.events()[jump].message, before(jump), stamps[jump].lamport);
     let rest = match jump == event {
         true => String::new(),
+        false if diagram.events()[jump + 1..=event].iter().any(|it| it.kind == EventKind::Receive) => format!(
+            " Up to {0}, no later message is ahead of this counter, so each event adds 1: {0} has {1}.",
+            diagram.name(event),
+            stamps[event].lamport
+        ),
         false => format!(" Each later event adds 1, so {} has {}.", diagram.name(event), stamps[event].lamport),
     };
     Some(format!("{name} receives {message}: max({own}, {}) + 1 = {result}.{rest}", result - 1))
@@ -248,5 +253,6 @@ mod tests {
             lamport_working(&diagram, 2).unwrap(),
             "a2 receives m: max(1, 2) + 1 = 3. Each later event adds 1, so a3 has 4."
         );
+        assert!(question(&770_234).why.contains("no later message is ahead"));
     }
 }

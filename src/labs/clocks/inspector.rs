@@ -118,7 +118,7 @@ fn legend(scene: &Scene) -> Vec<Html> {
     let last = if scene.stamp == Stamp::Lamport {
         let names: Vec<String> =
             lamport_order(&scene.stamps).into_iter().map(|event| scene.diagram.name(event)).collect();
-        note("push-right", format!("Total order, ties by process: {}", names.join(" ")))
+        note("push-right", format!("Total order, ties by process: {}", names.join(", ")))
     } else {
         note("push-right wide-words", "Press a line to add an event. Drag between lines to send a message.".to_owned())
     };

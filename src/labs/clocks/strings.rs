@@ -14,6 +14,7 @@ pub const SETTINGS: &str = "More settings";
 pub const RESET: &str = "Back to the first diagram";
 pub const VIEW_LABEL: &str = "View";
 pub const STAMP_LABEL: &str = "Timestamps";
+pub const CUT_PROMPT: &str = "Move the cut, and see which messages cross it in each direction.";
 pub const BROADCAST_PROMPT: &str = "Drag the arrivals, and see which messages each delivery order holds back.";
 pub const ORDER_LABEL: &str = "Delivery order";
 pub const DIAGRAM_LABEL: &str = "Diagram";

@@ -36,7 +36,11 @@ pub fn ClocksLab() -> Html {
         stage: html! {
             <Sheet session={session.clone()} config={config.clone()} {is_asking} {marked} is_narrow={layout.viewport.is_narrow} />
         },
-        play_prompt: (config.view == View::Broadcast).then_some(strings::BROADCAST_PROMPT),
+        play_prompt: match config.view {
+            View::Causality => None,
+            View::Cut => Some(strings::CUT_PROMPT),
+            View::Broadcast => Some(strings::BROADCAST_PROMPT),
+        },
         play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),
         controls: html! {
             <>

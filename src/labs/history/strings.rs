@@ -79,7 +79,8 @@ static MODEL_TEXTS: [ModelText; 6] = [
     },
     ModelText {
         verdicts: ["Reads are monotonic.", "Reads are not monotonic."],
-        definition: "After a client has read a key, its later reads of that key return the same write or a newer one.",
+        definition: "After a client has read a key, its later reads of that key return the same write or a newer one. \
+                     Here, each client may have its own view of which write is newer.",
         source: "After Terry et al. 1994",
         witness: "Each client’s reads fit one order of versions. This model lets a client put different writers’ values \
                   in either order, even against real time or causality.",

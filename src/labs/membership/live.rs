@@ -142,7 +142,7 @@ impl LiveLab for MembershipConfig {
 
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let value = value.replace("ms", " ms");
-        (format!("The timeout is now {value}, from each server’s next heartbeat on."), value)
+        (format!("The timeout is now {value}, from each server’s next heartbeat on."), format!("timeout {value}"))
     }
 
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {

@@ -30,7 +30,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let note = match (n_wrong, n - n_right - n_wrong) {
         (0, _) => "",
         (_, 0) => " The questions you missed are now in your cards.",
-        _ => " The questions you got wrong are now in your cards. Blank ones were not added.",
+        _ => " The questions you answered are now in your cards.",
     };
     let go_to = navigator(site, report);
     let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {

@@ -61,7 +61,8 @@ pub const MOVED: &str = "Keys that move";
 pub const FULLEST: &str = "Fullest server";
 pub const TIME: &str = "Time";
 pub const BAR_HINT: &str = "The mark on each bar is the minimum that must move if the servers start and end with their \
-    fair shares. The fullest server is shown as a multiple of that share.";
+    fair shares. A scheme can move less only where the shares are uneven. The fullest server is shown as a multiple of its \
+    fair share.";
 
 pub const RUNNING: &str = "Placing the keys …";
 pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";

@@ -104,7 +104,7 @@ test("a large run’s strategies, servers and salting are changed by keyboard", 
   await lab.slider("Servers").press("ArrowRight");
   await expect(chart(lab, "Random")).toHaveAccessibleName(/reads 8\.00\s× the fair share on all/);
   await lab.expectParameter("nodes", "8");
-  await lab.undo.click();
+  await lab.region("Play").getByRole("button", { name: "Undo" }).click();
   await expect(chart(lab, "Random")).not.toHaveAccessibleName(/reads 8\.00/);
 
   await test.step("a phone shows one measure at a time", () =>

@@ -49,7 +49,8 @@ test("the story's run cannot be played ahead until its question is answered", as
   const scrubber = lab.playback.playhead;
   await lab.story.follow("Stop the server for 10 seconds");
   await expect(scrubber).toBeHidden();
-  await lab.playback.keyboardTarget.press("End");
+  await expect(lab.playback.keyboardTarget).toHaveCount(0);
+  await lab.stage.getByRole("group", { name: "The picture" }).press("End");
   await expect(lab.caption).not.toContainText("cannot drain");
   await lab.story.follow("Predict the recovery", "At once");
   await expect(scrubber).toBeVisible();

@@ -210,7 +210,7 @@ impl Verdict {
 fn network(actions: &[UserAction], at: Tick, n_servers: u8) -> Network {
     match (0..n_servers).filter(|server| !is_up(actions, at, *server)).count() as u8 {
         _ if is_partitioned(actions, at, n_servers) => Network::Partitioned,
-        _ if connected_groups(actions, at, n_servers).len() > 1 => Network::OneSideDown,
+        n_down if n_down < n_servers && connected_groups(actions, at, n_servers).len() > 1 => Network::OneSideDown,
         0 if has_cut_link(actions, at, n_servers) => Network::CutLink,
         0 => Network::Connected,
         n_down => Network::Crashed(n_down),
@@ -408,6 +408,8 @@ mod tests {
         assert_eq!(settled("47 partition r1 | r0 r2"), [(split, Kept, AtRisk), (split, AtRisk, Kept)]);
         assert_eq!(settled("47 partition r0 | r2")[0], (Network::CutLink, Kept, Kept));
         assert_eq!(settled("47 partition r0 | r2;47 crash r1")[0].0, split);
+        let all_down = "47 partition r0 r1 | r2;47 crash r0;47 crash r1;47 crash r2";
+        assert_eq!(settled(all_down)[0].0, Network::Crashed(3));
         assert_eq!(settled("47 crash r2"), [(Network::Crashed(1), Untested, Kept); 2]);
         assert_eq!(settled("47 crash r0;47 crash r1")[0], (Network::Crashed(2), Kept, Lost(1, Reply::Refused)));
     }
@@ -420,7 +422,7 @@ mod tests {
         let is_split = running.len() > 1 && !running.iter().all(|server| has_peer(*server));
         let network = match 3 - running.len() as u8 {
             _ if is_split => Network::Partitioned,
-            _ if is_cut.iter().filter(|is_cut| **is_cut).count() > 1 => Network::OneSideDown,
+            ..3 if is_cut.iter().filter(|is_cut| **is_cut).count() > 1 => Network::OneSideDown,
             0 if is_cut.contains(&true) => Network::CutLink,
             0 => Network::Connected,
             n_down => Network::Crashed(n_down),

@@ -75,7 +75,7 @@ pub fn use_exam<C: ExamConfig>(
     use_effect_with((question.is_some(), number, choice), |(.., choice)| {
         browser::focus_if_lost(".exam-question .moves > :first-child");
         // On a phone, the results appear above the question and push it off the screen.
-        if choice.is_some() && browser::is_narrow() && !embed::is_embedded() {
+        if choice.is_some() && embed::fills_phone() {
             browser::reveal(".exam-question .moves");
         }
     });

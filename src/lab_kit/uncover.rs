@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::layout::reveal_picture;
 use crate::platform::{browser, embed};
 
 #[derive(Properties, PartialEq)]
@@ -18,23 +19,23 @@ pub struct UncoverPictureProps {
     pub has_run: bool,
 }
 
-/// On a phone, scrolls the page's header away for each step or challenge whose picture needs the room.
+/// On a phone, scrolls the page's header away for a step whose picture is covered, and for any challenge outside the
+/// core labs.
 #[component]
 pub fn UncoverPicture(
     &UncoverPictureProps { is_under_way, ref challenge, has_moved, n_cues, has_run }: &UncoverPictureProps,
 ) -> Html {
-    let is_phone = || browser::is_narrow() && !embed::is_embedded();
     use_effect_with(challenge.clone(), move |challenge| {
         if challenge.is_some() && has_moved {
             // The list of challenges may be longer than the screen.
-            browser::scroll_up_to(".bench");
-            if is_phone() {
+            reveal_picture();
+            if embed::fills_phone() {
                 browser::scroll_past(".lab > :not(.core) .modes");
             }
         }
     });
     use_effect_with((n_cues, has_run), move |_| {
-        if is_under_way && is_phone() {
+        if is_under_way && embed::fills_phone() {
             browser::uncover(".bench > .stage", ".guide.story");
         }
     });

@@ -190,28 +190,28 @@ pub fn focus(selector: &str) {
 
 /// Scrolls up to the first matching element if its top is above the viewport. An embed's host page stays where it is.
 pub fn scroll_up_to(selector: &str) {
-    let element = document().and_then(|document| document.query_selector(selector).ok()?);
-    if let Some((window, element)) = window().zip(element) {
-        window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top().min(0.0));
-    }
+    scroll_by(bounds_of(selector).map(|rect| rect.top().min(0.0)));
 }
 
 /// Scrolls the first matching element just off the top of the screen.
 pub fn scroll_past(selector: &str) {
-    let element = document().and_then(|document| document.query_selector(selector).ok()?);
-    if let Some((window, element)) = window().zip(element) {
-        window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().bottom());
-    }
+    scroll_by(bounds_of(selector).map(|rect| rect.bottom()));
 }
 
 /// Scrolls down until the element `panel`, which stays at the bottom of the screen, no longer covers `covered`, or until
 /// that reaches the top.
 pub fn uncover(covered: &str, panel: &str) {
-    let rect = |selector| Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect());
-    if let (Some(window), Some(covered), Some(panel)) = (window(), rect(covered), rect(panel))
-        && panel.top() > covered.top()
-    {
-        window.scroll_by_with_x_and_y(0.0, (covered.bottom() - panel.top()).min(covered.top()).max(0.0));
+    let both = bounds_of(covered).zip(bounds_of(panel)).filter(|(covered, panel)| panel.top() > covered.top());
+    scroll_by(both.map(|(covered, panel)| (covered.bottom() - panel.top()).min(covered.top()).max(0.0)));
+}
+
+fn bounds_of(selector: &str) -> Option<web_sys::DomRect> {
+    Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect())
+}
+
+fn scroll_by(distance: Option<f64>) {
+    if let Some((window, distance)) = window().zip(distance) {
+        window.scroll_by_with_x_and_y(0.0, distance);
     }
 }
 

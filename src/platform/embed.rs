@@ -55,6 +55,11 @@ pub fn is_embedded() -> bool {
     EMBED_QUERY.with_borrow(|options| !options.is_empty())
 }
 
+/// Returns whether the page has a phone's screen to itself, so that it may scroll without moving a host page.
+pub fn fills_phone() -> bool {
+    browser::is_narrow() && !is_embedded()
+}
+
 /// Returns whether a lab may open with its story: on a standalone page, or in an embed with no lock, goal or preset.
 pub fn allows_story() -> bool {
     !is_embedded() || !["lock", "goal", PRESET].into_iter().any(|key| option(key).is_some())

@@ -78,7 +78,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let is_marked =
         is_answered && layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
     use_effect_with(is_reached || is_marked, |has_verdict| {
-        if *has_verdict && browser::is_narrow() && !embed::is_embedded() {
+        if *has_verdict && embed::fills_phone() {
             browser::reveal(".challenge-host .takeaway");
             browser::reveal(".challenge-host .moves > :first-child");
         }

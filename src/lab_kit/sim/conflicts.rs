@@ -5,7 +5,8 @@
 //!
 //! Causality is Lamport's *happened before* (1978), tracked per key: a message that carries a value carries everything
 //! its sender knows about that key. A write depends on what its coordinator knows at request time (leaderless) or at
-//! response time (other protocols), and on what its client has seen of the key at any replica.
+//! response time (other protocols), and on what its client has seen of the key at any replica. Two leaderless
+//! read-modify-writes of one version are concurrent even at one coordinator, because neither builds on the other.
 //!
 //! If a majority agrees on each write, any two acknowledged writes are ordered, because two majorities share a replica.
 //! So no conflicts are found there, without any protocol-specific rule.

@@ -64,7 +64,10 @@ fn order_row(history: &History, name: String, order: &[usize], is_of_versions: b
         };
         // Equal operations differ only in their client.
         let is_twin = |other: &usize| {
-            history.ops[*other].client != op.client && history.ops[*other].to_string() == op.to_string()
+            let other = &history.ops[*other];
+            other.client != op.client
+                && (other.kind, &other.key, &other.value, &other.expected)
+                    == (op.kind, &op.key, &op.value, &op.expected)
         };
         let client =
             if order.iter().any(is_twin) { format!("{}: ", history.clients[op.client]) } else { String::new() };

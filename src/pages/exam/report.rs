@@ -55,7 +55,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     <p class="actions">
                         { for revise }
                         { another_exam(site, report.config, n_right == n) }
-                        { for retry_link(report, "Retry the missed questions") }
+                        { for retry_link(report) }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>

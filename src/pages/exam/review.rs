@@ -37,10 +37,7 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
     };
     let buttons = match (at + 1..n).find(|later| !report.grades[*later].is_right) {
         Some(next) => vec![button("plain", "Back to the result", None), button("primary", "Next mistake", Some(next))],
-        None => retry_link(report, "Try them again")
-            .into_iter()
-            .chain([button("primary", "Back to the result", None)])
-            .collect(),
+        None => retry_link(report).into_iter().chain([button("primary", "Back to the result", None)]).collect(),
     };
     let state = |grade: &Grade| {
         let (class, sign, words) =
@@ -65,11 +62,13 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
 }
 
 /// Renders a link that asks the missed questions again as cards. A list of cards cannot name those of an own deck.
-pub fn retry_link(report: &Report, name: &'static str) -> Option<Html> {
+pub fn retry_link(report: &Report) -> Option<Html> {
     let missed = report.items().filter(|(_, grade)| !grade.is_right).map(|(question, _)| question.card.id.as_str());
     let ids =
         Some(missed.collect::<Vec<_>>().join(",")).filter(|ids| !ids.is_empty() && !report.config.has_own_deck())?;
-    Some(html! { <Link key="retry" to={Route::Cards} query={query::write(&[(CHOSEN_KEY, ids)])}>{ name }</Link> })
+    Some(
+        html! { <Link key="retry" to={Route::Cards} query={query::write(&[(CHOSEN_KEY, ids)])}>{ "Retry the missed questions" }</Link> },
+    )
 }
 
 #[cfg(test)]

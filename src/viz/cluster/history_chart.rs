@@ -228,7 +228,7 @@ fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: 
     let x = geometry.x(action.at);
     // The line bends towards a marker that others have pushed aside.
     let is_pushed = marker.left > x && marker.right() > marker.left;
-    let leader =
+    let to_marker =
         if is_pushed { format!("L{} {}", coord(marker.left + 6.0), coord(top + 5.0)) } else { "v4".to_owned() };
     let (class, face) = match &action.kind {
         UserActionKind::Step(action) => (
@@ -239,7 +239,7 @@ fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: 
     };
     html! {
         <g key={format!("user-action-{}", marker.index)} {class}>
-            <path d={format!("M{} 2V{}{leader}", coord(x), coord(top - 4.0))} />
+            <path d={format!("M{} 2V{}{to_marker}", coord(x), coord(top - 4.0))} />
             <g transform={format!("translate({} {})", coord(marker.left), coord(top + geometry.row_height / 2.0))}>{ face }</g>
             <title>{ title }</title>
         </g>

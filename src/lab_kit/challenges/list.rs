@@ -12,6 +12,7 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 
 const ALL: &str = "All challenges";
 const NEXT: &str = "Next challenge";
+const UNSAVED: &str = "This embed saves nothing, so your ticks last only until you close or reload the page.";
 
 /// Returns the challenges that the page offers. Live goals and predictions need scenes that an embed's locks would bend.
 fn offered(lab: &str) -> Vec<&'static Exercise> {
@@ -81,6 +82,7 @@ impl<'a> ChallengeList<'a> {
                     <ol class="tasks">{ for rows().skip(n_listed) }</ol>
                 </details>
                 <div class="moves">{ main_button }</div>
+                <p class="hint" hidden={!embed::is_storage_disabled() || embed::is_in_package()}>{ UNSAVED }</p>
             </section>
         }
     }

@@ -81,11 +81,17 @@ pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
     let scenario = config.scenario_mut();
     match scenario.live.until {
         None => scenario.at = Some(at),
-        Some(until) if may_grow && at > until => {
-            (scenario.live.until, scenario.at) = (Some(at), Some(at));
-            config.clear_fingerprint();
-        }
+        Some(_) if may_grow => record_progress(config, at, false),
         Some(_) => {}
+    }
+}
+
+/// Lets a live run grow to `at`, if that lies beyond its end. Unless it `is_playing`, it will open paused.
+pub fn record_progress<C: SimConfig>(config: &mut C, at: Tick, is_playing: bool) {
+    let scenario = config.scenario_mut();
+    if scenario.live.until.is_some_and(|until| at > until) {
+        (scenario.live.until, scenario.at) = (Some(at), (!is_playing).then_some(at));
+        config.clear_fingerprint();
     }
 }
 

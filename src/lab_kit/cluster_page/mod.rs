@@ -19,7 +19,7 @@ use faultline_model::scenario::{AT_MAX, STEPS_MAX};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::dispatch::{Moment, live_actions, next_tenth, record_pause, suggestion};
+use self::dispatch::{Moment, live_actions, next_tenth, record_pause, record_progress, suggestion};
 use self::history_strip::StripProps;
 pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
@@ -70,7 +70,7 @@ impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
 #[component]
 pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
     let mut session = use_session::<C>();
-    let layout = use_layout(&session);
+    let mut layout = use_layout(&session);
     if let Some(config) = session.config.for_phone().filter(|_| layout.viewport.is_narrow) {
         session.config = config;
     }
@@ -81,6 +81,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
     let (live, finite, playhead) = use_playback(spec, &session, &layout, &rewind);
     use_pause_at_goal(&session, &playhead);
+    layout.on_move = moves_that_keep_progress(&session, &playhead);
     let (selection, shows_routine) = (use_state_eq(ControlsState::default), use_state(|| false));
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
     let server_menu = use_lazy_idle(spec.server_menu);
@@ -214,6 +215,18 @@ fn use_playback<C: LiveLab>(
     let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));
     (live, finite, playhead)
+}
+
+/// Returns the handler of moves. One that leaves Play first records how far its live run has got.
+fn moves_that_keep_progress<C: LiveLab>(session: &Session<C>, playhead: &Playhead) -> Callback<Move> {
+    let (session, playhead) = (session.clone(), playhead.clone());
+    session.on_move().reform(move |pressed| {
+        if *session.mode() == Mode::Play && matches!(pressed, Move::ListChallenges | Move::ResumeStory) {
+            let Playhead { at, is_playing, .. } = playhead.latest();
+            session.update_view_state(move |config| record_progress(config, at, is_playing));
+        }
+        pressed
+    })
 }
 
 /// Pauses a live run at the moment that reaches the goal, so that the picture stays with the takeaway.

@@ -543,3 +543,12 @@ for (const [name, path] of [
     await asPhone(page, check);
   });
 }
+
+test("the list of challenges warns if the embed saves nothing", async ({ page }) => {
+  const warning = page.getByText("This embed saves nothing");
+  await openLab(page, "flips", "mode=challenges&embed=1");
+  await expect(warning).toBeVisible();
+  await openLab(page, "flips", "mode=challenges&embed=1&store=1");
+  await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
+  await expect(warning).toBeHidden();
+});

@@ -152,3 +152,13 @@ test("a paused run keeps its results across a reload and a look at the challenge
   await lab.modes.open("Play");
   await expect(lab.live.tally).toHaveText(tally);
 });
+
+test("a running run keeps its results during a look at the challenges", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const lab = await openLab(page, "single_leader", "live=on");
+  await lab.target("Crash A").click();
+  await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
+  await lab.challenges.open();
+  await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
+  await expect(lab.live.tally).toContainText("timeout");
+});

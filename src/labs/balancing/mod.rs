@@ -49,7 +49,6 @@ impl LabSpec for BalancingConfig {
             result: run.result(self.rule),
             at: self.at,
             timeout: self.timeout,
-            hides_requests: false,
             is_narrow,
             is_asking: false,
         })

@@ -18,7 +18,7 @@ pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
 pub const TIMEOUT: &str = "Mark requests older than";
 pub const BUSY: &str = "Utilisation: offered load, in % of capacity";
-pub const STALENESS: &str = "Maximum age of the load data (ms or s)";
+pub const STALENESS: &str = "Maximum age of load data";
 pub const FAULT: &str = "Server 1";
 pub const WORKERS: &str = "Concurrent requests per server";
 pub const LIMIT: &str = "Limit: requests per client per minute";
@@ -26,7 +26,7 @@ pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Servers and workload";
 pub const RESET: &str = "Start again";
-pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
+pub const ASKING: &str = "The requests stay hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";

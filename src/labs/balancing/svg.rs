@@ -28,10 +28,8 @@ pub struct Scene<'a> {
     /// Requests that are older than this are highlighted.
     pub timeout: Tick,
     pub is_narrow: bool,
-    /// Whether the mean response time is hidden.
+    /// Whether the mean response time is hidden, and with it the requests, whose queues would give it away.
     pub is_asking: bool,
-    /// Whether the requests are hidden too, because their queues would answer the question.
-    pub hides_requests: bool,
 }
 
 /// Positions of everything but the queues, in SVG units.
@@ -56,7 +54,7 @@ pub fn render(scene: &Scene) -> Html {
     let mut queues =
         queue_view_model(&result.setup, &result.outcome, at, timeout, QueueGeometry::behind_balancer(is_narrow));
     let mut balancer = BalancerView::new(result, at);
-    if scene.hides_requests {
+    if scene.is_asking {
         queues.clear_requests();
         (balancer.earlier, balancer.reason) = Default::default();
         balancer.servers.fill_with(|| (Role::Ignored, None));
@@ -82,10 +80,10 @@ pub fn render(scene: &Scene) -> Html {
 }
 
 fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
-    if scene.hides_requests {
+    if scene.is_asking {
         return "A load balancer and its servers, before any request is shown.".to_owned();
     }
-    let outcome = if scene.is_asking { String::new() } else { strings::outcome(scene.result) };
+    let outcome = strings::outcome(scene.result);
     let (n_served, n_waiting) = (queues.n_served, queues.n_waiting);
     format!(
         "Load balancer: {} Requests in service: {n_served}. Waiting: {n_waiting}. {outcome}",
@@ -115,7 +113,6 @@ impl Geometry {
             };
             html! { <g key={nth}>{ way }{ chip([loads_x, y], LOAD_SIZE, tone, 13, load.as_deref().unwrap_or_default()) }</g> }
         };
-        let unit = if view.unit.is_empty() { String::new() } else { format!("{} seen", view.unit) };
         html! {
             <>
                 <path class="cable" d={links.collect::<String>()} />
@@ -123,7 +120,7 @@ impl Geometry {
                     { server_box_with_overshoot([(left + right) / 2, (top + bottom) / 2], [right - left, bottom - top], 2) }
                 </g>
                 { text("", [(left + right) / 2, top + 18], 15, strings::BALANCER) }
-                { text("end soft", [right - 6, top + 34], SMALL, unit) }
+                { text("end soft", [right - 6, top + 34], SMALL, view.heading) }
                 { stroke("faded", earlier.collect(), Tone::Grey) }
                 { by_key(view.servers.iter().zip(&lanes).enumerate().map(server)) }
                 { disc(self.port, 4, Tone::Ink) }

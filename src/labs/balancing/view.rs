@@ -38,12 +38,9 @@ pub fn BalancingLab() -> Html {
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
-    let hides_requests = page.hides_requests();
     let draw = {
         let run = run.clone();
-        Callback::from(move |at| {
-            render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking, hides_requests })
-        })
+        Callback::from(move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking }))
     };
     let next = {
         let run = run.clone();

@@ -22,8 +22,8 @@ pub enum Role {
 pub struct BalancerView {
     /// For each server drawn, its role, and its load as the balancer sees it if the algorithm looks at load.
     pub servers: Vec<(Role, Option<String>)>,
-    /// The unit of those loads.
-    pub unit: &'static str,
+    /// What those loads are.
+    pub heading: &'static str,
     /// The arrival of the latest request.
     pub latest: Option<Tick>,
     /// The servers that the requests before it went to.
@@ -59,14 +59,14 @@ impl BalancerView {
             };
             (role, score.filter(|_| role != Role::Ignored))
         };
-        let unit = match setup.rule {
-            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "requests",
-            BalancingPolicy::Quickest => "ms",
+        let heading = match setup.rule {
+            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "known load",
+            BalancingPolicy::Quickest => "estimate, ms",
             _ => "",
         };
         BalancerView {
             servers: (0..setup.n_queues.min(QUEUES_SHOWN)).map(server).collect(),
-            unit,
+            heading,
             latest: latest.map(|decision| decision.at),
             earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
             reason: match latest {

@@ -52,7 +52,7 @@ pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate thresh
     With little traffic, the formula’s column gives the mean wait for enough failed requests, if that is longer.";
 
 // Labels in the visualisation.
-pub const FAILING: &str = "Error rate (1 − SLI)";
+pub const FAILING: &str = "errors";
 pub const BUDGET: &str = "Error budget";
 pub const LEFT: &str = "left";
 pub const ON_CALL: &str = "Ana, on call";
@@ -173,7 +173,7 @@ pub fn budget(settings: &Settings) -> String {
 /// Returns the chart label for the first page.
 pub fn page_label(metrics: &AlertMetrics) -> String {
     match (metrics.n_false_alerts, metrics.detection_time) {
-        (0, after) => format!("paged after {}", short_duration(after.unwrap_or_default())),
+        (0, after) => format!("detected in {}", short_duration(after.unwrap_or_default())),
         (1, _) => "a false alarm".to_owned(),
         (n, _) => format!("{n} false alarms"),
     }

@@ -180,7 +180,7 @@ impl AlertRenderer {
         };
         html! {
             <g class="over-time">
-                { text("end soft", [right, top - 36], size, strings::FAILING) }
+                { text("end soft", [left - 8, top - 14], size, strings::FAILING) }
                 <g>{ self.windows(at, charted) }</g>
                 <path class="errors" d={errors.clone()} />
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />

@@ -152,7 +152,7 @@ pub fn curves(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetric
         pages: spans(&metrics.pages, 0),
         tickets: spans(&outcome.rings[2], 1),
         levels: [1_000_000, 100_000, 10_000, 1_000].map(|ppm| (exact_percent(ppm), y(ppm))).into(),
-        times: time_ticks(settings, metrics, layout),
+        times: time_ticks(settings, layout),
         allowed_y: y(settings.allowed_ppm),
         page_markers,
         first_page,
@@ -181,16 +181,15 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
     dedup_segments(curve)
 }
 
-/// Returns ticks for the ends of the run and of the incident, and for round times, skipping any that would overlap.
-fn time_ticks(settings: &Settings, metrics: &AlertMetrics, layout: &Layout) -> Vec<(String, i32)> {
+/// Returns ticks for the ends of the run and for round times, skipping any that would overlap.
+fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
     let min_gap = if layout.is_tall { 56 } else { 72 };
-    let incident = metrics.incident.into_iter().flatten();
-    let steps = [5, 20, 120, 360, 1_440, 7_200].map(|minutes| minutes * Tick::MINUTE.0);
+    let steps = [5, 10, 20, 60, 120, 360, 1_440, 7_200].map(|minutes| minutes * Tick::MINUTE.0);
     let step = steps.into_iter().find(|step| settings.end.0 / step <= 6).unwrap_or(settings.end.0);
-    let round = (1..settings.end.0 / step).map(|nth| Tick(nth * step));
-    for at in [settings.end].into_iter().chain(incident).chain([Tick::ZERO]).chain(round) {
+    let round = (1..=settings.end.0 / step).map(|nth| Tick(nth * step));
+    for at in [settings.end, Tick::ZERO].into_iter().chain(round) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
             times.push((short_duration(at), x));
@@ -269,5 +268,13 @@ mod tests {
                 assert!((top..=bottom).contains(&curves.allowed_y));
             }
         }
+    }
+
+    #[test]
+    fn the_time_axis_is_even_whenever_the_incident_ends() {
+        let settings = AlarmConfig::from_query("errors=10m 100%25; 1820s 0%25&run=2h").0.run;
+        let mut positions: Vec<i32> = time_ticks(&settings, &WIDE).into_iter().map(|(_, x)| x).collect();
+        positions.sort_unstable();
+        assert!(positions.windows(2).all(|pair| (103..=104).contains(&(pair[1] - pair[0]))), "{positions:?}");
     }
 }

@@ -129,7 +129,7 @@ pub fn outcome(run: &Execution) -> String {
     match run.verdict() {
         Verdict::Agreed(decision) if run.blocks() => format!("blocked until the restart, then both {}", verb(decision)),
         Verdict::Agreed(decision) => format!("both {}", verb(decision)),
-        Verdict::AgainstLog(decision) => format!("both {}, against the log", verb(decision)),
+        Verdict::AgainstLog(decision) => format!("both {}, against the coordinator’s decision", verb(decision)),
         Verdict::NotAtomic => "one commits, one aborts".to_owned(),
         _ => format!("{} blocked", blocked_banks(run)),
     }

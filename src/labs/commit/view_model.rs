@@ -94,7 +94,7 @@ fn verdict(run: &Execution) -> (String, Mark) {
             (format!("wait, then\n{}", strings::verb(decision)), Mark::Blocked)
         }
         Verdict::Agreed(decision) => (format!("both\n{}", strings::verb(decision)), Mark::Safe),
-        Verdict::AgainstLog(_) => ("against\nthe log".to_owned(), Mark::Violated),
+        Verdict::AgainstLog(decision) => (format!("wrong\n{}", strings::verb(decision)), Mark::Violated),
         Verdict::NotAtomic => ("banks\ndisagree".to_owned(), Mark::Violated),
         _ => (format!("{}\nblocked", strings::blocked_banks(run)), Mark::Blocked),
     }
@@ -125,7 +125,7 @@ mod tests {
     fn each_crash_point_has_its_verdict() {
         for (query, expected) in [
             ("", "both abort | A blocked | both blocked | both blocked | B blocked | both commit"),
-            ("silence=abort", "both abort | both abort | both abort | against the log | banks disagree | both commit"),
+            ("silence=abort", "both abort | both abort | both abort | wrong abort | banks disagree | both commit"),
             ("view=b", "differs for B | differs for B | same for B | same for B | this run | differs for B"),
             ("crash=off", "crash here | crash here | crash here | crash here | crash here | both commit"),
         ] {

@@ -116,7 +116,7 @@ impl Editor {
             <div class={classes!("log-editor", (longest > 7).then_some("long"))} role="group" aria-label="Set up the logs">
                 <div class="log-line head" aria-hidden="true">
                     <span></span>
-                    <span>{ "Type each entry’s term" }</span>
+                    <span>{ "Entries’ terms" }</span>
                     <span class="cells">{ for (1..=longest).map(|index| html! { <i>{ index }</i> }) }<em>{ "index" }</em></span>
                     <span>{ "Would get votes from" }</span>
                 </div>

@@ -44,7 +44,7 @@ test("the story hides its answer, and keeps a step while the crash is moved as i
 
 test("the picture's controls reach the URL and the tabs, and a drag is one undo step", async ({ page }) => {
   const lab = await openLab(page, "commit", "silence=abort");
-  await lab.button("Crash before telling A: both abort, against the log").click();
+  await lab.button("Crash before telling A: both abort, against the coordinator’s decision").click();
   await expect(lab.caption).toContainText("although the coordinator has logged commit");
   await dragCrash(lab, "Crash before preparing A");
   await lab.expectParameter("point", "ask-a");

@@ -99,6 +99,7 @@ pub fn range(config: &ExampleConfig, server: usize) -> String {
 pub fn range_label(config: &ExampleConfig, server: usize) -> String {
     match config.ranges.axis() {
         Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", config.ranges.of_server(server).start),
+        Axis::Minute => range(config, server).replace(':', "14:"),
         _ => range(config, server),
     }
 }
@@ -106,7 +107,8 @@ pub fn range_label(config: &ExampleConfig, server: usize) -> String {
 /// Returns a boundary's accessible name and value.
 pub fn boundary(config: &ExampleConfig, index: usize) -> [String; 2] {
     let [left, right] = [index, index + 1].map(server);
-    let value = format!("{left} owns {}, and {right} owns {}", range(config, index), range_label(config, index + 1));
+    let value =
+        format!("{left} owns {}, and {right} owns {}", range_label(config, index), range_label(config, index + 1));
     [format!("Boundary between {left} and {right}"), value]
 }
 
@@ -295,6 +297,6 @@ mod tests {
     #[test]
     fn the_last_range_of_timestamps_is_open() {
         let config: PlacementConfig = scene::parse("example=times");
-        assert_eq!([2, 3].map(|server| range_label(&config.example, server)), [":30–:44", "14:45 on"]);
+        assert_eq!([2, 3].map(|server| range_label(&config.example, server)), ["14:30–14:44", "14:45 on"]);
     }
 }

@@ -138,16 +138,16 @@ fn hidden_thread(scene: &Scene, key: usize) -> Html {
     }
 }
 
-/// Renders a server's part of the axis, with its label if that fits between the boundaries.
+/// Renders a server's part of the axis, with the longest label that fits between the boundaries.
 fn range(scene: &Scene, server: usize) -> Html {
     let ([from, to], y) = (scene.geometry.range_x(scene.config.ranges, server), scene.geometry.axis_y);
-    let label = strings::range_label(&scene.config, server);
-    let fits = to - from > label.chars().count() as i32 * LETTER_WIDTH + 16;
+    let labels = [strings::range_label(&scene.config, server), strings::range(&scene.config, server)];
+    let label = labels.into_iter().find(|label| to - from > label.chars().count() as i32 * LETTER_WIDTH + 16);
     let tone = if scene.load(server).is_some_and(|load| load.is_queried) { Tone::Glow } else { Tone::Ink };
     html! {
         <g>
             { rounded_rect([from, y], [to - from, AXIS_HEIGHT], 0, tone) }
-            { lines("", [(from + to) / 2, y + AXIS_HEIGHT / 2], 13, if fits { &label } else { "" }) }
+            { lines("", [(from + to) / 2, y + AXIS_HEIGHT / 2], 13, &label.unwrap_or_default()) }
         </g>
     }
 }

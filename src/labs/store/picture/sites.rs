@@ -107,6 +107,7 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
     let middle = f64::midpoint(layout.coordinator(0).0, layout.coordinator(n_regions.min(2) - 1).0);
     let distance = match layout.format {
         _ if n_regions == 1 || !epoch.faults.cut().is_empty() => "",
+        Size::Wide | Size::Medium if n_regions > 2 => "82 ms, any pair",
         Size::Wide | Size::Medium => "82 ms round trip",
         Size::Narrow { .. } => "82 ms",
     };

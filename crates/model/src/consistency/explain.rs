@@ -242,7 +242,7 @@ impl<'a> Explainer<'a> {
                 return Some(format!("{sees} but then misses {write}, which {} wrote first.", self.client(missed)));
             }
             let then = match via == missed {
-                true => format!("and then goes back to {}", history.describe(source.write()?)),
+                true => format!("and only then {}", history.describe(source.write()?)),
                 false => format!("but then misses {}", history.describe(missed)),
             };
             is_causal.then(|| format!("{sees} {then}, which causally precedes it."))

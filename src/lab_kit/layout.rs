@@ -65,7 +65,7 @@ pub struct LabLayout {
     pub(super) editor: Option<Callback<RunHandle, Html>>,
     /// See [`super::page_state::PageState::n_passed`].
     pub(super) n_passed: usize,
-    pub(super) reached_step: Option<usize>,
+    pub(super) was_goal_reached: bool,
     pub(super) offers_story: bool,
     /// The challenges solved since the page was opened.
     pub(super) solved: Vec<&'static Exercise>,
@@ -150,7 +150,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         own_story: state.own_story(),
         editor: if let Some(Guest::Editor(editor)) = guest { Some(editor) } else { None },
         n_passed: state.n_passed,
-        reached_step: state.reached_step,
+        was_goal_reached: state.was_goal_reached,
         offers_story: state.offers_story,
         solved: state.solved.clone(),
         has_moved,

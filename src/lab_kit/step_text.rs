@@ -14,6 +14,7 @@ use crate::viz::playback::Playhead;
 const SHOW_ME: &str = "Show me";
 const WATCH: &str = "Watch what happens …";
 const SKIP_GOAL: &str = "Skip this goal";
+const WAS_REACHED: &str = "You have already reached this step’s goal. Try what you like, or go on.";
 const TRY_ANOTHER: &str = "Try another slider. This one will reset itself.";
 
 /// An open story step.
@@ -31,11 +32,15 @@ impl StepView<'_> {
         let StepView { layout, step, .. } = *self;
         // No later step shows what the last one asks for, so its button must not look like the way on.
         let is_last = self.index + 1 == layout.exercises.story.len();
-        let was_reached = layout.reached_step == Some(self.index);
         match (self.phase, layout.mode.outcome()) {
             (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
-            (Phase::Attempt { is_reached: false, .. }, _) if (step.is_free_goal() || is_last) && !was_reached => {
+            (Phase::Attempt { is_reached: false, .. }, _)
+                if layout.was_goal_reached && is_last && !step.is_free_goal() =>
+            {
+                (words(None, WAS_REACHED, "", &[]), vec![self.next_button(step)])
+            }
+            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last => {
                 let mut buttons = vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))];
                 buttons.extend(step.solution.as_ref().map(|_| self.solution_button()));
                 (self.plain_text(), buttons)

@@ -188,11 +188,3 @@ fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
     check::<once::Spec>("lost-though-done-is-last", "tries", "1");
     check::<single_leader::Spec>("the-right-time-out", "fencing", "off");
 }
-
-#[test]
-fn a_step_keeps_its_way_on_once_its_goal_has_been_reached() {
-    let start = open::<crate::labs::clocks::Spec>("step=6");
-    let reached = press(&set(&start, "order", "fifo"), Move::GoalReached);
-    let moves = [&start, &reached].map(|state| Page::new(&set(state, "order", "total")).text_of(&["moves"]));
-    assert!(moves[0].contains("Skip this goal") && moves[1].contains("Sum it up"), "{moves:?}");
-}

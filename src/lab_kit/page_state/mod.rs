@@ -80,8 +80,8 @@ pub struct PageState<C> {
     bookmark: (usize, Option<Option<usize>>),
     /// The number of steps from the start whose questions are behind the student.
     pub n_passed: usize,
-    /// The latest step whose goal has been reached. The student may try other things there, and still go on.
-    pub reached_step: Option<usize>,
+    /// Whether the open goal was reached before the student's latest edits.
+    pub was_goal_reached: bool,
     pub is_presented: bool,
     /// Whether the page has a story. An embed has none if its host asked for something specific.
     pub offers_story: bool,
@@ -208,8 +208,9 @@ impl<C: Config> PageState<C> {
         if let Mode::Story { index, phase, .. } = *next.mode() {
             next.bookmark = (index, if let Phase::Answered(choice) = phase { Some(choice) } else { None });
             next.n_passed = next.n_passed.max(index + usize::from(!next.mode().is_asking()));
-            next.reached_step = next.mode().is_goal_reached().then_some(index).or(next.reached_step);
         }
+        let is_same_attempt = next.cause == Cause::Edit && next.bookmark.0 == self.bookmark.0;
+        next.was_goal_reached = is_same_attempt && (self.was_goal_reached || self.mode().is_goal_reached());
         next.enforce_locks(self)
     }
 

@@ -104,7 +104,7 @@ impl<C: Config> PageState<C> {
         PageState {
             bookmark: (bookmark, None),
             n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
-            reached_step: None,
+            was_goal_reached: false,
             history: History::new(screen),
             parked_play: None,
             play_start: Rc::new(play_start),

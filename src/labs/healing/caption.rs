@@ -181,4 +181,15 @@ mod tests {
         assert!(caption(&config.run, &outcome, config.initial_time()).contains("run at 60\u{a0}%"));
         assert!(working(&config.run, &outcome).is_some_and(|text| text.ends_with("÷ limit 2 = 60\u{a0}%")));
     }
+
+    #[test]
+    fn the_failure_of_an_empty_node_does_not_test_recovery() {
+        use crate::labs::healing::strings::verdicts;
+        use crate::viz::verdicts::VerdictStatus;
+        let is_untested = ["pods=9&nodes=10", "pods=9"].map(|query| {
+            let settings = HealingConfig::from_query(query).0.run;
+            verdicts(&settings, &outcome(&settings)).iter().any(|line| line.status == VerdictStatus::NotTested)
+        });
+        assert_eq!(is_untested, [true, false]);
+    }
 }

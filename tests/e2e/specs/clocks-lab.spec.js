@@ -43,3 +43,15 @@ test("named processes are drawn with their names", async ({ page }) => {
   await expect(page.locator(".clocks-picture [data-line] text")).toHaveText(["P1", "Alice"]);
   await expect(lab.button(/^b1, receives m, at tick 3/)).toBeVisible();
 });
+
+test("a step keeps its next button once its goal has been reached", async ({ page }) => {
+  const lab = await openLab(page, "clocks", "step=6");
+  await lab.button("Total", { exact: true }).click();
+  await expect(lab.button("Skip this goal")).toBeVisible();
+  await lab.button("FIFO", { exact: true }).click();
+  await expect(lab.story.region).toContainText("Goal reached");
+  await lab.button("Total", { exact: true }).click();
+  await expect(lab.story.region).toContainText("You have already reached this step’s goal");
+  await expect(lab.story.region).not.toContainText("Now try FIFO");
+  await expect(lab.button("Sum it up")).toBeVisible();
+});

@@ -16,7 +16,6 @@ pub fn main_controls(session: &LeaderSession) -> Html {
     html! {
         <>
             { basic_fields(session, "sizes", &["followers", "acks"]) }
-            <p class="hint" hidden={session.config.scenario.live.until.is_none()}>{ strings::REPLAY_HINT }</p>
             <p class="working">{ dynamic_text(session.config.explain_settings()) }</p>
         </>
     }

@@ -19,7 +19,6 @@ pub const MAIN_CONTROLS: &str = "Leader and followers";
 pub const FOLLOWERS_LABEL: &str = "Followers";
 pub const ACKS_LABEL: &str = "Synchronous followers (0 = asynchronous)";
 
-pub const REPLAY_HINT: &str = "Changing the number of followers replays the whole run.";
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";
 pub const VISIBILITY_LABEL: &str = "The leader shows a write to readers";

@@ -162,3 +162,14 @@ test("a running run keeps its results during a look at the challenges", async ({
   await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
   await expect(lab.live.tally).toContainText("timeout");
 });
+
+test("the caption says when a setting has rewritten the past", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const lab = await openLab(page, "single_leader", "live=on&embed=1");
+  await lab.target("Crash A").click();
+  await lab.sliderOf("followers").press("End");
+  await expect(lab.live.region).toContainText("Rerun from the start.");
+  await lab.sliderOf("acks").press("ArrowRight");
+  await expect(lab.live.region).toContainText("From now on");
+  await expect(lab.live.region).not.toContainText("Rerun from the start.");
+});

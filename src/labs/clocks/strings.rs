@@ -243,7 +243,7 @@ fn cut_caption(scene: &Scene) -> Caption {
     }
     let why = match scene.markers.is_empty() {
         true => "Every message received inside the cut was also sent inside it.",
-        false => "Each process records its state when its first marker (dotted) arrives.",
+        false => "The top process starts. Each other one records its state at its first marker (dotted).",
     };
     let moving: Vec<String> = scene.crossings.in_transit.iter().map(|event| scene.message(*event).to_owned()).collect();
     let reason = match &moving[..] {

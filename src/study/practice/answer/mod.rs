@@ -115,7 +115,7 @@ pub fn accepted_forms(unit: Unit) -> &'static str {
     match unit {
         Unit::Duration => "a time with its units: d, h, min or s",
         Unit::Ms => "a time in ms, or with another unit",
-        Unit::Percent => "a percentage, a decimal or a number of nines",
+        Unit::Percent => "a percentage or a decimal",
         Unit::Share => "a decimal, a fraction or a percentage",
         Unit::Count => "a number in digits, such as 40 or 2.5",
     }
@@ -425,7 +425,7 @@ mod tests {
         check(
             "12 ms",
             Unit::Percent,
-            "“12 ms” is a time, which does not fit this question: write a percentage, a decimal or a number of nines",
+            "“12 ms” is a time, which does not fit this question: write a percentage or a decimal",
         );
         check(
             "5 %",

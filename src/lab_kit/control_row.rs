@@ -114,10 +114,11 @@ fn arrange(row: &Element, wanted: &str) -> usize {
     all.iter().filter(|cell| is_above_row(cell, row)).count()
 }
 
-/// Collects the row's flex items. A wrapper has no box of its own.
+/// Collects the row's flex items. A wrapper has no box of its own, and an empty one no height.
 fn collect_cells(parent: &Element, cells: &mut Vec<Element>) {
     for child in std::iter::successors(parent.first_element_child(), Element::next_element_sibling) {
-        match child.get_bounding_client_rect().width() > 0.0 {
+        let rect = child.get_bounding_client_rect();
+        match rect.width() > 0.0 && rect.height() > 0.0 {
             true => cells.push(child),
             false => collect_cells(&child, cells),
         }

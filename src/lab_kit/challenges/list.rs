@@ -63,8 +63,10 @@ impl<'a> ChallengeList<'a> {
             }
         };
         let rows = || self.entries.iter().enumerate().map(row);
+        let viewport = self.layout.viewport;
+        let n_fitting = if viewport.is_medium && !viewport.is_narrow { 2 * N_LISTED } else { N_LISTED };
         // The button that unfolds the rest takes as much room as one more row.
-        let n_listed = if self.entries.len() == N_LISTED + 1 { N_LISTED + 1 } else { N_LISTED };
+        let n_listed = if self.entries.len() == n_fitting + 1 { n_fitting + 1 } else { n_fitting };
         let n_more = self.entries.len().saturating_sub(n_listed);
         let main_button = match suggested {
             Some(nth) => {

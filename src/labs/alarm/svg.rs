@@ -150,7 +150,9 @@ impl AlertRenderer {
                 format!("M{from} {}V{y}", y + 5)
             };
             let name = format!("last {}", strings::window_name(window));
-            let (class, name_x) = if to + 96 < right { ("start haloed", to + 6) } else { ("end haloed", to - 6) };
+            // The name would cover a short bracket.
+            let name_end = if to - from < 120 { from } else { to };
+            let (class, name_x) = if to + 96 < right { ("start haloed", to + 6) } else { ("end haloed", name_end - 6) };
             html! { <>{ stroke("", format!("{start}H{to}v5"), Tone::Glow) }{ text(class, [name_x, y + 4], SMALL, name) }</> }
         };
         let from = x(at - rule.long);

@@ -93,8 +93,8 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
                 (false, _) => "A conflict. There may be a smaller one.",
             }));
             let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
-            parts.push(html! { <div class="op-order"><ul>{ for chips }</ul></div> });
-            parts.extend(note("Also involved: ", names(&mut conflict.sources.iter().copied()), "."));
+            let sources = note("Also involved: ", names(&mut conflict.sources.iter().copied()), ".");
+            parts.push(html! { <div class="op-order conflict-ops"><ul>{ for chips }</ul>{ for sources }</div> });
         }
         Some(Evidence::Order(order)) => {
             parts.extend([

@@ -167,7 +167,7 @@ fn histogram(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Ht
             <g class={classes!("gap", is_false_positive.then_some("wrong"))}>
                 { rect("", (x - half, x + half), (top, base)) }
                 { text("share", (x, top - 5.0), (font_size - 1.5).max(12.0), label) }
-                { text("soft", (x, base + font_size * 1.3), (font_size - 1.0).max(12.0), if is_narrow && k > 1 { (gap.0 / 1_000).to_string() } else { milliseconds(gap) }) }
+                { text("soft", (x, base + font_size * 1.3), (font_size - 1.0).max(12.0), if k > 1 { (gap.0 / 1_000).to_string() } else { milliseconds(gap) }) }
             </g>
         }
     };

@@ -552,3 +552,12 @@ test("the list of challenges warns if the embed saves nothing", async ({ page })
   await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
   await expect(warning).toBeHidden();
 });
+
+test("an embed offers no further controls if it has none", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 600 });
+  const lab = await openLab(page, "queues", "step=1&embed=1");
+  const further = page.getByRole("button", { name: /more controls/ });
+  await expect(further).toBeVisible();
+  await lab.story.follow("Send more requests");
+  await expect(further).toBeHidden();
+});

@@ -17,18 +17,18 @@ use crate::ui::format::{
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate during the incident";
-pub const CURVE: &str = "Start times and error rates, as in “10m 1%”";
+pub const CURVE: &str = "As text: “10m 1%” is 1 % from minute 10";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[
-    ("10m 100%", "All"),
+    ("10m 100%", "100 %"),
     ("10m 10%", "One in ten"),
     ("10m 1%", "One in a hundred"),
     ("10m 0.5%", "One in two hundred"),
     ("0s 0.05%", "One in two thousand, all the time"),
-    ("10m 100%; 20m 0%", "All, for ten minutes"),
+    ("10m 100%; 20m 0%", "100 % for ten minutes"),
     ("10m 0.2%; 20m 0.5%; 30m 1%; 40m 2%; 50m 5%; 1h 10%; 1h10m 20%", "Rising steadily"),
-    ("10m 100%; 10m20s 0%; 20m 100%; 20m20s 0%; 30m 100%; 30m20s 0%", "All, for 20 seconds, three times"),
+    ("10m 100%; 10m20s 0%; 20m 100%; 20m20s 0%; 30m 100%; 30m20s 0%", "100 % for 20 seconds, three times"),
 ];
 pub const LOAD: &str = "Requests per hour";
 pub const OBJECTIVE: &str = "SLO: requests that must succeed";

@@ -95,7 +95,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
             let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
                 true => format!("{pair}: a tie, so it takes {server}."),
-                false if decision.age > Tick::ZERO => format!("{pair}: {server} seems emptier."),
+                false if decision.age > Tick::ZERO => format!("{pair}: server {server} seems emptier."),
                 false => format!("{pair}: server {server} is emptier."),
             }
         }
@@ -162,7 +162,7 @@ mod tests {
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Compares all: server 4 seems the emptiest. Its data is 709 ms old. Since then, 88 went to server 4.
-            Picks servers 2 and 4: 2 seems emptier. Its data is 709 ms old. Since then, 15 went to server 2."#]]
+            Picks servers 2 and 4: server 2 seems emptier. Its data is 709 ms old. Since then, 15 went to server 2."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

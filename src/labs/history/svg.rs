@@ -297,6 +297,9 @@ fn notes(scene: &Scene) -> Vec<Html> {
     let (history, [width, height], x) = (scene.history, scene.geometry.size, if scene.is_narrow { 3 } else { 14 });
     let n_pending = history.ops.iter().filter(|op| op.is_timed_out() && op.end < scene.geometry.window.from).count();
     let key = match n_pending {
+        0 if history.is_long() && history.ops.iter().any(|op| op.is_timed_out()) => {
+            format!("?: timed out. Keys start as {}.", history.initial)
+        }
         0 if history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
         0 if history.ops.iter().any(|op| op.kind == OpKind::Cas) => match scene.is_narrow {
             true => format!("CAS: compare-and-set. Start: {}.", history.initial),

@@ -38,7 +38,7 @@ pub fn requirement(name: &str, value: &str) -> Option<(Requirement, String)> {
             let gb: u32 = value.parse().ok()?;
             (
                 Requirement::Fits(gb),
-                format!("{} of data fits on {} nodes", terabytes(gb.into()), terabytes(NODE_CAPACITY_GB.into())),
+                format!("Stores {}, at {} per node", terabytes(gb.into()), terabytes(NODE_CAPACITY_GB.into())),
             )
         }
         "no_stale_reads" => (Requirement::NoStaleReads, "No stale reads".to_owned()),

@@ -64,3 +64,10 @@ test("the story does not cover a picture that is computed late", async ({ page }
     expect(picture.y + picture.height).toBeLessThanOrEqual(story.y);
   }).toPass({ timeout: 10_000 });
 });
+
+test("a restart without an outage does not test recovery", async ({ page }) => {
+  const lab = await openLab(page, "cache", "room=1000");
+  await expect(lab.caption).toContainText("There was no outage");
+  await lab.tabs.showAll();
+  await expect(page.locator(".verdicts")).toContainText(/not tested/i);
+});

@@ -12,7 +12,7 @@ use crate::viz::cluster::actions::DescribeChange;
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{
-    ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, TimeSeries,
+    ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, Speech, TimeSeries,
 };
 use crate::viz::strings::format_time_rounded;
 use crate::viz::verdicts::guarantee_item;
@@ -102,8 +102,7 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
     // The first client's lane is at the top, and the other clients' lanes are at the bottom.
     let remark = |client: u8, at: Tick| {
         let speech = system.speech.get(usize::from(client))?.at(at)?;
-        let values = speech.cards.iter().flatten().map(|card| format!(" {}", card.value));
-        let text = speech.text.to_owned() + &values.collect::<String>();
+        let text = words(speech);
         let is_result = system.requests.latest_of(client, at).is_some_and(|request| !request.is_pending(at));
         let y = y(Participant::Client(client))? + if client == 0 { -7.0 } else { 17.0 };
         let class = classes!((!is_result).then_some("soft"), (speech.expression == Expression::Bad).then_some("wrong"));
@@ -112,9 +111,9 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
             || html! { <text {class} x={coord(x(at).min(width - 34.0))} y={coord(y)} font-size="14">{ text }</text> },
         )
     };
-    let remarks = (0..).zip(&system.speech).flat_map(|(client, speech)| {
-        speech.times().filter(move |at| (from..=view.at).contains(at)).filter_map(move |at| remark(client, at))
-    });
+    let remarks = (0..)
+        .zip(&system.speech)
+        .flat_map(|(client, speech)| new_words(speech, [from, view.at]).filter_map(move |at| remark(client, at)));
     html! {
         <figure class="message-diagram">
             <figcaption>{ system.title }</figcaption>
@@ -129,6 +128,17 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
             </svg>
         </figure>
     }
+}
+
+fn words(speech: &Speech) -> String {
+    let values = speech.cards.iter().flatten().map(|card| format!(" {}", card.value));
+    speech.text.to_owned() + &values.collect::<String>()
+}
+
+/// Returns the moments between two times at which a client's words change, and not only their look.
+fn new_words(speech: &TimeSeries<Speech>, [from, until]: [Tick; 2]) -> impl Iterator<Item = Tick> {
+    let before = |at: Tick| speech.at(Tick(at.0.checked_sub(1)?));
+    speech.times().filter(move |at| (from..=until).contains(at) && before(*at).map(words) != speech.at(*at).map(words))
 }
 
 /// Returns the intervals between two times in which a server is down.
@@ -238,5 +248,17 @@ mod tests {
         }
         assert_eq!(downtimes(&views, [Tick(20), Tick(60)]), [[Tick(20), Tick(30)], [Tick(50), Tick(60)]]);
         assert_eq!(downtimes(&views, [Tick(40), Tick(50)]), [[Tick(50); 2]], "a crash in a paused run");
+    }
+
+    #[test]
+    fn words_that_are_said_again_get_no_second_label() {
+        use crate::viz::cluster::view_model::ValueStyle;
+        let mut speech = TimeSeries::default();
+        for (at, text, mood) in
+            [(0, "Write", Expression::Calm), (10, "Write", Expression::Bad), (12, "Saved", Expression::Good)]
+        {
+            speech.push(Tick(at), Speech::with_value(text, 7, ValueStyle::Latest, mood));
+        }
+        assert_eq!(new_words(&speech, [Tick(0), Tick(20)]).collect::<Vec<_>>(), [Tick(0), Tick(12)]);
     }
 }

@@ -23,8 +23,10 @@ pub fn diagram_with_result(config: &AvailabilityConfig, direction: Direction, li
     let block = |block: &BlockBox| {
         let group =
             config.diagram.block(&block.path).filter(|it| !matches!(it, Block::Component(_) | Block::Series(_)));
-        let header =
-            group.map(|group| text("label", (block.centre().0, block.y + 13), 14, strings::arrangement(config, group)));
+        let header = group.map(|group| {
+            let needed = if vm.is_stack(group) && config.diagram.as_standby(group).is_none() { " needed" } else { "" };
+            text("label", (block.centre().0, block.y + 13), 14, strings::arrangement(config, group) + needed)
+        });
         html! { <g key={key(&block.path)}>{ block_shape(block, &vm, config) }{ for header }</g> }
     };
     html! {

@@ -269,6 +269,7 @@ impl Snapshot<'_> {
         let area = |to: i32| format!("{in_time}V{to}H{left}z");
         let outage = outage(self.run).filter(|(first, _)| now > first + END_S / 4);
         let is_long = outage.is_some_and(|(_, end)| end.is_none());
+        let tick = |second| label("", [self.x(second), bottom + 20], format!("{second} s"));
         html! {
             <g class="over-time">
                 <path class="failed" d={area(top)} />
@@ -287,6 +288,7 @@ impl Snapshot<'_> {
                 if is_long {
                     { label("bad", [(emptied + here) / 2, top + 24], strings::NO_ANSWER) }
                 }
+                { for [2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }
                 { label("end", [right, bottom + 20], format!("{END_S} s")) }
             </g>
         }

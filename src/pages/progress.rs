@@ -158,7 +158,7 @@ fn misconceptions(progress: &Progress) -> Html {
     html! {
         <section hidden={ranked.is_empty()}>
             <h2>{ "Misconceptions to review" }</h2>
-            <p>{ "Each of these beliefs leads to a wrong answer that you gave. Try the cards again to see where it fails." }</p>
+            <p>{ "Your wrong answers suggest that you may believe the following." }</p>
             <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
                 <li key={misconception.id.clone()}>
                     { format!("“{}”: ", misconception.text) }

@@ -11,7 +11,7 @@ use crate::lab_kit::session::Session;
 use crate::viz::playback::Playhead;
 
 /// Precedes the caption after such a change.
-pub const NOTICE: &str = "Rerun from the start. ";
+pub const NOTICE: &str = "Replayed from the start. ";
 /// How long the notice stays while the run plays at normal speed, in seconds.
 const NOTICE_S: u64 = 4;
 

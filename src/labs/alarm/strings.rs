@@ -17,7 +17,7 @@ use crate::ui::format::{
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate during the incident";
-pub const CURVE: &str = "As text: “10m 1%” is 1 % from minute 10";
+pub const CURVE: &str = "Error schedule: “10m 1%” is 1 % from minute 10";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[

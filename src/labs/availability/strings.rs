@@ -286,8 +286,8 @@ pub const DOWN_SO_FAR: &str = "Shop down so far: ";
 pub const YEAR_PAUSED: &str = "Paused on 1 January, until you answer.";
 pub const ANOTHER_YEAR: &str = "Another year";
 pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
-pub const PER_YEAR: &str = "of downtime a year, on average";
-pub const PER_MONTH: &str = "of downtime in a 30-day month";
+pub const PER_YEAR: &str = "mean system downtime a year";
+pub const PER_MONTH: &str = "system downtime in 30 days";
 /// The labels of the slider for one component, a group and all components, and of its field: with and without repair.
 pub const PERCENT_LABELS: [[&str; 4]; 2] = [
     [

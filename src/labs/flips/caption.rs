@@ -46,6 +46,9 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         (false, true) if config.lost > 0 => {
             "Reed–Solomon restores what is missing. Here, no other code is used for erasures."
         }
+        (false, false) if config.lost > 0 => {
+            "That is more damage than Reed–Solomon’s four check characters can repair."
+        }
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon also corrects it from its check characters.",
@@ -86,6 +89,7 @@ mod tests {
             ("flips=0-8", "changes by a multiple of 256"),
             ("flips=44-52-55", "ECC memory is only reliable"),
             ("lost=4", "knows where the gap is: an erasure. Reed–Solomon restores what is missing"),
+            ("lost=5", "more damage than Reed–Solomon’s four check characters"),
             ("length=2975", "Hamming distance of 4"),
         ] {
             let config = FlipsConfig::from_query(query).0;

@@ -28,7 +28,7 @@ pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory changes as its repair",
 pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const ONLY_SHORT: &str = "Set the message length back to 64 bits to compare all five codes.";
 pub const ONLY_LENGTH: &str = "The message and the erasures apply only at a length of 64 bits.";
-pub const PATTERNS: &str = "All error patterns";
+pub const PATTERNS: &str = "All errors with this many flips";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits, and no erasures. A range \
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
 pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];

@@ -22,7 +22,7 @@ pub fn caption(config: &SavedConfig, snapshot: &Snapshot) -> String {
         Moment::PowerCut => {
             let total = payment::format_balance(payment::total(&snapshot.pages()));
             let invitation = if snapshot.disks().len() > 1 { " Press a yellow tag for another outcome." } else { "" };
-            format!("Memory is wiped, and the balances on disk total {total}.{invitation}")
+            format!("Memory is wiped. Before any recovery, the balances on disk total {total}.{invitation}")
         }
         Moment::Recovered if is_violation(snapshot.result()) => violation(snapshot),
         Moment::Recovered if config.group_size > 1 && config.order.n_forces_before_ack() > Some(0) => format!(

@@ -93,7 +93,7 @@ impl Brief<'_> {
         let is_stacked = self.layout.viewport.is_narrow && !self.layout.viewport.is_medium;
         let text = match self.par {
             Some(_) if self.session.config.test == Test::Impossible => "No, it can be done.".to_owned(),
-            _ if self.help == Help::None && is_stacked => "Set its size and levels below.".to_owned(),
+            _ if self.help == Help::None && is_stacked => "Design it below, with few nodes.".to_owned(),
             _ if self.help == Help::None => "Use as few nodes as you can.".to_owned(),
             _ => self.goal.hint.clone(),
         };

@@ -148,7 +148,7 @@ fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) ->
         Some(0) => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
         Some(n) if n < n_wanted => {
             format!(
-                "The exam has only {}, because the course has no more. Add a topic to reach {n_wanted}.",
+                "The exam has only {}, because the course has no more of this kind that an exam can mark. Add a topic to reach {n_wanted}.",
                 pluralise(n, "question")
             )
         }

@@ -109,7 +109,7 @@ impl CardDraft {
         let kind = card.kind()?;
         let answer = card.text("answer").unwrap_or_default().to_owned();
         if answer.is_empty() && !matches!(kind, DraftKind::Order(_)) {
-            return Err(card.error("it has no answer; write one"));
+            return Err(card.error("this question has no answer; add one"));
         }
         let why = card.text("why").unwrap_or_default().to_owned();
         Ok(CardDraft { id, prompt: prompt.to_owned(), answer, why, kind, lab: card.lab()? })

@@ -166,7 +166,7 @@ mod tests {
             |at: usize, question: &str, answer: &str| Edit::Rewrite(cards[at].clone(), texts(question, answer));
         let all = "a Is it? Yes · b How many? 3 · c Why? So";
         check(&[rewrite(2, " ", "So")], "it has no question; write one", all);
-        check(&[rewrite(2, "Why?", "")], "it has no answer; write one", all);
+        check(&[rewrite(2, "Why?", "")], "this question has no answer; add one", all);
         check(&[rewrite(0, "Is it?", "No")], "this wrong answer is the same as another answer; change it", all);
         let mut deck = deck();
         let error = rewrite(1, "How many?", "many").apply(&mut deck).expect_err("the answer is not numeric");

@@ -127,7 +127,7 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
     await page.getByLabel("Name of the deck").fill("Chapter 2.1");
     await page.getByRole("button", { name: "Add the deck" }).click();
     await expect(page.getByText("“Chapter 2.1” opened: 1 card. There is one problem, listed below.")).toBeVisible();
-    await expect(page.getByRole("row", { name: /^Line 3, column 1/ })).toContainText("it has no answer; write one");
+    await expect(page.getByRole("row", { name: /^Line 3, column 1/ })).toContainText("this question has no answer; add one");
     await text.fill("question\tanswer\nIs it?\tYes\nWhy?\tSo");
     await page.getByRole("button", { name: "Add the deck" }).click();
     await page.getByRole("button", { name: "Replace it" }).click();
@@ -179,7 +179,7 @@ test("cards are changed, added and removed in the page, and keep what is known o
   await question.fill("Can two generals agree?");
   await answer.fill("");
   await answer.blur();
-  await expect(page.getByText("Not saved: “Can two generals agree?”: it has no answer; write one.")).toBeVisible();
+  await expect(page.getByText("Not saved: “Can two generals agree?”: this question has no answer; add one.")).toBeVisible();
   await expect(answer).toHaveAttribute("aria-invalid", "true");
   await answer.fill("Never with certainty.");
   await answer.blur();

@@ -168,8 +168,8 @@ test("the caption says when a setting has rewritten the past", async ({ page }) 
   const lab = await openLab(page, "single_leader", "live=on&embed=1");
   await lab.target("Crash A").click();
   await lab.sliderOf("followers").press("End");
-  await expect(lab.live.region).toContainText("Rerun from the start.");
+  await expect(lab.live.region).toContainText("Replayed from the start.");
   await lab.sliderOf("acks").press("ArrowRight");
   await expect(lab.live.region).toContainText("From now on");
-  await expect(lab.live.region).not.toContainText("Rerun from the start.");
+  await expect(lab.live.region).not.toContainText("Replayed from the start.");
 });

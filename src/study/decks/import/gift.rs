@@ -308,7 +308,7 @@ Why? {}
         "#]]
         .assert_eq(&csv::write(&parsed.cards));
         let errors: Vec<String> = parsed.errors.iter().map(ImportError::to_string).collect();
-        assert_eq!(errors, ["line 20, column 1: it has no answer; write one"]);
+        assert_eq!(errors, ["line 20, column 1: this question has no answer; add one"]);
     }
 
     #[test]

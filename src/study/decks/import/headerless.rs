@@ -25,7 +25,7 @@ const N_SAMPLE_ROWS: usize = 3;
 const NO_CARDS: &str = "there are no cards in it; begin a table with a line of names such as `question,answer`, or write \
                         `Q:` and `A:` before the texts";
 
-const NO_ANSWER: &str = "it has no answer; write one after a tab";
+const NO_ANSWER: &str = "this question has no answer; add one after a tab";
 
 /// Parses a table without a header row.
 ///

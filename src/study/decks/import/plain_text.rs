@@ -152,7 +152,7 @@ mod tests {
                 Also: its holder knows when.",Holders crash.,
                 q-4sp844f,Was ist ein Quorum?,Eine Mehrheit,,
                 q-qkg3mkk,Which is safe?,two,,one
-                line 13, column 1: it has no answer; write one
+                line 13, column 1: this question has no answer; add one
             "#]],
         );
     }

@@ -334,8 +334,8 @@ mod tests {
             // A question is no part of the answer above it.
             (
                 "What is R?\tReplies\nWhat is N?\nWhat is W?\tWrites\nWhat is Raft?",
-                "What is R? Replies · What is W? Writes · line 2, column 1: it has no answer; write one after a tab · \
-                 line 4, column 1: it has no answer; write one after a tab",
+                "What is R? Replies · What is W? Writes · line 2, column 1: this question has no answer; add one after a tab · \
+                 line 4, column 1: this question has no answer; add one after a tab",
             ),
             (
                 "What is R?\tHow many reply\nWhat is N?\tAll copies\tpage 3\nWhat is W?\tHow many confirm\tpage 4",
@@ -425,7 +425,7 @@ mod tests {
                 g,last,r
                 line 2, column 3: something follows its closing quote; write a quote within quotes twice
                 line 5, column 1: a card above has the same id, `b`; give this one another, or remove it
-                line 6, column 1: it has no answer; write one
+                line 6, column 1: this question has no answer; add one
                 line 7, column 1: it has 4 cells, but the first line has 3: put a text with a comma in quotes, `"a, b"`
                 line 8, column 1: it has no question; write one
                 line 9, column 3: something follows its closing quote; write a quote within quotes twice

@@ -48,7 +48,8 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await lab.challenges.showSolution();
   await expect(lab.challenges.reached).toBeVisible();
   await lab.challenges.selectGoal(1);
-  await lab.tabs.showAll();
+  await lab.tabs.open("Settings");
+  await expect(page.getByLabel("The same diagram as text")).toHaveValue("web 99.9% > db 99.9%");
   await page.getByLabel("The same diagram as text").fill("(web 99.9% | spare 99.9%) > (db 99.9% | replica 99.9%)");
   await expect(lab.challenges.reached).toBeVisible();
   // The tick is saved after it has been painted.

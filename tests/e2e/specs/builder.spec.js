@@ -16,9 +16,13 @@ function builder(page) {
   };
 }
 
+/** Waits for the preview's own copy of the app, which starts only after the page's. */
+const previewReady = (page) => builder(page).preview.locator("html[data-app=ready]").waitFor({ state: "attached" });
+
 test("a lab's state goes by Share into a page of another origin", async ({ page, host }) => {
   await (await openLabWithAllTabs(page, "quorum", "n=5&r=2")).share.open("Embed");
   const { preview, text } = builder(page);
+  await previewReady(page);
   await expect(sliderOf(preview, "n")).toHaveValue("5");
 
   await page.getByText("Options", { exact: true }).click();
@@ -51,6 +55,7 @@ test("the plain frame shows the same", async ({ page, host }) => {
 test("a released address keeps its prediction, its goal or its card, and records every choice", async ({ page }) => {
   const { preview, text, list } = builder(page);
   await open(page, "embed/?lab=quorum&preset=stale-without-overlap");
+  await previewReady(page);
   await expect(labPage(preview, "quorum").challenges.choices.first()).toBeVisible();
   await page.getByText("Options", { exact: true }).click();
   await list("Theme").last().selectOption({ label: "Dark" });
@@ -59,6 +64,7 @@ test("a released address keeps its prediction, its goal or its card, and records
   await expect(page).toHaveURL(/embed\/\?lab=cap&look=dark$/);
 
   await open(page, "embed/?card=nines-of-995");
+  await previewReady(page);
   await expect(preview.getByRole("article")).toHaveCount(1);
 
   await open(page, "embed/?lab=quorum&aim=reads_survive:2,n_max:4&place=elsewhere");
@@ -78,6 +84,7 @@ test("what is copied is in the clipboard", async ({ page, context }) => {
 test("the builder shows a lab in a frame, wherever the visit began", async ({ page }) => {
   await open(page, "teachers/");
   await follow(page, page.getByRole("link", { name: "Embed a lab as it is" }), /embed\/$/);
+  await previewReady(page);
   await expect(builder(page).preview.getByRole("button", { name: /^(Play|Pause)$/ })).toBeVisible();
 });
 

@@ -232,9 +232,10 @@ impl LabLayout {
         // A reload keeps the settings, but not their history.
         let is_changed =
             || session.can_undo || session.can_redo || session.config != scene::parse(&self.exercises.play.scene.query);
+        // In the medium layout, a button that appears later would resize the picture.
         let is_shown =
-            self.mode == Mode::Play && !self.viewport.is_medium && !self.is_open(Tab::Settings) && is_changed();
-        html! { <p class="tools" hidden={!is_shown}>{ for is_shown.then(|| session_tools(session, "Start again")) }</p> }
+            self.mode == Mode::Play && !self.is_open(Tab::Settings) && (self.viewport.is_medium || is_changed());
+        html! { <p class="tools play-tools" hidden={!is_shown}>{ for is_shown.then(|| session_tools(session, "Start again")) }</p> }
     }
 
     /// Renders the page.

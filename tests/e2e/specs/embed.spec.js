@@ -561,3 +561,24 @@ test("an embed offers no further controls if it has none", async ({ page }) => {
   await lab.story.follow("Send more requests");
   await expect(further).toBeHidden();
 });
+
+test.describe("in a course page's frame", () => {
+  test.use({ viewport: { width: 688, height: 600 } });
+
+  test("Undo is in view in Play", async ({ page }) => {
+    const lab = await openLab(page, "queues", "busy=50&embed=1");
+    const undo = lab.region("Play").getByRole("button", { name: "Undo" });
+    await lab.sliderOf("n").press("ArrowRight");
+    await expect(lab.sliderOf("n")).toHaveValue("2");
+    await expect(undo).toBeInViewport();
+    await undo.click();
+    await expect(lab.sliderOf("n")).toHaveValue("1");
+  });
+
+  test("the list has room for 16 challenges", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "embed=1");
+    await lab.modes.open("Challenges");
+    await expect(page.locator(".tasks li:visible")).toHaveCount(16);
+    await expect(page.locator(".tasks li:visible").last()).toBeInViewport();
+  });
+});

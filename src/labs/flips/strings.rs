@@ -13,6 +13,7 @@ pub const BITS: &str = "Bits of the message. The arrow keys move, and Enter flip
 pub const LONG_PROMPT: &str =
     "Change the length of the message, and see how many flipped bits a CRC is sure to detect.";
 pub const RESTORE: &str = "Undo all flips";
+pub const BACK_TO_CODES: &str = "Back to the five codes";
 pub const SENT: &str = "Sent";
 pub const ARRIVES: &str = "Arrived";
 pub const ON_THE_WAY: &str = "Bits on the way";
@@ -133,21 +134,24 @@ pub fn bits(n: u32) -> String {
     pluralise_large(n.into(), "bit")
 }
 
-/// Prefixes a verdict with a symbol that shows whether it is correct.
+/// Returns the symbol of a verdict: the message is right, rejected, or wrong but accepted.
+pub fn symbol(outcome: CheckOutcome) -> &'static str {
+    match outcome {
+        CheckOutcome::Unchanged | CheckOutcome::Repaired => "✓",
+        CheckOutcome::Noticed => "!",
+        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "✗",
+    }
+}
+
 pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
-    let sign = match outcome {
-        CheckOutcome::Unchanged | CheckOutcome::Repaired => '✓',
-        CheckOutcome::Noticed => '!',
-        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => '✗',
-    };
-    format!("{sign} {}", verdict(outcome))
+    format!("{} {}", symbol(outcome), verdict(outcome))
 }
 
 /// Describes a code's verdict, the message that the receiver accepts, and the comparison behind them.
 pub fn line(result: &CodeResult) -> String {
     let &CodeResult { code: used, sent_check, recomputed_check, outcome, .. } = result;
     let recomputed = recomputed_check.map(|check| format!(", recomputed {}", check_bits(used, check)));
-    let comparison = format!("sent {}{}", check_bits(used, sent_check), recomputed.unwrap_or_default());
+    let comparison = format!("check bits: sent {}{}", check_bits(used, sent_check), recomputed.unwrap_or_default());
     format!("{}: {}; the bank {} ({comparison})", code(used), verdict(outcome), action(result))
 }
 

@@ -50,7 +50,8 @@ fn guarantees_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
         return panel("guarantees", strings::GUARANTEES, vec![paragraph(format!("{heading}. {detected} {missed}"))]);
     }
     let verdict = |result: &CodeResult| {
-        let (class, sign) = if result.outcome.is_silent_corruption() { ("broken", "✗") } else { ("holds", "✓") };
+        let class = if result.outcome.is_silent_corruption() { "broken" } else { "holds" };
+        let sign = strings::symbol(result.outcome);
         html! {
             <li key={strings::code(result.code)} {class}>
                 <span class="sign" aria-hidden="true">{ sign }</span><div>{ dynamic_text(strings::line(result)) }</div>

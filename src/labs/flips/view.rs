@@ -1,6 +1,7 @@
 //! Page component of the error-codes lab: the bits and each code's verdict, with the story beside them and the tabs
 //! below.
 
+use faultline_model::error_codes::N_BITS;
 use yew::prelude::*;
 
 use super::bits::Bits;
@@ -45,7 +46,7 @@ pub fn FlipsLab() -> Html {
         </>
     };
     let controls = match config.is_long() {
-        true => field(&session, "length"),
+        true => html! { <>{ field(&session, "length") }{ back_button(&session) }</> },
         false => html! {
             <>
                 <div hidden={session.mode().is_scripted()}>{ fields(&session, "", &["message", "lost"]) }</div>
@@ -73,4 +74,12 @@ fn restore_button(session: &Session<FlipsConfig>) -> Html {
         Callback::from(move |_| session.change(false, |config| config.flips = 0))
     };
     html! { <p class="tools">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p> }
+}
+
+/// Renders the button that leaves a long message, unless a question or an embed has set the length.
+fn back_button(session: &Session<FlipsConfig>) -> Html {
+    let is_hidden = session.mode().is_scripted() || session.is_fixed("length");
+    let session = session.clone();
+    let shorten = Callback::from(move |_| session.change(false, |config| config.length = N_BITS));
+    html! { <p class="tools" hidden={is_hidden}>{ tool_button(strings::BACK_TO_CODES, true, shorten) }</p> }
 }

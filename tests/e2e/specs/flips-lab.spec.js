@@ -52,3 +52,10 @@ test("on a phone, a prediction's verdict comes into view, and Play has the messa
   await message.clear();
   await expect(message).toHaveAccessibleDescription(/or emoji\)\.$/);
 });
+
+test("a long message has a way back to the five codes", async ({ page }) => {
+  const lab = await openLab(page, "flips", "length=2975");
+  await lab.button("Back to the five codes").press("Enter");
+  await expect(lab.picture).toHaveAccessibleName(/Reed–Solomon: no error/);
+  await expect(lab.button("Undo all flips")).toBeFocused();
+});

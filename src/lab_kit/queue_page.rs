@@ -100,11 +100,6 @@ pub fn use_queue_page<C: Config, R: 'static>(
 }
 
 impl<C: Config, R> QueuePage<C, R> {
-    /// Returns whether the picture must show no requests. A story's question builds on the run so far, so it keeps them.
-    pub fn hides_requests(&self) -> bool {
-        self.layout.mode.is_asking_alone()
-    }
-
     /// Renders the page while the first run is being computed.
     pub fn pending(self, progress_bar: Html) -> Html {
         self.layout.view(&self.session, PageSlots { stage: pending_stage(self.prerendered, progress_bar), ..self.page })
@@ -113,7 +108,7 @@ impl<C: Config, R> QueuePage<C, R> {
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
         let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, step, .. } = spec;
-        let look = format!("{look} {} {}", self.layout.is_asking(), self.hides_requests());
+        let look = format!("{look} {}", self.layout.is_asking());
         let props = QueueTabProps {
             session: self.session,
             layout: self.layout,

@@ -140,7 +140,7 @@ pub struct LabExercises {
     pub challenges: Vec<Exercise>,
 }
 
-/// The number of challenges that a lab lists before "More".
+/// The number of challenges that a lab lists before "More", in each column of its list.
 pub const N_LISTED: usize = 8;
 
 impl Exercise {

@@ -7,7 +7,7 @@ pub(crate) mod dispatch;
 mod events;
 pub(crate) mod history_strip;
 mod live_sections;
-mod rerun;
+mod replay_notice;
 mod spec;
 pub(crate) mod stage;
 mod tabs;
@@ -83,7 +83,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
     let (live, finite, playhead) = use_playback(spec, &session, &layout, &rewind);
     use_pause_at_goal(&session, &playhead);
-    let rerun = rerun::use_rerun_notice(&session, &playhead);
+    let notice_span = replay_notice::use_replay_notice(&session, &playhead);
     layout.on_move = moves_that_keep_progress(&session, &playhead);
     let (selection, shows_routine) = (use_state_eq(ControlsState::default), use_state(|| false));
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
@@ -133,7 +133,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
                 _ => placeholder(),
             };
             with_rule(
-                page.live_stage(run, &current.config, input, rerun),
+                page.live_stage(run, &current.config, input, notice_span),
                 StageSlots { menu, scrubber: None, tools: page.tools() },
             )
         }
@@ -357,7 +357,7 @@ impl<C: LiveLab> Page<C> {
         Canvas { run, layouts, label, overlay: C::overlay, input, is_asking, staging }
     }
 
-    fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>, rerun: Range<Tick>) -> Stage {
+    fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>, notice_span: Range<Tick>) -> Stage {
         let (strings, scenario, is_narrow) =
             (self.config().strings(), self.config().scenario(), self.layout.viewport.is_narrow);
         let layout = |panel| Rc::new(current.layout(&run.model, panel, self.playhead.at, is_narrow));
@@ -379,7 +379,9 @@ impl<C: LiveLab> Page<C> {
             rewind: self.rewind.clone(),
             caption: Rc::new(move |instant| match is_full || instant.at >= AT_MAX {
                 true => LIMIT_REACHED.to_owned(),
-                false if rerun.contains(&instant.at) => rerun::NOTICE.to_owned() + &caption(instant, &options),
+                false if notice_span.contains(&instant.at) => {
+                    replay_notice::NOTICE.to_owned() + &caption(instant, &options)
+                }
                 false => scripted.clone().unwrap_or_else(|| caption(instant, &options)),
             }),
             rows: strings.rows.into(),

@@ -17,7 +17,7 @@ const NOTICE_S: u64 = 4;
 
 /// Returns the part of the run whose caption has the notice. A run without user actions has no past worth one.
 #[hook]
-pub fn use_rerun_notice<C: LiveLab>(session: &Session<C>, playhead: &Playhead) -> Range<Tick> {
+pub fn use_replay_notice<C: LiveLab>(session: &Session<C>, playhead: &Playhead) -> Range<Tick> {
     let config = &session.config;
     let state = use_mut_ref(|| (config.clone(), Range::default()));
     let mut state = state.borrow_mut();

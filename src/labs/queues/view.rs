@@ -43,7 +43,8 @@ pub fn QueuesLab() -> Html {
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
-    let (is_asking, hides_requests) = (page.layout.is_asking(), page.hides_requests());
+    // A story's question builds on the run so far, so it keeps the requests.
+    let (is_asking, hides_requests) = (page.layout.is_asking(), page.layout.mode.is_asking_alone());
     let hides_curve = is_asking || page.layout.mode.has_view("no-curve");
     let draw = {
         let run = run.clone();
@@ -55,7 +56,7 @@ pub fn QueuesLab() -> Html {
         run: run.clone(),
         setup: &run.setup,
         run_id: Rc::as_ptr(&run) as usize,
-        view_key: format!("{slo} {is_narrow}"),
+        view_key: format!("{slo} {is_narrow} {hides_requests}"),
         at,
         draw,
         step: None,

@@ -163,6 +163,18 @@ test("a running run keeps its results during a look at the challenges", async ({
   await expect(lab.live.tally).toContainText("timeout");
 });
 
+test("a running run keeps its results during a look at the story", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const lab = await openLab(page, "single_leader", "live=on");
+  await lab.target("Crash A").click();
+  await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
+  await lab.modes.open("Story");
+  // From here on nothing plays, so the timeout cannot happen a second time.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await lab.modes.open("Play");
+  await expect(lab.live.tally).toContainText("timeout");
+});
+
 test("the caption says when a setting has rewritten the past", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const lab = await openLab(page, "single_leader", "live=on&embed=1");

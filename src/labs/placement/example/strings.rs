@@ -97,9 +97,11 @@ pub fn range(config: &ExampleConfig, server: usize) -> String {
 
 /// Labels a range on the axis. The last range of timestamps has no end, so that it also takes the next hour's keys.
 pub fn range_label(config: &ExampleConfig, server: usize) -> String {
+    let span = config.ranges.of_server(server);
     match config.ranges.axis() {
-        Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", config.ranges.of_server(server).start),
-        Axis::Minute => range(config, server).replace(':', "14:"),
+        Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", span.start),
+        Axis::Minute if span.len() == 1 => format!("14:{:02}", span.start),
+        Axis::Minute => format!("14:{:02}–14:{:02}", span.start, span.end - 1),
         _ => range(config, server),
     }
 }

@@ -36,7 +36,7 @@ pub fn lab_done_mark(lab: LabProgress) -> Html {
 /// Renders the state of a lab's story and challenges in words.
 pub fn lab_marks(LabProgress { is_finished, step, n_steps, n_solved, n_challenges }: LabProgress) -> Html {
     let story = match step {
-        Some(step) if step == n_steps => Some(mark("started", "Story: the summary is left".to_owned())),
+        Some(step) if step == n_steps => Some(mark("started", "Story: only the summary remains".to_owned())),
         Some(step) => Some(mark("started", format!("Story: step {step} of {n_steps}"))),
         None => is_finished.then(|| mark(COMPLETE, "Story".to_owned())),
     };

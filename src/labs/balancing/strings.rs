@@ -35,7 +35,8 @@ pub const RESUME: &str = "Continue";
 
 pub const COMPARED: &str = "All algorithms on the same requests";
 pub const COMPARED_HINT: &str = "Times count only successful requests, and are unbounded if a server gets more \
-    than it can handle. ± gives the 95 % confidence interval. Near full load, queues change so slowly that \
+    than it can handle. Sticky sessions can cause that by giving one server too many clients. \
+    ± gives the 95 % confidence interval. Near full load, queues change so slowly that \
     a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
     exact only in the limit of many servers.";
 

@@ -123,7 +123,7 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("Its data is {age} old. Since then, {n_sent} went to server {}.", decision.queue + 1),
+        true => format!("Its data is {age} old. It has sent {n_sent} there since."),
         false => format!("Its data is {age} old."),
     }
 }
@@ -161,8 +161,8 @@ mod tests {
             It is the turn of server 6. The balancer ignores the queues.
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
             Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
-            Compares all: server 4 seems the emptiest. Its data is 709 ms old. Since then, 88 went to server 4.
-            Picks servers 2 and 4: server 2 seems emptier. Its data is 709 ms old. Since then, 15 went to server 2."#]]
+            Compares all: server 4 seems the emptiest. Its data is 709 ms old. It has sent 88 there since.
+            Picks servers 2 and 4: server 2 seems emptier. Its data is 709 ms old. It has sent 15 there since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

@@ -172,7 +172,7 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
         <div class="sheet-row sheet-tools" hidden={session.config.exam > 0}>
             { menu(0, "Process") }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
-            <span class="sheet-group" hidden={is_broadcast}>{ action_button("", "+ Message", add_message) }{ menu(1, "Receiver") }</span>
+            <span class="sheet-group" hidden={is_broadcast}>{ menu(1, "Receiver") }{ action_button("", "+ Message", add_message) }</span>
             <span class="sheet-group nudges">
                 { nudge("←", "Move the selected event earlier", [0, -1]) }
                 { nudge("→", "Move the selected event later", [0, 1]) }

@@ -19,7 +19,7 @@ pub const BROADCAST_PROMPT: &str = "Drag the arrivals, and see which messages ea
 pub const ORDER_LABEL: &str = "Delivery order";
 pub const DIAGRAM_LABEL: &str = "Diagram";
 pub const BROADCASTS_LABEL: &str = "Broadcast diagram";
-pub const DIAGRAM_HINT: &str = "One line for each process, up to four, with a name such as A, P1 or Alice. Optional: b=send(m1) names an event, @ gives its tick, and B(-40) a skew in ms.";
+pub const DIAGRAM_HINT: &str = "One line per process, up to four: “A: local send(m1)”, “B: recv(m1)”. Optional: b=send(m1) names an event, @ gives its tick, and B(-40) a skew in ms.";
 pub const CUT_LABEL: &str = "Last ticks inside the cut";
 pub const MARKERS_LABEL: &str = "Let Chandy–Lamport choose the cut";
 pub const RESULTS_LABEL: &str = "Show timestamps, verdicts and deliveries";
@@ -222,6 +222,9 @@ fn broadcast_caption(scene: &Scene, run: &BroadcastRun) -> Caption {
                 ([0, it.process].map(|it| scene.process_name(it)), [it.late, it.early].map(|it| scene.message(it)));
             format!("{waiting} {first} and {other} deliver {late} and {early} in opposite orders.")
         }
+        None if scene.config.order == DeliveryOrder::Total => {
+            format!("{waiting} All processes deliver in the order set by the sequencer, {}.", scene.process_name(0))
+        }
         None => format!("{waiting} All processes deliver in the same order."),
     })
 }
@@ -293,7 +296,9 @@ fn causality_caption(scene: &Scene) -> Caption {
     };
     let why = match scene.stamp {
         Stamp::Lamport => {
-            let other = others.iter().copied().find(|other| stamps[*other].lamport < own.lamport).unwrap_or(first);
+            let smaller = others.iter().copied().find(|other| stamps[*other].lamport < own.lamport);
+            let largest = others.iter().copied().max_by_key(|other| stamps[*other].lamport);
+            let other = smaller.or(largest).unwrap_or(first);
             let (other, theirs) = (diagram.name(other), stamps[other].lamport);
             format!(
                 "Its timestamp is {} and {other}’s is {theirs}, yet neither could have influenced the other.",
@@ -339,5 +344,17 @@ mod tests {
     fn equal_timestamps_of_a_send_and_its_receive_are_pointed_out() {
         let config = ClocksConfig::from_query(&encode_query("stamp=wall&d=A: send(m)@1;B(-20): recv(m)@3")).0;
         assert!(caption(&Scene::new(&config, true)).reason.contains("at the same timestamp"));
+    }
+
+    #[test]
+    fn captions_name_a_timestamp_that_differs_and_the_sequencer() {
+        for (query, expected) in [
+            ("stamp=lamport&pick=b1&d=A: local@1 local@2;B: local@5", "Its timestamp is 1 and a2’s is 2"),
+            ("view=broadcast&order=total", "set by the sequencer, A."),
+        ] {
+            let config = ClocksConfig::from_query(&encode_query(query)).0;
+            let reason = caption(&Scene::new(&config, true)).reason;
+            assert!(reason.contains(expected), "{query}: {reason}");
+        }
     }
 }

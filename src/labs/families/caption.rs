@@ -96,13 +96,17 @@ fn conflict(lane: &LaneFrame) -> Option<String> {
 
 fn failure(lane: &LaneFrame) -> Option<String> {
     let (_, client) = find(lane, Status::is_failure)?;
-    let alike = lane.clients.iter().flatten().filter(|other| other.status == client.status);
-    let owners: Vec<String> = alike.map(|other| format!("{}’s", client_name(other.operation().client))).collect();
+    let failed = || lane.clients.iter().flatten().filter(|other| other.status.is_failure());
+    let owners: Vec<String> = failed().map(|other| format!("{}’s", client_name(other.operation().client))).collect();
     let requests = format!("{} {}", join_words(&owners, "and"), if owners.len() > 1 { "requests" } else { "request" });
-    Some(match client.status {
-        Status::TimedOut => format!("{requests} timed out"),
-        _ => format!("{requests} did not reach a [quorum](term:quorum)"),
-    })
+    let how = match client.status {
+        status if failed().any(|other| other.status != status) => "failed",
+        Status::TimedOut => "timed out",
+        _ => "did not reach a [quorum](term:quorum)",
+    };
+    let mut stored = lane.servers.iter().flat_map(|server| &server.items).filter(|item| !item.is_discarded);
+    let is_stored = stored.any(|item| failed().any(|other| other.operation().id == item.write));
+    Some(format!("{requests} {how}{}", if is_stored { ", which undoes no write" } else { "" }))
 }
 
 fn failover(lane: &LaneFrame) -> Option<String> {

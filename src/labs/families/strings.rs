@@ -133,8 +133,8 @@ pub fn measure(measure: Measure) -> &'static str {
 pub fn table_heading(of: Measure) -> &'static str {
     match of {
         Measure::Refused => "Requests that did not succeed",
-        Measure::Downtime => "Time in which no leader could confirm a write",
-        Measure::Median => "Median response time",
+        Measure::Downtime => "Write downtime: no leader could confirm",
+        Measure::Median => "Median response time, without failed requests",
         Measure::Slowest => "Longest response time",
         _ => measure(of),
     }

@@ -56,7 +56,6 @@ pub const SETTINGS: &str = "Cluster · Probes";
 // Labels in the visualisation.
 pub const KUBERNETES: &str = "Kubernetes";
 pub const ANSWERED: &str = "all served";
-pub const ALL: &str = "all";
 pub const NONE: &str = "none";
 pub const NEW_VERSION: &str = "new version";
 

@@ -165,11 +165,12 @@ impl HealingRenderer {
             let class = if *x + 20 > right { "end soft" } else { "soft" };
             html! { <key={*x}>{ text(class, [*x, bottom + if is_tall { 17 } else { 21 }], if is_tall { 13 } else { size }, time.clone()) }</> }
         };
-        let axis_label = |y: i32, label: &'static str| text("end soft", [left - 9, y], size, label);
+        let axis_label =
+            |y: i32, label: &'static str| text("end soft", [left - if is_tall { 5 } else { 9 }, y], size, label);
         html! {
             <g>
                 { axis_label(bars_y + bars_height / 2 + 6, if is_tall { "" } else { strings::KUBERNETES }) }
-                { axis_label(top + 6, if is_tall { strings::ALL } else { strings::ANSWERED }) }
+                { axis_label(top + 6, strings::ANSWERED) }
                 { axis_label(bottom + 5, strings::NONE) }
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }

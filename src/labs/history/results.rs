@@ -66,6 +66,7 @@ fn order_row(history: &History, name: String, order: &[usize], is_of_versions: b
         let is_twin = |other: &usize| {
             let other = &history.ops[*other];
             other.client != op.client
+                && other.is_timed_out() == op.is_timed_out()
                 && (other.kind, &other.key, &other.value, &other.expected)
                     == (op.kind, &op.key, &op.value, &op.expected)
         };
@@ -88,7 +89,7 @@ pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
     match assessment.filter(|_| !history.ops.is_empty()).map(|assessment| &assessment.evidence) {
         Some(Evidence::Conflict(conflict)) => {
             parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
-                (true, 1) => "This operation violates the model. Others may violate it too.",
+                (true, 1) => "This operation violates the model. Only one violation is shown.",
                 (true, _) => "This model cannot allow all of these operations together.",
                 (false, _) => "A conflict. There may be a smaller one.",
             }));

@@ -139,7 +139,7 @@ impl LiveLab for LeaderConfig {
             "1" => "From now on, a leader waits for one follower before it acknowledges a write.".to_owned(),
             n => format!("From now on, a leader waits for {n} followers before it acknowledges a write."),
         };
-        (sentence, format!("Wait for {value}"))
+        (sentence, format!("Sync = {value}"))
     }
 }
 

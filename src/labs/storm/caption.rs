@@ -34,7 +34,9 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         }
         ServerState::Impaired(incident) => during(settings, incident),
         _ if at >= settings.end && settings.incident_end() >= settings.end => {
-            format!("The incident lasts until the run ends. {}", during(settings, settings.trouble))
+            let blocked =
+                if has_breaker_opened(outcome) { " While open, the breaker blocks all requests." } else { "" };
+            format!("The incident lasts until the run ends. {}{blocked}", during(settings, settings.trouble))
         }
         ServerState::Wasting => wasting(settings, outcome),
         ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
@@ -64,6 +66,10 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
         }
         ServerState::Healthy => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
     }
+}
+
+fn has_breaker_opened(outcome: &ServiceOutcome) -> bool {
+    outcome.events.iter().any(|event| event.what == EventKind::Opened)
 }
 
 fn during(settings: &Settings, incident: Incident) -> String {
@@ -114,7 +120,7 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
     let defers_retries = sends_retries(settings) && settings.pause != RetryBackoff::None;
     let has_shed = settings.queue_max.is_some_and(|max| outcome.slots.iter().any(|slot| slot.n_waiting >= max));
     match () {
-        () if outcome.events.iter().any(|event| event.what == EventKind::Opened) => {
+        () if has_breaker_opened(outcome) => {
             "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded"
         }
         () if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries => {
@@ -155,6 +161,7 @@ mod tests {
             ("run=60s&order=newest", "newest requests first"),
             ("run=60s&from=60s", "ends before the incident starts"),
             ("load=2&random=off&trouble=down&for=60s&from=0s&run=60s", "lasts until the run ends"),
+            ("load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s", "the breaker blocks all"),
             ("run=60s&at=20.2s", "has just stopped"),
             ("run=60s&queue=1", "even while the server is healthy"),
             ("run=60s&pause=jitter", "Back-off only delays"),

@@ -154,10 +154,10 @@ impl StormRenderer {
         let time = |(time, x): &(String, i32)| {
             html! { <key={*x}>{ text("soft", [*x, bottom + 26], size, time.clone()) }</> }
         };
-        let title = if is_tall { "" } else { strings::PER_SECOND };
+        let (title_class, title_x) = if is_tall { ("end soft", right - 4) } else { ("start soft", left + 60) };
         html! {
             <g class="over-time">
-                { text("start soft", [left + 60, top - 12], size, title) }
+                { text(title_class, [title_x, top - 12], size, strings::PER_SECOND) }
                 <path class="asked" d={format!("M{left} {demand_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }

@@ -173,7 +173,7 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, latest: Option<(String, bo
     let unfinished = latest.filter(|(_, is_handed_in)| !is_handed_in).map(|(query, _)| {
         let offer = Offer::new(
             "Unfinished exam".to_owned(),
-            "You have begun an exam and not handed it in.",
+            "You have not handed it in. Leaving an exam does not stop its clock.",
             Route::Exam,
             query,
         );

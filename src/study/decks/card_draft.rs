@@ -101,7 +101,7 @@ impl CardDraft {
         let mut fields = normalise_fields(fields)?;
         normalise_unit(&mut fields);
         let card = CardFields { fields: &fields, position };
-        let prompt = card.text("question").ok_or_else(|| card.error("it has no question; write one"))?;
+        let prompt = card.text("question").ok_or_else(|| card.error("this card has no question; add one"))?;
         let id = match card.field("id") {
             None => generated_id(prompt),
             Some(field) => slug(&field.text, ID_MAX),

@@ -165,7 +165,7 @@ mod tests {
         let rewrite =
             |at: usize, question: &str, answer: &str| Edit::Rewrite(cards[at].clone(), texts(question, answer));
         let all = "a Is it? Yes · b How many? 3 · c Why? So";
-        check(&[rewrite(2, " ", "So")], "it has no question; write one", all);
+        check(&[rewrite(2, " ", "So")], "this card has no question; add one", all);
         check(&[rewrite(2, "Why?", "")], "this question has no answer; add one", all);
         check(&[rewrite(0, "Is it?", "No")], "this wrong answer is the same as another answer; change it", all);
         let mut deck = deck();

@@ -397,8 +397,8 @@ mod tests {
         let [one, two] = ["1", "2"].map(|n| sheet(&format!("Week {n}"), &format!("question,answer\n{n}?,yes\n,no")));
         assert_eq!(
             cards_text(&(notes.clone() + &one + &two)),
-            "1? yes · 2? yes · line 3, column 1: sheet “Week 1”: it has no question; write one · line 3, column 1: sheet “Week 2”: \
-             it has no question; write one · Sheets without a column `question` were left out: “Notes”.",
+            "1? yes · 2? yes · line 3, column 1: sheet “Week 1”: this card has no question; add one · line 3, column 1: sheet “Week 2”: \
+             this card has no question; add one · Sheets without a column `question` were left out: “Notes”.",
         );
         assert_eq!(cards_text(&(notes.clone() + &sheet("Cards", "What is it?,a\nWhy?,b"))), "What is it? a · Why? b");
         assert!(cards_text(&notes).contains("there are no cards in it"));
@@ -427,7 +427,7 @@ mod tests {
                 line 5, column 1: a card above has the same id, `b`; give this one another, or remove it
                 line 6, column 1: this question has no answer; add one
                 line 7, column 1: it has 4 cells, but the first line has 3: put a text with a comma in quotes, `"a, b"`
-                line 8, column 1: it has no question; write one
+                line 8, column 1: this card has no question; add one
                 line 9, column 3: something follows its closing quote; write a quote within quotes twice
             "#]],
         );

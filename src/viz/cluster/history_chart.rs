@@ -210,16 +210,22 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
     }
     let width = (to - from).max(1.0);
     let y = geometry.row_height * f64::from(band.row) + 8.0;
-    let text_fits = width > band.text.chars().count() as f64 * 7.6 + 10.0;
     let text_x = from.max(scroll + geometry.left) + 7.0;
     Some(html! {
         <g {key} class={if band.is_fault { "band fault" } else { "band" }}>
             <rect x={coord(from)} y={coord(y)} width={coord(width)} height={coord(geometry.row_height - 10.0)} />
             <text x={coord(text_x)} y={coord(y + geometry.row_height / 2.0)}>
-                { if text_fits { band.text.clone() } else { String::new() } }
+                { band_label(band, width).to_owned() }
             </text>
         </g>
     })
+}
+
+/// Returns as much of a band's text as fits. "A, term 1" may become "A", but a list of faults is never cut short.
+fn band_label(band: &Band, width: f64) -> &str {
+    let head = band.text.split(',').next().filter(|_| !band.is_fault);
+    let fits = |text: &&str| width > text.chars().count() as f64 * 7.6 + 10.0;
+    [band.text.as_str()].into_iter().chain(head).find(fits).unwrap_or_default()
 }
 
 /// Renders a user action: a vertical line at its time, and its icon or label.
@@ -410,5 +416,13 @@ mod tests {
             (plain.zoomed(&actions, Tick(now * 1_000)).per_ms / plain.per_ms) as u8
         };
         assert_eq!([zoom([43, 75], 98), zoom([43, 75], 300), zoom([43, 75], 900), zoom([3, 75], 98)], [4, 2, 1, 1]);
+    }
+
+    #[test]
+    fn a_short_band_names_its_leader_but_not_some_of_its_faults() {
+        let band = |text: &str, is_fault| Band { row: 0, from: Tick::ZERO, to: None, text: text.to_owned(), is_fault };
+        let leader = band("A, term 1", false);
+        assert_eq!([100.0, 30.0, 10.0].map(|width| band_label(&leader, width)), ["A, term 1", "A", ""]);
+        assert_eq!(band_label(&band("A, B", true), 30.0), "");
     }
 }

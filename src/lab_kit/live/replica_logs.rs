@@ -129,6 +129,11 @@ impl LogRecorder {
         self.logs.get(usize::from(server))?.at(at)
     }
 
+    pub fn is_majority_running(&self, at: Tick) -> bool {
+        let n_down = self.logs.iter().filter(|log| log.at(at).is_some_and(|state| state.is_down)).count();
+        2 * n_down < self.logs.len()
+    }
+
     /// Returns when a write that `server` acknowledged at `sent` was lost: the start of the first later term whose leader
     /// lacks the write. If `server` was a stale leader, that term began before the write arrived.
     fn write_lost_at(&self, operation: &Operation, (server, sent): (u8, Tick)) -> Option<Tick> {

@@ -236,7 +236,11 @@ fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
         (true, false) => format!("{name} stored it, but too few followers confirmed it. A timeout does not undo it."),
         (true, true) => format!("{name} stored it, but crashed before it answered. A timeout does not undo it."),
         (false, true) if was_down(at) && logs.leader_at(at) == asked => {
-            format!("the leader, {name}, was down. No follower has been elected yet.")
+            let why = match logs.is_majority_running(at) {
+                true => "No follower has been elected yet.",
+                false => "Too few servers are running for a majority vote.",
+            };
+            format!("the leader, {name}, was down. {why}")
         }
         (false, true) => format!("the leader, {name}, was down."),
         (false, false) => format!("{name} could not accept it as leader in time."),
@@ -265,6 +269,7 @@ mod tests {
         for (more, expected) in [
             ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. A timeout does not undo it."),
             ("acks=2&do=20 crash r2", "that write timed out, but the leader, A, had stored it."),
+            ("do=25 crash r0;25 crash r1", "Too few servers are running for a majority vote."),
             ("do=25 crash r0", "timed out: the leader, A, was down."),
         ] {
             let model = simulate(more, Tick(150_000));

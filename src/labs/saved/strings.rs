@@ -97,12 +97,16 @@ pub fn moment(moment: Moment) -> &'static str {
     }
 }
 
-/// Names the worst that a power cut can do.
-pub fn verdict(violation: Option<RecoveryResult>) -> &'static str {
-    match violation {
-        None => "safe",
-        Some(RecoveryResult::Lost) => "can lose",
-        Some(_) => "can tear",
+pub const SAFE: &str = "safe";
+
+/// Names the harm that a power cut can do.
+pub fn verdict(plan: &Plan, cut: &CrashPoint) -> &'static str {
+    let can_end_as = |result| cut.disks.iter().any(|disk| disk.recovery_result(plan) == result);
+    match [RecoveryResult::Half, RecoveryResult::Lost].map(can_end_as) {
+        [false, false] => SAFE,
+        [true, false] => "can tear",
+        [false, true] => "can lose",
+        [true, true] => "tear/lose",
     }
 }
 

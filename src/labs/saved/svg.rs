@@ -84,7 +84,8 @@ impl Picture<'_> {
         let stop = |(step, cut): (usize, &CrashPoint)| {
             let (x, worst) = (self.geometry.cut_x(step), violation(plan, cut).filter(|_| *has_cut && !self.is_asking));
             let (tone, class) = if worst.is_some() { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
-            let verdict = if self.is_asking { "?" } else { strings::verdict(worst) };
+            let verdict =
+                if self.is_asking { "?" } else { worst.map_or(strings::SAFE, |_| strings::verdict(plan, cut)) };
             html! {
                 <g key={step}>
                     { disc([x, TRACK_Y], 5, tone) }
@@ -119,7 +120,7 @@ impl Picture<'_> {
                 { for self.has_controls().then(|| grips([0, 0], 15, 0)) }
             </>
         };
-        let verdict = has_cut.then(|| format!(": {}", strings::verdict(violation(plan, &cuts[*at]))));
+        let verdict = has_cut.then(|| format!(": {}", strings::verdict(plan, &cuts[*at])));
         let value_text = format!("after “{}”{}", strings::step(plan.steps[*at]), verdict.unwrap_or_default());
         let handle = self.handle(CUT_HANDLE, strings::POWER_CUT.to_owned(), (*at, value_text), content);
         gliding("cut", [self.geometry.cut_x(*at), TRACK_Y], handle)

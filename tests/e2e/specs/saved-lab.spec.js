@@ -84,3 +84,8 @@ test("“Show me” in the last step keeps the keyboard in the story", async ({ 
   await lab.button("Show me", { exact: true }).press("Enter");
   await expect(lab.button("Sum it up")).toBeFocused();
 });
+
+test("a power cut that can both tear and lose the payment is labelled with both", async ({ page }) => {
+  const lab = await openLab(page, "saved", "order=log-forcelog-saved-pages-clear-forcepages&pages=2");
+  await expect(lab.stage).toContainText("tear/lose");
+});

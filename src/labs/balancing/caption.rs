@@ -27,7 +27,7 @@ fn cause(workload: &Workload) -> &'static str {
         Random | Turns | Weighted if setup.is_failing => {
             "This algorithm ignores the servers’ state, so the failing server still gets its share."
         }
-        Quickest if setup.is_failing => "Server 1 fails instantly, so it looks faster than the others’ last replies.",
+        Quickest if setup.is_failing => "Server 1 fails instantly, so it seems to have the best response time.",
         TwoChoices | Fewest if setup.is_failing => {
             "Server 1 fails instantly, so it always looks idle and attracts extra requests."
         }

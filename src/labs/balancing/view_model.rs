@@ -61,7 +61,7 @@ impl BalancerView {
         };
         let heading = match setup.rule {
             BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "known load",
-            BalancingPolicy::Quickest => "estimate, ms",
+            BalancingPolicy::Quickest => "score",
             _ => "",
         };
         BalancerView {
@@ -114,8 +114,9 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
         return "The balancer ignores the queues.".to_owned();
     }
     if decision.age == Tick::ZERO {
-        let is_estimate = policy == BalancingPolicy::Quickest;
-        return if is_estimate { "It estimates from past replies." } else { "Its load data is up to date." }.to_owned();
+        let is_scored = policy == BalancingPolicy::Quickest;
+        return if is_scored { "Score = recent response time × (load + 1)." } else { "Its load data is up to date." }
+            .to_owned();
     }
     let since = decided.iter().rev().take_while(|earlier| earlier.at >= decision.at - decision.age);
     let n_sent = since.filter(|earlier| earlier.queue == decision.queue).count();

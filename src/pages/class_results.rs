@@ -134,7 +134,7 @@ pub fn ClassResultsPage() -> Html {
             <ul>
                 <li>{ "A report counts once, even if it arrived twice. Different reports with the same name all count, and are numbered." }</li>
                 <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
-                <li>{ "A report that was cut off on its way is named and left out." }</li>
+                <li>{ "An incomplete report is listed, but not counted." }</li>
                 <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender or its file, or else a number." }</li>
                 <li>{ "A mistake is common if at least a fifth of the class, and two students, gave the same wrong answer. A question that half of the class missed in different ways is listed too. If a lab can show what is right, the mistake links to that run." }</li>
                 <li>{ "Reports of different exams are kept apart. Send the same link to everybody." }</li>

@@ -93,7 +93,7 @@ fn overview(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static
                 <strong>{ format!("You have started {} of {n_cards} cards.", n_known + n_learning) }</strong>
                 { format!(" You know {n_known}, and are still learning {n_learning}.") }
             </p>
-            <p class="hint">{ "You are learning a card until you answer it correctly. A multiple-choice card needs two right answers in a row." }</p>
+            <p class="hint">{ "A card counts as known after one right answer, or after two in a row if it is multiple-choice." }</p>
             <svg viewBox="0 0 1000 24" preserveAspectRatio="none" aria-hidden="true">
                 <rect class="learning" width={width(n_known + n_learning)} height="24" />
                 <rect class="known" width={width(n_known)} height="24" />

@@ -83,7 +83,7 @@ pub fn policy(policy: EvictionPolicy) -> &'static str {
         EvictionPolicy::Fifo => "FIFO: first in, first out",
         EvictionPolicy::Lru => "LRU: least recently used",
         EvictionPolicy::Clock => "CLOCK: approximates LRU",
-        EvictionPolicy::Sieve => "SIEVE: unused since the last sweep",
+        EvictionPolicy::Sieve => "SIEVE: drops keys not used again",
         EvictionPolicy::S3Fifo => "S3-FIFO: drops one-off keys early",
         EvictionPolicy::Lfu => "LFU: least frequently used",
         EvictionPolicy::Belady => "Optimal (Bélády): needed latest",

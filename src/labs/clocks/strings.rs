@@ -11,7 +11,7 @@ pub const CONTROLS: &str = "The diagram as text, and the definition";
 pub const DEFINITIONS: &str = "Definitions";
 pub const EVENTS: &str = "Events and their timestamps";
 pub const SETTINGS: &str = "More settings";
-pub const RESET: &str = "Back to the first diagram";
+pub const RESET: &str = "Start again";
 pub const VIEW_LABEL: &str = "View";
 pub const STAMP_LABEL: &str = "Timestamps";
 pub const CUT_PROMPT: &str = "Move the cut, and see which messages cross it in each direction.";
@@ -51,8 +51,8 @@ pub const ALL_DEFINITIONS: [Definition; 9] = [
     ],
     [
         "Vector clocks",
-        "Add 1 to your own entry at every event. On a receive, first take the entry-wise maximum. a → b exactly if \
-         V(a) ≤ V(b) in every entry and the two differ.",
+        "Add 1 to your own entry at every event. On a receive, first take the entry-wise maximum of your vector and the \
+         message’s. a → b exactly if V(a) ≤ V(b) in every entry and the two differ.",
         "Fidge 1988; Mattern 1989",
     ],
     [

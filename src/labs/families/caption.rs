@@ -104,9 +104,9 @@ fn failure(lane: &LaneFrame) -> Option<String> {
         Status::TimedOut => "timed out",
         _ => "did not reach a [quorum](term:quorum)",
     };
-    let mut stored = lane.servers.iter().flat_map(|server| &server.items).filter(|item| !item.is_discarded);
-    let is_stored = stored.any(|item| failed().any(|other| other.operation().id == item.write));
-    Some(format!("{requests} {how}{}", if is_stored { ", which undoes no write" } else { "" }))
+    let stored = || lane.servers.iter().flat_map(|server| &server.items).filter(|item| !item.is_discarded);
+    let is_stored = failed().all(|other| stored().any(|item| item.write == other.operation().id));
+    Some(format!("{requests} {how}{}", if is_stored { ", yet the data was stored" } else { "" }))
 }
 
 fn failover(lane: &LaneFrame) -> Option<String> {

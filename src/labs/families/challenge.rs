@@ -14,7 +14,10 @@ use crate::platform::query_values::{parse_choice, parse_duration_in};
 pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
     if name == "between_min" {
         let min = parse_duration_in(value, Tick::ZERO, Tick::MINUTE).ok()?;
-        return Some(Condition { text: strings::goal_wan_latency(value), is_met: config.wan_latency >= min });
+        return Some(Condition {
+            text: strings::goal_wan_latency(&min.to_string()),
+            is_met: config.wan_latency >= min,
+        });
     }
     if name == "run" {
         let case = parse_choice(value, RUNS).ok()??;

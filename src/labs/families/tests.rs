@@ -202,6 +202,6 @@ fn with_any_server_down_an_acknowledged_item_is_either_served_or_shown_as_lost()
 #[test]
 fn the_caption_says_that_a_failed_write_can_stay_stored() {
     let said = |query: &str| caption(&last_frame(&comparison(&format!("acks=0&w=3&do={query}"))));
-    assert!(said("1 crash r2;10 write c0 r0 x=1").contains("which undoes no write"));
-    assert!(!said("1 crash r0;1 crash r1;1 crash r2;10 write c0 r0 x=1").contains("undoes"));
+    assert!(said("1 crash r2;10 write c0 r0 x=1").contains("yet the data was stored"));
+    assert!(!said("1 crash r0;1 crash r1;1 crash r2;10 write c0 r0 x=1").contains("stored"));
 }

@@ -69,7 +69,9 @@ fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {
         Code::Sum => "The changes cancel out, so the checksum stays the same.",
         Code::Crc => "The damaged message happens to have the same CRC.",
         Code::Hamming => "ECC memory is only reliable for up to 2 flipped bits.",
-        Code::ReedSolomon => "Reed–Solomon has only 4 check bytes: each wrong character needs 2, and each erasure 1.",
+        Code::ReedSolomon => {
+            "Reed–Solomon has only 4 check characters: each wrong character needs 2, and each erasure 1."
+        }
     }
 }
 

@@ -42,7 +42,7 @@ pub const GUARANTEES: &str = "Each code’s verdict";
 pub const RESET: &str = "Start again";
 
 pub const MESSAGE_LABEL: &str = "Message";
-pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters.";
+pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters, padded with spaces.";
 pub const FLIPS_LABEL: &str = "Flipped bits";
 pub const LOST_LABEL: &str = "Erasures: characters lost at the end";
 pub const LENGTH_LABEL: &str = "Message length in bits";
@@ -65,7 +65,7 @@ pub fn recipe(code: Code) -> &'static str {
         Code::Sum => "sum mod 256",
         Code::Crc => "a remainder",
         Code::Hamming => "8 parity bits",
-        Code::ReedSolomon => "4 check bytes",
+        Code::ReedSolomon => "4 characters",
     }
 }
 

@@ -66,7 +66,9 @@ fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
         permille => format!("{} of requests fail", percent_from_permille(permille.into(), 0)),
     };
     match activity {
-        Some(Activity::Tolerating) if load > 0 => format!("{cause} The others run at {load}\u{a0}%, so {failing}."),
+        Some(Activity::Tolerating) if load > 0 => {
+            format!("{cause} The load on the others is {load}\u{a0}%, so {failing}.")
+        }
         _ => format!("{cause} At the moment, {failing}."),
     }
 }
@@ -151,7 +153,7 @@ mod tests {
         for (query, expected) in [
             ("pods=9&at=50s", "9 pods, at 60"),
             ("pods=9&at=75s", "has not detected the failure"),
-            ("pods=9&busy=80&at=5m", "run at 120 %, so 17 % of requests fail"),
+            ("pods=9&busy=80&at=5m", "load on the others is 120 %, so 17 % of requests fail"),
             ("pods=9", "failed for 55 s, until Kubernetes detected"),
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
             ("pods=9&ready=off", "and again later"),
@@ -178,7 +180,7 @@ mod tests {
     fn the_working_and_the_caption_agree_under_a_higher_limit() {
         let config = HealingConfig::from_query("pods=9&busy=80&limit=2&at=5m").0;
         let outcome = outcome(&config.run);
-        assert!(caption(&config.run, &outcome, config.initial_time()).contains("run at 60\u{a0}%"));
+        assert!(caption(&config.run, &outcome, config.initial_time()).contains("others is 60\u{a0}%"));
         assert!(working(&config.run, &outcome).is_some_and(|text| text.ends_with("÷ limit 2 = 60\u{a0}%")));
     }
 

@@ -37,7 +37,7 @@ pub fn Steps(StepsProps { steps, on_move }: &StepsProps) -> Html {
 pub fn ordering_result(steps: &[&[Inline]], order: &[usize]) -> Html {
     let step = |(position, text): (usize, &&[Inline])| {
         let (class, mark) = match order.iter().position(|step| *step == position) {
-            None if position == 0 => ("", "Correct order, from here".to_owned()),
+            None if position == 0 => ("", "This comes first".to_owned()),
             None => ("", String::new()),
             Some(given) if given == position => ("", "✓ Correct".to_owned()),
             Some(given) => ("wrong", format!("✗ You put it at {}", given + 1)),

@@ -130,7 +130,7 @@ pub fn parse_results(sources: &[Source]) -> (Vec<ClassResults>, Vec<String>) {
             }
             let class = &mut classes[at];
             if class.submissions.contains(&submission) {
-                notes.push(format!("{subject} is there twice, and counts once."));
+                notes.push(format!("{subject} appears twice, and counts once."));
             } else {
                 class.submissions.push(submission);
             }
@@ -466,7 +466,7 @@ mod tests {
         assert_eq!(
             notes,
             [
-                "The report of Ana is there twice, and counts once.",
+                "The report of Ana appears twice, and counts once.",
                 "The report of Ben is cut off: it has 1 of 2 questions. Ask for the whole text.",
             ]
         );

@@ -43,7 +43,7 @@ test("saved emails are decoded, and students with the same name all count", asyn
   await expect(page.getByRole("status").filter({ hasText: "3 reports." })).toBeVisible();
   await expect(page.getByRole("row", { name: /^Zoë Beispiel/ })).toContainText("2 of 4");
   await expect(page.getByRole("row", { name: /^Sam Example \(2\)/ })).toContainText("0 of 4");
-  await expect(page.getByText("The report of Zoë Beispiel is there twice")).toBeVisible();
+  await expect(page.getByText("The report of Zoë Beispiel appears twice")).toBeVisible();
   await expect(page.getByText("No report was found in keys-padded.csv.")).toBeVisible();
   await page.getByRole("button", { name: "Remove the files" }).click();
   await expect(page.getByRole("row")).toHaveCount(0);

@@ -14,6 +14,7 @@ use super::{crc_view, strings};
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
+use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
 
@@ -73,13 +74,17 @@ fn restore_button(session: &Session<FlipsConfig>) -> Html {
         let session = session.clone();
         Callback::from(move |_| session.change(false, |config| config.flips = 0))
     };
-    html! { <p class="tools">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p> }
+    html! { <p class="tools undo-flips">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p> }
 }
 
 /// Renders the button that leaves a long message, unless a question or an embed has set the length.
 fn back_button(session: &Session<FlipsConfig>) -> Html {
     let is_hidden = session.mode().is_scripted() || session.is_fixed("length");
     let session = session.clone();
-    let shorten = Callback::from(move |_| session.change(false, |config| config.length = N_BITS));
+    let shorten = Callback::from(move |_| {
+        session.change(false, |config| config.length = N_BITS);
+        // The button disappears, so the one in its place takes the focus.
+        browser::focus_after_render(".undo-flips button".to_owned(), browser::focus);
+    });
     html! { <p class="tools" hidden={is_hidden}>{ tool_button(strings::BACK_TO_CODES, true, shorten) }</p> }
 }

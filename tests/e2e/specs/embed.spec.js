@@ -569,10 +569,10 @@ test.describe("in a course page's frame", () => {
     const lab = await openLab(page, "queues", "busy=50&embed=1");
     const undo = lab.region("Play").getByRole("button", { name: "Undo" });
     await lab.sliderOf("n").press("ArrowRight");
-    await expect(lab.sliderOf("n")).toHaveValue("2");
+    await expect(lab.sliderOf("n")).toHaveAttribute("aria-valuetext", "2");
     await expect(undo).toBeInViewport();
     await undo.click();
-    await expect(lab.sliderOf("n")).toHaveValue("1");
+    await expect(lab.sliderOf("n")).toHaveAttribute("aria-valuetext", "1");
   });
 
   test("the list has room for 16 challenges", async ({ page }) => {

@@ -422,6 +422,9 @@ impl<'a> Checker<'a, '_> {
         if let Some(name) = challenge.keep.iter().find(|name| !challenge.conditions.contains_key(*name)) {
             self.error(at, format!("keeps `{name}`, which is not one of its conditions"));
         }
+        if let Some(name) = challenge.warn.iter().find(|name| !challenge.keep.contains(name)) {
+            self.error(at, format!("warns of `{name}`, which is not in its `keep`"));
+        }
     }
 
     fn preset(&mut self, at: &SourceSpan, preset: &Preset) {

@@ -81,7 +81,7 @@ fn goal(challenge: &Challenge) -> Exercise {
         prompt: prose(&challenge.goal),
         answer: match &challenge.count {
             Some(count) => Answer::Count { of: count.of.clone(), needed: count.needed },
-            None => requirements(&challenge.conditions, &challenge.keep),
+            None => requirements(&challenge.conditions, &challenge.keep, &challenge.warn),
         },
         controls: challenge.controls.clone(),
         locked: challenge.lock.clone(),

@@ -123,8 +123,10 @@ pub struct Requirement {
     pub name: String,
     /// Its parameter.
     pub value: String,
-    /// Whether it holds at the start, and so is shown only once the student breaks it.
+    /// Whether it holds at the start, and must stay true.
     pub is_kept: bool,
+    /// Whether an embed lists it only once the student breaks it.
+    pub is_minor: bool,
 }
 
 /// A lab's story, Play mode and challenges.

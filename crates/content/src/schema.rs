@@ -462,9 +462,12 @@ pub struct Challenge {
     /// The keys of the settings that cannot be changed, because they would meet the conditions and miss the point.
     #[serde(default)]
     pub lock: Vec<String>,
-    /// The names of the conditions that hold at the start. The page shows them only once they are broken.
+    /// The names of the conditions that hold at the start.
     #[serde(default)]
     pub keep: Vec<String>,
+    /// The conditions in `keep` that an obvious move breaks, besides upper limits. An embed lists them from the start.
+    #[serde(default)]
+    pub warn: Vec<String>,
     /// For a goal in a live run, what must happen. It takes the place of the conditions.
     pub count: Option<Count>,
     /// Lab-specific success conditions, such as `availability_min = "99.99"`.

@@ -99,7 +99,8 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
         };
         let (wanted, measured) = Condition::split(&condition.text);
         html! {
-            <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")} data-condition={requirement.to_option()}>
+            <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")}
+                data-minor={requirement.is_minor.then_some("")} data-condition={requirement.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span>
                     <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>

@@ -81,7 +81,7 @@ impl Brief<'_> {
         });
         Some(html! {
             <li key={condition.name.clone()} {class} data-kept={condition.is_kept.then_some("")}
-                data-condition={condition.to_option()}>
+                data-minor={condition.is_minor.then_some("")} data-condition={condition.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span><span class="hidden-name">{ state }</span>{ dynamic_text(text) }</span>
                 { for replay }

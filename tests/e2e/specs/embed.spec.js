@@ -575,6 +575,26 @@ test.describe("in a course page's frame", () => {
     await expect(lab.sliderOf("n")).toHaveAttribute("aria-valuetext", "1");
   });
 
+  test("a goal lists the limits that an obvious move breaks, and leaves out the minor ones", async ({ page }) => {
+    await openLab(page, "storm", "challenge=storm-four-tries&embed=1");
+    const condition = (name) => page.locator(`.checks > [data-condition^=${name}]`);
+    for (const name of ["back_max", "capacity_max", "load_min"]) await expect(condition(name)).toBeInViewport();
+    await expect(condition("stopped_min")).toBeAttached();
+    await expect(condition("stopped_min")).toBeHidden();
+  });
+
+  test("Tab follows the row of controls from left to right", async ({ page }) => {
+    const lab = await openLab(page, "alarm", "seed=1&embed=1");
+    await lab.sliderOf("load").focus();
+    const focusedX = async () => (await page.locator(":focus").boundingBox()).x;
+    for (const key of ["short", "errors"]) {
+      const before = await focusedX();
+      await page.keyboard.press("Tab");
+      await expect(page.locator(`[data-setting=${key}] :focus`)).toBeInViewport();
+      expect(await focusedX()).toBeGreaterThan(before);
+    }
+  });
+
   test("the list has room for 16 challenges", async ({ page }) => {
     const lab = await openLab(page, "quorum", "embed=1");
     await lab.modes.open("Challenges");

@@ -27,6 +27,21 @@ pub fn course_totals(activity: &Activity) -> Html {
     html! { <ul class="course-totals" aria-label="Totals">{ for totals.map(total) }</ul> }
 }
 
+/// Renders the labs that the student has started but not finished.
+pub fn labs_in_progress(activity: &Activity) -> Html {
+    let is_in_progress = |lab: &&Lab| {
+        let done = activity.lab(lab);
+        !done.is_finished && (done.step.is_some() || done.n_solved > 0)
+    };
+    let labs: Vec<&Lab> = course_path::topics().flat_map(course_path::labs_of).filter(is_in_progress).collect();
+    html! {
+        <section aria-labelledby="in-progress" hidden={labs.is_empty()}>
+            <h2 id="in-progress">{ "Labs in progress" }</h2>
+            <ul class="course-progress">{ for labs.iter().map(|lab| html! { <li key={lab.id}>{ lab_row(activity, lab) }</li> }) }</ul>
+        </section>
+    }
+}
+
 /// Renders every lesson and lab with its state, in course order.
 pub fn lessons_and_labs(activity: &Activity) -> Html {
     let topic = |topic: &'static Topic| {

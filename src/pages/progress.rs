@@ -5,7 +5,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::cards::cards_location;
-use super::course_progress::{activity_warning, course_totals, lessons_and_labs};
+use super::course_progress::{activity_warning, course_totals, labs_in_progress, lessons_and_labs};
 use super::due::use_study_scope_with;
 use super::study_settings::settings_form;
 use crate::content::{self, ListEntry, TextBundle, Topic};
@@ -57,6 +57,7 @@ pub fn ProgressPage() -> Html {
             { activity_warning(*handle.status) }
             { course_totals(&activity) }
             { overview(&handle.progress, schedule.as_ref(), &topics) }
+            { labs_in_progress(&activity) }
             { misconceptions(&handle.progress) }
             { lessons_and_labs(&activity) }
             <h2>{ "Cards" }</h2>

@@ -24,6 +24,10 @@ test("Continue opens the step where the student stopped, whatever was presented 
   await labPage(page, "cap").open("embed=1&store=1");
   await lab.story.goTo(2);
 
+  await open(page, "progress/");
+  const inProgress = page.getByRole("region", { name: "Labs in progress" }).getByRole("listitem");
+  await expect(inProgress).toHaveText([/Quorums.*Story: step 3 of/]);
+
   await open(page, "");
   await expect(continueBar(page)).toContainText(/You stopped at step 3 of \d+ Quorums/);
   await continueBar(page).getByRole("link", { name: "Continue" }).click();

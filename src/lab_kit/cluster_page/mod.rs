@@ -239,8 +239,8 @@ fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
     use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
         if *is_reached {
             session.update_view_state(move |config| {
-                let scenario = config.scenario_mut();
-                (scenario.live.until, scenario.at) = (scenario.live.until.max(Some(at)), Some(at));
+                record_progress(config, at, false);
+                config.scenario_mut().at = Some(at);
             });
         }
     });

@@ -17,11 +17,11 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
+const PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
     TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "short", "load"] };
 /// The errors come last in a single row of controls, so that only their text field is left out.
-static ROW_SPEC: TimelinePageSpec<AlarmConfig> =
-    TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["load", "short", "errors"] };
+const ROW_SPEC: TimelinePageSpec<AlarmConfig> =
+    TimelinePageSpec { sidebar_keys: &["load", "short", "errors"], ..PAGE_SPEC };
 
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
 

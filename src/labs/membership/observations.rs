@@ -54,7 +54,7 @@ pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
         }
         if !down.is_empty() {
             let text = down.iter().map(|server| name(*server)).collect::<Vec<_>>().join(", ");
-            bands.push(Band { row: 0, from: step.at, to: None, text, is_fault: true });
+            bands.push(Band { row: 0, from: step.at, to: None, text, short_text: None, is_fault: true });
         }
     }
     bands

@@ -192,7 +192,7 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> Li
 /// Returns a band for each leader's term, and one for each gap between two leaders.
 fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
     let (mut bands, mut led_until) = (Vec::<Band>::new(), Some(Tick::ZERO));
-    let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), is_fault: true };
+    let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), short_text: None, is_fault: true };
     for interval in leadership_intervals_in(trace) {
         match (led_until.filter(|until| *until < interval.from), bands.last_mut()) {
             (Some(until), _) => bands.push(gap(until, Some(interval.from))),
@@ -201,7 +201,8 @@ fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
             (None, None) => {}
         }
         let text = format!("{}, term {}", name(interval.replica), interval.term);
-        bands.push(Band { row: LEADER_ROW, from: interval.from, to: interval.to, text, is_fault: false });
+        let short_text = Some(name(interval.replica).to_owned());
+        bands.push(Band { row: LEADER_ROW, from: interval.from, to: interval.to, text, short_text, is_fault: false });
         led_until = interval.to;
     }
     bands.extend(led_until.map(|until| gap(until, None)));

@@ -7,7 +7,7 @@ use super::geometry::{Geometry, LEFT, STEPS_Y, TRACK_Y};
 use super::payment::{self, TOTAL};
 use super::settings::Moment;
 use super::step_order::STEPS;
-use super::view_model::{Snapshot, is_violation, violation};
+use super::view_model::{Snapshot, is_violation};
 use super::{caption, strings};
 use crate::ui::icon;
 use crate::ui::widgets::by_key;
@@ -82,10 +82,10 @@ impl Picture<'_> {
         let Snapshot { plan, cuts, at, has_cut, .. } = self.snapshot;
         let line_to = |step| format!("M{} {TRACK_Y}H{}", LEFT + 2, self.geometry.cut_x(step));
         let stop = |(step, cut): (usize, &CrashPoint)| {
-            let (x, worst) = (self.geometry.cut_x(step), violation(plan, cut).filter(|_| *has_cut && !self.is_asking));
-            let (tone, class) = if worst.is_some() { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
-            let verdict =
-                if self.is_asking { "?" } else { worst.map_or(strings::SAFE, |_| strings::verdict(plan, cut)) };
+            let (x, verdict) =
+                (self.geometry.cut_x(step), if self.is_asking { "?" } else { strings::verdict(plan, cut) });
+            let is_harmful = *has_cut && !self.is_asking && verdict != strings::SAFE;
+            let (tone, class) = if is_harmful { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
             html! {
                 <g key={step}>
                     { disc([x, TRACK_Y], 5, tone) }

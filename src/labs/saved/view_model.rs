@@ -114,7 +114,7 @@ pub fn is_violation(result: RecoveryResult) -> bool {
 }
 
 /// Returns the worst result of a power cut, if it violates a guarantee.
-pub fn violation(plan: &Plan, cut: &CrashPoint) -> Option<RecoveryResult> {
+fn violation(plan: &Plan, cut: &CrashPoint) -> Option<RecoveryResult> {
     cut.disks.iter().map(|disk| disk.recovery_result(plan)).max().filter(|result| is_violation(*result))
 }
 

@@ -221,11 +221,10 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
     })
 }
 
-/// Returns as much of a band's text as fits. "A, term 1" may become "A", but a list of faults is never cut short.
+/// Returns the longest of a band's texts that fits.
 fn band_label(band: &Band, width: f64) -> &str {
-    let head = band.text.split(',').next().filter(|_| !band.is_fault);
     let fits = |text: &&str| width > text.chars().count() as f64 * 7.6 + 10.0;
-    [band.text.as_str()].into_iter().chain(head).find(fits).unwrap_or_default()
+    [band.text.as_str()].into_iter().chain(band.short_text.as_deref()).find(fits).unwrap_or_default()
 }
 
 /// Renders a user action: a vertical line at its time, and its icon or label.
@@ -419,10 +418,17 @@ mod tests {
     }
 
     #[test]
-    fn a_short_band_names_its_leader_but_not_some_of_its_faults() {
-        let band = |text: &str, is_fault| Band { row: 0, from: Tick::ZERO, to: None, text: text.to_owned(), is_fault };
-        let leader = band("A, term 1", false);
+    fn a_narrow_band_shows_its_short_text_or_nothing() {
+        let band = |text: &str, short_text| Band {
+            row: 0,
+            from: Tick::ZERO,
+            to: None,
+            text: text.to_owned(),
+            short_text,
+            is_fault: false,
+        };
+        let leader = band("A, term 1", Some("A".to_owned()));
         assert_eq!([100.0, 30.0, 10.0].map(|width| band_label(&leader, width)), ["A, term 1", "A", ""]);
-        assert_eq!(band_label(&band("A, B", true), 30.0), "");
+        assert_eq!(band_label(&band("A, B", None), 30.0), "");
     }
 }

@@ -154,6 +154,8 @@ pub struct Band {
     /// `None` if the interval has not ended.
     pub to: Option<Tick>,
     pub text: String,
+    /// Shown where `text` does not fit.
+    pub short_text: Option<String>,
     /// Whether the interval is a fault rather than normal operation.
     pub is_fault: bool,
 }

@@ -90,18 +90,21 @@ pub fn position(axis: Axis, position: u8) -> String {
 
 /// Formats a server's range: `g–m`.
 pub fn range(config: &ExampleConfig, server: usize) -> String {
+    prefixed_range(config, server, "")
+}
+
+fn prefixed_range(config: &ExampleConfig, server: usize, prefix: &str) -> String {
     let range = config.ranges.of_server(server);
-    let [first, last] = [range.start, range.end - 1].map(|end| position(config.ranges.axis(), end));
+    let [first, last] =
+        [range.start, range.end - 1].map(|end| format!("{prefix}{}", position(config.ranges.axis(), end)));
     if first == last { first } else { format!("{first}–{last}") }
 }
 
 /// Labels a range on the axis. The last range of timestamps has no end, so that it also takes the next hour's keys.
 pub fn range_label(config: &ExampleConfig, server: usize) -> String {
-    let span = config.ranges.of_server(server);
     match config.ranges.axis() {
-        Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", span.start),
-        Axis::Minute if span.len() == 1 => format!("14:{:02}", span.start),
-        Axis::Minute => format!("14:{:02}–14:{:02}", span.start, span.end - 1),
+        Axis::Minute if server == N_SERVERS - 1 => format!("14:{:02} on", config.ranges.of_server(server).start),
+        Axis::Minute => prefixed_range(config, server, "14"),
         _ => range(config, server),
     }
 }

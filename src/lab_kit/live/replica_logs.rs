@@ -155,7 +155,7 @@ impl LogRecorder {
         n_cards: usize,
         glyph_of: fn(&P::Message) -> Option<(MessageGlyph, bool)>,
         committed_at: impl FnOnce(&[ClientResult]) -> BTreeMap<i64, Tick>,
-        explain: fn(OpToExplain, &LogRecorder) -> String,
+        explain: impl Fn(OpToExplain, &LogRecorder) -> String + 'static,
     ) -> LiveViewModel {
         let responders = responders(&trace);
         let lost_at = |op: usize| self.write_lost_at(&trace.operations[op], responders[op]);

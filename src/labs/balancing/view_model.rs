@@ -113,14 +113,15 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     if decision.scores.is_empty() {
         return "The balancer ignores the queues.".to_owned();
     }
-    if decision.age == Tick::ZERO {
-        let is_scored = policy == BalancingPolicy::Quickest;
-        return if is_scored { "Score = recent response time × (load + 1)." } else { "Its load data is up to date." }
-            .to_owned();
+    let age = format::response_time(decision.age.0 as f64);
+    match (policy, decision.age) {
+        (BalancingPolicy::Quickest, Tick::ZERO) => return "Score = recent response time × (load + 1).".to_owned(),
+        (BalancingPolicy::Quickest, _) => return format!("Score = response time × (load + 1), {age} ago."),
+        (_, Tick::ZERO) => return "Its load data is up to date.".to_owned(),
+        _ => {}
     }
     let since = decided.iter().rev().take_while(|earlier| earlier.at >= decision.at - decision.age);
     let n_sent = since.filter(|earlier| earlier.queue == decision.queue).count();
-    let age = format::response_time(decision.age.0 as f64);
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {

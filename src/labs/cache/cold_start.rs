@@ -279,16 +279,17 @@ impl Snapshot<'_> {
                 <path class="in-time" d={in_time} />
                 <path class="here" d={format!("M{here} {}V{bottom}", top - 6)} />
                 { label("end", [left - 6, top + 5], "100 %") }
+                { label("end", [left - 6, self.y(500) + 5], "50 %") }
                 { label("end", [left - 6, bottom + 5], "0") }
                 { self.legend() }
                 if now >= EMPTIED_S {
                     <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
-                    { label("start", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
+                    { label("", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
                 }
                 if is_long {
                     { label("bad", [(emptied + here) / 2, top + 24], strings::NO_ANSWER) }
                 }
-                { for [2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }
+                { for [1, 2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }
                 { label("end", [right, bottom + 20], format!("{END_S} s")) }
             </g>
         }

@@ -95,14 +95,14 @@ fn conflict(lane: &LaneFrame) -> Option<String> {
 }
 
 fn failure(lane: &LaneFrame) -> Option<String> {
-    let (_, client) = find(lane, Status::is_failure)?;
+    find(lane, Status::is_failure)?;
     let failed = || lane.clients.iter().flatten().filter(|other| other.status.is_failure());
     let owners: Vec<String> = failed().map(|other| format!("{}’s", client_name(other.operation().client))).collect();
     let requests = format!("{} {}", join_words(&owners, "and"), if owners.len() > 1 { "requests" } else { "request" });
-    let how = match client.status {
-        status if failed().any(|other| other.status != status) => "failed",
-        Status::TimedOut => "timed out",
-        _ => "did not reach a [quorum](term:quorum)",
+    let how = match failed().filter(|other| other.status == Status::TimedOut).count() {
+        0 => "did not reach a [quorum](term:quorum)",
+        n if n == owners.len() => "timed out",
+        _ => "failed",
     };
     let stored = || lane.servers.iter().flat_map(|server| &server.items).filter(|item| !item.is_discarded);
     let is_stored = failed().all(|other| stored().any(|item| item.write == other.operation().id));

@@ -31,7 +31,7 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
     if let "writes" | "reads" = subject {
         let is_write = subject == "writes";
         let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
-        let text = strings::goal_requests(if is_write { "Writes" } else { "Reads" }, limit, n);
+        let text = strings::goal_requests(if is_write { "write" } else { "read" }, limit, n);
         return Some(Condition { text, is_met: n >= limit });
     }
     let (family, stats) = FAMILIES.into_iter().zip(&run.sides).find(|(family, _)| subject.starts_with(family.key()))?;
@@ -65,5 +65,19 @@ mod tests {
         let both_write =
             "do=0 write c0 x=1;300 partition r2 c2 | r0 r1 c0 c1;310 write c0 x=2;320 write c2 x=3;900 heal";
         assert_eq!(unmet_conditions("families-everybody-answers", both_write), [""; 0]);
+    }
+
+    #[test]
+    fn conditions_read_as_sentences() {
+        let config = FamiliesConfig::from_query(&crate::platform::query::encode_query("do=0 write c0 x=1")).0;
+        let run = FamiliesRun::compute(&config);
+        for (name, value, expected) in [
+            ("single_lost_min", "1", "Single-leader loses at least 1 acknowledged write (this run: 0)"),
+            ("multi_stale_max", "0", "Multi-leader serves no stale read (this run: 0)"),
+            ("leaderless_refused_max", "2", "Leaderless fails at most 2 requests (this run: 0)"),
+            ("writes_min", "2", "The clients send at least 2 writes (this run: 1)"),
+        ] {
+            assert_eq!(condition(name, value, &config, &run).unwrap().text, expected);
+        }
     }
 }

@@ -13,7 +13,7 @@ use super::view_model::{Client, Status, written};
 use super::words::{client_name, read_value, wait};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, pluralise};
 
 pub const VISUALISATION: &str = "The three designs";
 pub const CONTROLS: &str = "Guide and controls";
@@ -319,24 +319,33 @@ pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
 
 // --- Challenge conditions
 
+/// `Single-leader loses at least 1 acknowledged write (this run: 0)`.
 pub fn goal(strategy: Family, metric: Measure, is_max: bool, limit: usize, actual: usize) -> String {
-    let relation = if is_max { strings::AT_MOST } else { strings::AT_LEAST };
-    strings::goal(
-        &format!("{}, {}", family(strategy), measure(metric).to_ascii_lowercase()),
-        relation,
-        &limit.to_string(),
-        &actual.to_string(),
-    )
+    let (verb, noun) = match metric {
+        Measure::Lost => ("loses", "acknowledged write"),
+        Measure::StaleReads => ("serves", "stale read"),
+        Measure::Conflicts => ("has", "write conflict"),
+        _ => ("fails", "request"),
+    };
+    format!("{} {verb} {} (this run: {actual})", family(strategy), bound(is_max, limit, noun))
+}
+
+fn bound(is_max: bool, limit: usize, noun: &str) -> String {
+    match (is_max, limit) {
+        (true, 0) => format!("no {noun}"),
+        (true, _) => format!("at most {}", pluralise(limit, noun)),
+        (false, _) => format!("at least {}", pluralise(limit, noun)),
+    }
 }
 
 pub fn goal_wan_latency(min: &str) -> String {
-    format!("Data centres at least {min} apart, one way")
+    format!("The data centres are at least {min} apart, one way")
 }
 
 pub fn goal_case(name: &str) -> String {
     format!("The case is “{}”", name.replace('\n', " "))
 }
 
-pub fn goal_requests(name: &str, min: usize, actual: usize) -> String {
-    strings::goal(name, strings::AT_LEAST, &min.to_string(), &actual.to_string())
+pub fn goal_requests(noun: &str, min: usize, actual: usize) -> String {
+    format!("The clients send {} (this run: {actual})", bound(false, min, noun))
 }

@@ -29,7 +29,9 @@ pub fn inspector(history: &Rc<History>, selected: Option<usize>, on_edit: Option
             vec![html! { <p>{ dynamic_text(format!("{} {completion}{line}.", history.describe(index))) }</p> }]
         }
         (None, Some(_)) => {
-            vec![hint("Select a bar to change its value. Drag it or its ends, or use the arrow keys, to move it.")]
+            vec![hint(
+                "Select a bar to change its value. Drag it or use the arrow keys to move it; drag an end to resize it.",
+            )]
         }
         (None, None) if edit::is_editable(history) => Vec::new(),
         (None, None) => {

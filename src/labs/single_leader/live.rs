@@ -99,6 +99,8 @@ impl LiveLab for LeaderConfig {
             times.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
             times
         };
+        let config = config.clone();
+        let explain = move |op: OpToExplain, logs: &LogRecorder| explain(op, logs, &config);
         with_late_switches(
             with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain)),
             &switches,
@@ -196,7 +198,7 @@ fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     }
 }
 
-fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
+fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder, config: &LeaderConfig) -> String {
     let value = response.value();
     let name = participant_name(Participant::Server(server));
     // A failover can happen while the reply is on its way.
@@ -218,7 +220,9 @@ fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder) -> 
             response.newest
         ),
         (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
-        (false, OpStatus::Failed) => format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs)),
+        (false, OpStatus::Failed) => {
+            format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs, config))
+        }
         (false, _) if logs.state(server, at).is_some_and(|state| state.is_down) => {
             format!("{name} acknowledged Ana’s write of {value} just before it crashed.")
         }
@@ -227,7 +231,7 @@ fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder) -> 
 }
 
 /// Says why the write of `value` got no answer by `at`.
-fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
+fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder, config: &LeaderConfig) -> String {
     let asked = logs.leader_at(at - CLIENT_TIMEOUT);
     let name = participant_name(Participant::Server(asked));
     let was_down = |at| logs.state(asked, at).is_some_and(|state| state.is_down);
@@ -236,9 +240,12 @@ fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder) -> String {
         (true, false) => format!("{name} stored it, but too few followers confirmed it. A timeout does not undo it."),
         (true, true) => format!("{name} stored it, but crashed before it answered. A timeout does not undo it."),
         (false, true) if was_down(at) && logs.leader_at(at) == asked => {
-            let why = match logs.is_majority_running(at) {
-                true => "No follower has been elected yet.",
-                false => "Too few servers are running for a majority vote.",
+            let why = if !config.has_failover {
+                "Failover is off, so no follower takes over."
+            } else if config.failover.majority && !logs.is_majority_running(at) {
+                "Too few servers are running for a majority vote."
+            } else {
+                "No follower has been elected yet."
             };
             format!("the leader, {name}, was down. {why}")
         }
@@ -270,6 +277,8 @@ mod tests {
             ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. A timeout does not undo it."),
             ("acks=2&do=20 crash r2", "that write timed out, but the leader, A, had stored it."),
             ("do=25 crash r0;25 crash r1", "Too few servers are running for a majority vote."),
+            ("failover=off&do=25 crash r0;25 crash r1", "Failover is off, so no follower takes over."),
+            ("majority=off&do=25 crash r0;25 crash r1;25 crash r2", "No follower has been elected yet."),
             ("do=25 crash r0", "timed out: the leader, A, was down."),
         ] {
             let model = simulate(more, Tick(150_000));

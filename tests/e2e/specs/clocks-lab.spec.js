@@ -19,7 +19,7 @@ test("a dragged message orders two events, and the keys move a cut", async ({ pa
   await lab.slider("Cut on A").press("Home");
   await expect(lab.caption).toContainText("Inconsistent. m1 is received inside the cut");
   await lab.button("Run Chandy–Lamport").click();
-  await expect(lab.caption).toContainText("Consistent. The top process starts. Each other one records its state");
+  await expect(lab.caption).toContainText("Consistent. A starts the snapshot. The others record their state");
 });
 
 test("an exam question hides the results until it is answered", async ({ page }) => {

@@ -82,7 +82,7 @@ impl ChartGeometry {
     fn markers(&self, actions: &[UserAction], from: f64, describe_change: DescribeChange) -> Vec<Marker> {
         let marker = |(index, action): (usize, &UserAction)| match &action.kind {
             UserActionKind::Set(setting, value) => {
-                Marker::label(index, self.x(action.at), describe_change(setting, value).1)
+                Marker::label(index, self.x(action.at), setting, describe_change(setting, value).1)
             }
             UserActionKind::Step(_) => Marker::icon(index, self.x(action.at)),
         };

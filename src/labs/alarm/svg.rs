@@ -138,7 +138,9 @@ impl AlertRenderer {
     /// Renders the charted rule's windows, which end at `at`: a band for the long one, and a bracket for the short one.
     /// A window that reaches back before the run has an open left end.
     fn windows(&self, at: Tick, charted: Option<&AlertRule>) -> Html {
-        let (Some(rule), [left, right, top, bottom]) = (charted, self.layout.chart) else {
+        // The name of a window too narrow to see would seem to label the incident below it.
+        let visible = charted.filter(|rule| rule.long.0 * 300 >= self.settings.end.0);
+        let (Some(rule), [left, right, top, bottom]) = (visible, self.layout.chart) else {
             return Html::default();
         };
         let x = |at| x_of(at, self.settings.end, [left, right]);

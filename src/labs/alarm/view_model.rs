@@ -7,7 +7,7 @@ use super::run::AlertMetrics;
 use super::settings::dedup_segments;
 use super::strings;
 use super::windows::{RuleStatus, rule_statuses};
-use crate::ui::format::{exact_percent, short_duration};
+use crate::ui::format::{exact_percent, pluralise, short_duration};
 use crate::viz::avatar::Expression;
 use crate::viz::chart::axis::log2;
 use crate::viz::playback::reveal::x_of;
@@ -192,10 +192,22 @@ fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     for at in [settings.end, Tick::ZERO].into_iter().chain(round) {
         let x = x_of(at, settings.end, [left, right]);
         if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
-            times.push((short_duration(at), x));
+            times.push((tick_label(at, Tick(step)), x));
         }
     }
     times
+}
+
+/// Labels a tick in the unit of the axis's `step`, if it is a whole number of them.
+fn tick_label(at: Tick, step: Tick) -> String {
+    let [minutes, step] = [at, step].map(|time| time.0 / Tick::MINUTE.0);
+    match step {
+        _ if minutes == 0 || !at.0.is_multiple_of(Tick::MINUTE.0) => short_duration(at),
+        ..60 => format!("{minutes} min"),
+        60..1_440 if minutes.is_multiple_of(60) => format!("{} h", minutes / 60),
+        1_440.. if minutes.is_multiple_of(1_440) => pluralise((minutes / 1_440) as usize, "day"),
+        _ => short_duration(at),
+    }
 }
 
 #[cfg(test)]
@@ -276,5 +288,13 @@ mod tests {
         let mut positions: Vec<i32> = time_ticks(&settings, &WIDE).into_iter().map(|(_, x)| x).collect();
         positions.sort_unstable();
         assert!(positions.windows(2).all(|pair| (103..=104).contains(&(pair[1] - pair[0]))), "{positions:?}");
+    }
+
+    #[test]
+    fn an_axis_has_one_unit() {
+        let label = |minutes: u64, step: u64| tick_label(Tick(minutes * Tick::MINUTE.0), Tick(step * Tick::MINUTE.0));
+        assert_eq!([100, 120].map(|at| label(at, 20)), ["100 min", "120 min"]);
+        assert_eq!([60, 180].map(|at| label(at, 60)), ["1 h", "3 h"]);
+        assert_eq!([1_440, 4_320].map(|at| label(at, 1_440)), ["1 day", "3 days"]);
     }
 }

@@ -117,7 +117,7 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     match (policy, decision.age) {
         (BalancingPolicy::Quickest, Tick::ZERO) => return "Score = recent response time × (load + 1).".to_owned(),
         (BalancingPolicy::Quickest, _) => return format!("Score = response time × (load + 1), {age} ago."),
-        (_, Tick::ZERO) => return "Its load data is up to date.".to_owned(),
+        (_, Tick::ZERO) => return "The load data is up to date.".to_owned(),
         _ => {}
     }
     let since = decided.iter().rev().take_while(|earlier| earlier.at >= decision.at - decision.age);
@@ -125,8 +125,8 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
     match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("Its data is {age} old. It has sent {n_sent} there since."),
-        false => format!("Its data is {age} old."),
+        true => format!("The data is {age} old; {n_sent} sent there since."),
+        false => format!("The data is {age} old."),
     }
 }
 
@@ -161,10 +161,10 @@ mod tests {
         expect![[r#"
             Picks server 10 at random. The balancer ignores the queues.
             It is the turn of server 6. The balancer ignores the queues.
-            Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
-            Picks servers 2 and 4: server 4 is emptier. Its load data is up to date.
-            Compares all: server 4 seems the emptiest. Its data is 709 ms old. It has sent 88 there since.
-            Picks servers 2 and 4: server 2 seems emptier. Its data is 709 ms old. It has sent 15 there since."#]]
+            Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
+            Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
+            Compares all: server 4 seems the emptiest. The data is 709 ms old; 88 sent there since.
+            Picks servers 2 and 4: server 2 seems emptier. The data is 709 ms old; 15 sent there since."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

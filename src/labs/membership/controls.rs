@@ -83,7 +83,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
             <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider(field, &session.drag, on_slide) }</div>
             <table class="trade-off" aria-label="The trade-off for each timeout">
                 <tbody>
-                    { row("Detection time, about (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
+                    { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
                     { row("False positives per server per hour", &rate) }
                 </tbody>
             </table>

@@ -96,7 +96,12 @@ pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, 
         };
         let wrongly = if class == "wrong" { ", a false positive" } else { "" };
         let label = format!("{}: {long} {count} of {}{wrongly}", name(about as u8), observers().count());
-        let text = if rect.size.0 >= 100.0 { format!("{long} {count}") } else { format!("{short} {count}") };
+        let text = match rect.size.0 {
+            125.0.. => format!("{long} {count}"),
+            60.0.. if class == "suspected" => format!("{count} suspect{}", if count == 1 { "s" } else { "" }),
+            60.0.. => format!("{count} say{} dead", if count == 1 { "s" } else { "" }),
+            _ => format!("{short} {count}"),
+        };
         Some((*rect, class, text, label))
     };
     let badges: Vec<_> = layout.servers.iter().take(n).enumerate().filter_map(badge).collect();

@@ -12,18 +12,19 @@ use super::view_model::Layout;
 use crate::lab_kit::layout::LabLayout;
 use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 
-/// Renders the comparison. A phone shows one measure at a time.
+/// Renders the comparison. A phone or an embed shows one measure at a time.
 pub fn strategies(props: &PlacementTabProps) -> Html {
     let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure, .. } = props;
     let run = &state.run;
-    let layout = if viewport.is_narrow { Layout::NARROW } else { Layout::WIDE };
-    let measures = if viewport.is_narrow { vec![*measure] } else { Measure::ALL.to_vec() };
+    let is_compact = viewport.is_narrow || viewport.is_medium;
+    let layout = if is_compact { Layout::NARROW } else { Layout::WIDE };
+    let measures = if is_compact { vec![*measure] } else { Measure::ALL.to_vec() };
     let row = |outcome: &StrategyOutcome| strategy_row(state, outcome, &measures, &layout);
     html! {
         <section class="panel" aria-label={strings::STRATEGIES_LABEL}>
             <h2>{ strings::STRATEGIES }</h2>
             { paragraph(strings::compared_run(state.config(), run)) }
-            { if viewport.is_narrow { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
+            { if is_compact { measure_choice(strings::MEASURES_COMPARED, &state.session, *measure) } else { placeholder() } }
             { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">

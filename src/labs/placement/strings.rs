@@ -556,7 +556,7 @@ pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
 
 /// Describes the challenge goal for the key source.
 pub fn goal_source(value: &str) -> String {
-    format!("The keys are those of {value}")
+    format!("The data set is “{value}”")
 }
 
 /// Describes the challenge goal for the access distribution.

@@ -65,6 +65,7 @@ fn safe_recovery(snapshot: &Snapshot) -> &'static str {
 fn violation(snapshot: &Snapshot) -> String {
     let violated = match snapshot.result() {
         RecoveryResult::Lost => "The payment is lost, which violates *durability*",
+        _ if snapshot.pages().contains(&Page::Garbage) => "A torn log corrupts the data, which violates *atomicity*",
         _ => "The payment is torn, which violates *atomicity*",
     };
     format!("{violated}: {}.", cause(snapshot))
@@ -104,6 +105,7 @@ mod tests {
             ("row=0", "never happened"),
             ("row=0&arrived=log1-commit", "discards the entry"),
             ("row=0&arrived=log1-commit&checksum=off", "redid an incomplete log"),
+            ("row=0&arrived=commit&checksum=off", "corrupts the data"),
             ("order=pages-forcepages-saved", "*atomicity*: there is no log"),
             ("order=pages-forcepages-saved&arrived=page1-page2-page3", "reached the data pages"),
             ("order=pages-forcepages-saved&pages=2&moment=cut", "total 70."),

@@ -160,7 +160,7 @@ pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
         (RecoveryResult::New, _) => ["My payment", "went through"],
         (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
         (RecoveryResult::Lost, _) => ["It said “Saved”,", "but it is gone"],
-        (RecoveryResult::Half, None) => ["A balance", "is garbage"],
+        (RecoveryResult::Half, None) => ["The data", "is corrupt"],
         (RecoveryResult::Half, Some(..TOTAL)) => ["Money has", "vanished"],
         (RecoveryResult::Half, Some(_)) => ["Money appeared", "from nowhere"],
     }

@@ -109,8 +109,14 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
     };
     let only_delays = is_stuck && sends_retries(settings) && settings.pause != RetryBackoff::None;
     let backoff = if only_delays { " Back-off only delays the retries." } else { "" };
+    let is_too_long =
+        |n: &u32| u64::from(*n) * Tick::SECOND.0 > u64::from(settings.capacity_per_s) * settings.timeout.0;
+    let cause = match settings.queue_max.filter(is_too_long) {
+        Some(_) => "The queue limit is too high: requests still wait",
+        None => "Requests wait",
+    };
     format!(
-        "Requests wait longer than the {} [timeout](term:time-out), so replies come too late. {outlook}{backoff}",
+        "{cause} longer than the {} [timeout](term:time-out), so replies come too late. {outlook}{backoff}",
         short_seconds(settings.timeout)
     )
 }
@@ -153,6 +159,7 @@ mod tests {
             ("run=60s", "the load is 560 a second"),
             ("run=60s&load=2000", "The 2,000 new requests a second alone exceed"),
             ("run=60s&budget=10", "the load is 308 a second"),
+            ("run=60s&tries=4&queue=1000", "The queue limit is too high"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&queue=300", "recovered 2\u{a0}s after the incident ended, because"),
             ("run=60s&load=1&queue=1", "backlog was small"),

@@ -175,7 +175,7 @@ impl StormRenderer {
             return html! { <g></g> };
         };
         let label = format!("mean capacity {}", format_thousands(self.settings.capacity_per_s.into()));
-        html! { <g><path class="capacity" d={format!("M{left} {y}H{right}")} />{ text("end halo", [right - 4, y - 6], size, label) }</g> }
+        html! { <g><path class="capacity" d={format!("M{left} {y}H{right}")} />{ text("end halo", [right - 4, self.layout.capacity_label_y(y)], size, label) }</g> }
     }
 
     fn lines(&self, size: i32) -> Html {

@@ -38,6 +38,13 @@ pub struct Layout {
     pub is_tall: bool,
 }
 
+impl Layout {
+    /// Returns the baseline of the label of a capacity line at `y`: above it, unless the chart's title is there.
+    pub fn capacity_label_y(&self, y: i32) -> i32 {
+        if self.is_tall && y < self.chart[2] + 10 { y + 15 } else { y - 6 }
+    }
+}
+
 pub const WIDE: Layout = Layout {
     width: 900,
     height: 418,
@@ -496,6 +503,15 @@ mod tests {
             let settings = crate::labs::storm::settings::StormConfig::from_query(query).0.run;
             let notes = curves(&settings, &run::outcome(&settings), &WIDE).notes;
             assert_eq!([notes[0].0, notes[notes.len() - 1].0], [strings::FEWER_ANSWERS; 2], "{query}");
+        }
+    }
+
+    #[test]
+    fn the_capacity_label_stays_below_the_title_on_a_phone() {
+        for asked_per_s in [140, 150, 280] {
+            let settings = Settings { asked_per_s, ..Settings::DEFAULT };
+            let y = curves(&settings, &run::outcome(&settings), &TALL).capacity_y.unwrap();
+            assert!(TALL.capacity_label_y(y) >= TALL.chart[2] + 4, "{asked_per_s}");
         }
     }
 }

@@ -193,11 +193,10 @@ impl Lane {
     fn queue(&self, waiting: &[&Request], cards: &mut Vec<Card>) -> Option<usize> {
         let QueueGeometry { left, right, cell, .. } = self.layout;
         let cell = cell.min(self.height);
-        let (n_columns, rows_max) = (((right - left) / cell) as usize, (self.height / cell) as usize);
+        // Two columns stay free for the overflow count, so that a longer queue never looks shorter.
+        let (n_columns, rows_max) = (((right - left) / cell) as usize - 2, (self.height / cell) as usize);
         let n_rows = waiting.len().div_ceil(n_columns).clamp(1, rows_max.max(1));
-        let capacity = n_columns * n_rows;
-        // Leave the last columns free for the overflow count.
-        let n_drawn = if waiting.len() > capacity { capacity - 2 * n_rows } else { waiting.len() };
+        let n_drawn = waiting.len().min(n_columns * n_rows);
         for (at, request) in waiting.iter().take(n_drawn).enumerate() {
             let (column, row) = ((at / n_rows) as f64, (at % n_rows) as f64);
             let x = right - (column + 0.5) * cell;
@@ -256,6 +255,12 @@ mod tests {
                 let n_more: usize = vm.overflow.iter().map(|(_, n)| n).sum();
                 if vm.n_hidden == 0 {
                     assert_eq!(vm.cards.len() + n_more, vm.n_waiting + vm.n_served, "{setup:?} at {at} s");
+                }
+                let left_end = vm.cards.iter().map(|card| card.x).fold(f64::INFINITY, f64::min);
+                let lane_of = |y: f64| vm.lanes.iter().min_by(|a, b| (*a - y).abs().total_cmp(&(*b - y).abs()));
+                for (lane, _) in &vm.overflow {
+                    let is_longest = vm.cards.iter().any(|card| card.x == left_end && lane_of(card.y) == Some(lane));
+                    assert!(is_longest, "{setup:?} at {at} s");
                 }
                 let (width, height) = vm.layout.size;
                 for Card { x, y, size, .. } in &vm.cards {

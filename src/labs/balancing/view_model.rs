@@ -44,6 +44,12 @@ pub fn next_decision(result: &PolicyResult, at: Tick) -> Option<Tick> {
     Some(next.at - result.outcome.counted_from)
 }
 
+/// Returns the time at which to draw the queues. Loads that the balancer compared match them only at its decision.
+pub fn time_shown(result: &PolicyResult, at: Tick) -> Tick {
+    let compared = result.decisions[..n_decided(result, at)].last().filter(|decision| !decision.scores.is_empty());
+    compared.map_or(at, |decision| decision.at - result.outcome.counted_from)
+}
+
 impl BalancerView {
     pub fn new(result: &PolicyResult, at: Tick) -> BalancerView {
         let (setup, decided) = (&result.setup, &result.decisions[..n_decided(result, at)]);
@@ -102,6 +108,11 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),
         (BalancingPolicy::Client, _) => {
             format!("Client {} always goes to server {server}.", decision.client.unwrap_or_default() + 1)
+        }
+        (BalancingPolicy::Fewest | BalancingPolicy::Quickest, _)
+            if decision.scores.iter().filter(|other| **other == score(decision.queue)).count() > 1 =>
+        {
+            format!("Compares all: a tie, so it takes {server} at random.")
         }
         (BalancingPolicy::Fewest, _) => format!("Compares all: server {server} seems the emptiest."),
         (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
@@ -176,5 +187,26 @@ mod tests {
         let chosen = times.map(|at| BalancerView::new(result, at).servers.iter().position(|it| it.0 == Role::Chosen));
         let chosen: Vec<usize> = chosen.flatten().collect();
         assert_eq!(chosen, (0..7).map(|nth| (chosen[0] + nth) % 3).collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn fresh_loads_match_the_requests_in_the_picture() {
+        use crate::viz::queue::layout::{QueueGeometry, queue_view_model};
+        let run = BalancingRun::compute(&scene::parse("busy=10&requests=10000"));
+        let result = run.result(BalancingPolicy::Fewest);
+        for at in (10..40).map(|tenths| Tick(tenths * 100_000)) {
+            let (view, shown) = (BalancerView::new(result, at), time_shown(result, at));
+            let queues = queue_view_model(
+                &result.setup,
+                &result.outcome,
+                shown,
+                Tick::SECOND,
+                QueueGeometry::behind_balancer(false),
+            );
+            let known: usize =
+                view.servers.iter().map(|(_, load)| load.as_ref().unwrap().parse::<usize>().unwrap()).sum();
+            assert_eq!(queues.cards.len(), known + 1, "at {at}");
+            assert!(view.reason[0].contains("a tie"), "at {at}");
+        }
     }
 }

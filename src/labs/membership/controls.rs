@@ -72,7 +72,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
     let reason = match n_losses {
         _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
         0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
-        _ if loss == 0.0 => "of gaps exceed the timeout because of loss: no heartbeat is lost.".to_owned(),
+        _ if loss == 0.0 => "random loss. These figures leave out cut links and delays.".to_owned(),
         1 => "of gaps exceed the timeout. One lost heartbeat is enough.".to_owned(),
         n => format!("of gaps exceed the timeout. That takes {n} lost heartbeats in a row."),
     };

@@ -97,7 +97,7 @@ pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, 
         let wrongly = if class == "wrong" { ", a false positive" } else { "" };
         let label = format!("{}: {long} {count} of {}{wrongly}", name(about as u8), observers().count());
         let text = match rect.size.0 {
-            125.0.. => format!("{long} {count}"),
+            width if width >= long.len() as f64 * 8.0 => format!("{long} {count}"),
             60.0.. if class == "suspected" => format!("{count} suspect{}", if count == 1 { "s" } else { "" }),
             60.0.. => format!("{count} say{} dead", if count == 1 { "s" } else { "" }),
             _ => format!("{short} {count}"),

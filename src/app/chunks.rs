@@ -100,7 +100,8 @@ impl Chunk {
     pub fn for_route(route: &Route) -> Chunk {
         match route {
             Route::Lab(lab) => Chunk::Lab(lab.id),
-            Route::Study | Route::Cards | Route::TopicCards(_) | Route::InterviewPrep => Chunk::Studying,
+            Route::Study => Chunk::Daily,
+            Route::Cards | Route::TopicCards(_) | Route::InterviewPrep => Chunk::Studying,
             Route::Quiz | Route::Progress => Chunk::Progress,
             Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
@@ -120,7 +121,7 @@ impl Chunk {
         match self {
             Chunk::Lab(id) => vec![id],
             Chunk::Home => vec![PAGE_STYLES, "home"],
-            Chunk::Studying | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
+            Chunk::Studying | Chunk::Daily | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
             Chunk::Catalogue | Chunk::Progress | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
             _ => vec![PAGE_STYLES],
         }

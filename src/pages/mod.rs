@@ -89,11 +89,15 @@ pub fn reading_page(route: &Route) -> Option<Html> {
     Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
 }
 
-/// Renders a round of cards.
-pub fn study_page(route: &Route) -> Option<Html> {
+/// Renders a round of cards from the student's schedule.
+pub fn daily_page(_: &Route) -> Option<Html> {
+    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><cards::DailyCards /></ProgressProvider> })
+}
+
+/// Renders a round of cards from a list.
+pub fn card_list_page(route: &Route) -> Option<Html> {
     let list = |texts| html! { <cards::CardList route={route.clone()} {texts} /> };
     let page = match route {
-        Route::Study => html! { <cards::DailyCards /> },
         Route::Cards => list(None),
         Route::TopicCards(topic) => list(Some(TextBundle::Cards(topic).texts()?)),
         Route::InterviewPrep => list(Some(TextBundle::InterviewPrep.texts()?)),

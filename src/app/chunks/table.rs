@@ -14,8 +14,10 @@ chunk_table! {
         Catalogue: catalogue, pages::catalogue_page, precached: true;
         /// Topics, glossary, myths and search.
         Reading: reading, pages::reading_page, precached: true;
-        /// Rounds of cards.
-        Studying: studying, pages::study_page, precached: true;
+        /// Rounds of cards from a list.
+        Studying: studying, pages::card_list_page, precached: true;
+        /// Rounds of cards from the student's schedule.
+        Daily: daily, pages::daily_page, precached: true;
         /// The Quiz page and the progress page.
         Progress: progress, pages::progress_page, precached: true;
         /// Exams and problems.

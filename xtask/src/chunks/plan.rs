@@ -32,11 +32,11 @@ const CHUNK_TARGETS: [(&str, u64); 10] = [
 ];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
-/// The gzipped size of the content bundles of text-heavy pages, by chunk.
-const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 42_000), ("studying", 29_000)];
+/// The gzipped size of the further text and styles of text-heavy pages, by chunk. It is that of the largest page.
+const CONTENT_SIZES: [(&str, u64); 3] = [("reading", 42_000), ("studying", 34_000), ("daily", 20_000)];
 
 /// The chunks whose pages have the same ceiling as the labs.
-const CORE_CHUNKS: [&str; 2] = ["opening", "studying"];
+const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "progress"];
 /// The maximum number of rounds of weight adjustment.
 const MAX_ROUNDS: usize = 12;
 /// The precision with which rounds are compared by their distance from the ceilings, in gzipped bytes.

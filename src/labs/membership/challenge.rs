@@ -36,13 +36,14 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, run: &Membe
     let goal: u64 = value.parse().ok()?;
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = actual.is_some_and(|actual| if is_max { actual <= goal } else { actual >= goal });
-    Some(Condition { text: labels::goal(label, relation, value, &text), is_met })
+    let unit = if subject.ends_with("_ms") { "\u{a0}ms" } else { "" };
+    Some(Condition { text: labels::goal(label, relation, &format!("{value}{unit}"), &text), is_met })
 }
 
-/// Returns a duration in milliseconds, rounded up, as a number and as text.
+/// Returns a duration in whole milliseconds, rounded down as in the history chart, as a number and as text.
 fn millis(time: Option<Tick>) -> (Option<u64>, String) {
-    let ms = time.map(|time| time.0.div_ceil(1_000));
-    (ms, ms.map_or_else(|| strings::NOT_YET.to_owned(), |ms| ms.to_string()))
+    let ms = time.map(|time| time.0 / 1_000);
+    (ms, ms.map_or_else(|| strings::NOT_YET.to_owned(), |ms| format!("{ms}\u{a0}ms")))
 }
 
 /// Returns the longest time until all nodes knew of a crash. `None` if a crash is still undetected or there was none.
@@ -59,4 +60,17 @@ fn longest_hold(steps: &[Step], end: Tick) -> Tick {
         Tick(steps.iter().find(is_end).map_or(end, |step| step.at).0.saturating_sub(hold.at.0))
     };
     holds.map(duration).max().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::membership::observations::detection;
+
+    #[test]
+    fn a_goal_and_the_history_give_the_same_detection_time() {
+        let time = Tick(6_240_300);
+        assert_eq!(detection(Tick::ZERO, time, String::new()).0.values[0], Some(6_240));
+        assert_eq!(millis(Some(time)), (Some(6_240), "6240\u{a0}ms".to_owned()));
+    }
 }

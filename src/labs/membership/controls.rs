@@ -41,6 +41,17 @@ fn false_positives_per_hour(config: &MembershipConfig, n: u32) -> f64 {
     3.6e9 / config.interval.0 as f64 * (1.0 - loss) * loss.powi(n as i32)
 }
 
+/// Returns the words after the share of gaps that exceed the timeout. That share leaves out cut links and delays.
+fn explain_share(loss: f64, n_losses: u32) -> String {
+    match n_losses {
+        _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
+        0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
+        _ if loss == 0.0 => "random loss. This leaves out cut links and delays.".to_owned(),
+        1 => "of gaps exceed the timeout: one random loss is enough.".to_owned(),
+        n => format!("of gaps exceed the timeout, after {n} random losses in a row."),
+    }
+}
+
 fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
     let config = &session.config;
     let (interval, timeout, loss) = (config.interval, config.heartbeat_timeout, config.loss_probability());
@@ -69,19 +80,13 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         rate if rate >= 0.05 => fixed(rate, 1),
         _ => "< 0.1".to_owned(),
     };
-    let reason = match n_losses {
-        _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
-        0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
-        _ if loss == 0.0 => "random loss. These figures leave out cut links and delays.".to_owned(),
-        1 => "of gaps exceed the timeout. One lost heartbeat is enough.".to_owned(),
-        n => format!("of gaps exceed the timeout. That takes {n} lost heartbeats in a row."),
-    };
     let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
     let power = html! { <span hidden={n_losses < 2 || loss == 0.0}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };
     html! {
         <>
             <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider(field, &session.drag, on_slide) }</div>
-            <table class="trade-off" aria-label="The trade-off for each timeout">
+            <table class="trade-off">
+                <caption>{ "Expected from random loss alone" }</caption>
                 <tbody>
                     { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
                     { row("False positives per server per hour", &rate) }
@@ -89,7 +94,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
             </table>
             <p class="working">
                 <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
-                <span>{ reason }</span>
+                <span>{ explain_share(loss, n_losses) }</span>
             </p>
         </>
     }

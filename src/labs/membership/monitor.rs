@@ -77,8 +77,13 @@ pub fn observe(
     phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     for server in 0..MONITOR {
         let (mut watched, mut verdict, who) = (Watched::default(), Verdict::Alive, name(server));
+        let mut previous = Event::Reset;
         for (at, event) in events(server, views, messages, steps, (interval, until)) {
             let (next, sentence) = match (event, verdict) {
+                // The loss no longer shows in the picture, so its caption must go.
+                (Event::Heard, Verdict::Alive) if matches!(previous, Event::Lost) => {
+                    (verdict, Some(format!("Each heartbeat that arrives from {who} sets its bar back to zero.")))
+                }
                 (Event::Reset, _) | (Event::Heard, Verdict::Alive) => (Verdict::Alive, None),
                 (Event::Heard, Verdict::Suspected) => (
                     Verdict::Alive,
@@ -130,7 +135,7 @@ pub fn observe(
             if matches!(event, Event::Heard | Event::Reset) {
                 watched.timeout.push(at, timeout.at(at).copied().unwrap_or_default());
             }
-            verdict = next;
+            (verdict, previous) = (next, event);
             watched.verdict.push(at, verdict);
             sentences.extend(sentence.map(|sentence| (at, sentence)));
         }

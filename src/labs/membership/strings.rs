@@ -78,8 +78,8 @@ pub const JOB_STRINGS: ProgressStrings = ProgressStrings {
 
 pub const GOAL_FALSE_POSITIVES: &str = "False positives";
 pub const GOAL_CRASHES: &str = "Crashes";
-pub const GOAL_KNOWN: &str = "Time until all know of a crash, in ms";
-pub const GOAL_STUCK: &str = "A server’s messages delayed, in ms";
+pub const GOAL_KNOWN: &str = "Time until all know of a crash";
+pub const GOAL_STUCK: &str = "Longest delay";
 
 pub fn detector(detector: DetectorKind) -> &'static str {
     match detector {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::run::PolicyResult;
 use super::strings;
-use super::view_model::{BalancerView, Role, time_shown};
+use super::view_model::{BalancerView, Role};
 use crate::ui::format::fixed;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -51,14 +51,14 @@ const NARROW: Geometry = Geometry { balancer: [16, 92, 120, 331], port: [16, 230
 pub fn render(scene: &Scene) -> Html {
     let &Scene { result, at, timeout, is_narrow, .. } = scene;
     let geometry = if is_narrow { &NARROW } else { &WIDE };
+    let mut balancer = BalancerView::new(result, at);
     let mut queues = queue_view_model(
         &result.setup,
         &result.outcome,
-        time_shown(result, at),
+        balancer.time_shown,
         timeout,
         QueueGeometry::behind_balancer(is_narrow),
     );
-    let mut balancer = BalancerView::new(result, at);
     if scene.is_asking {
         queues.clear_requests();
         (balancer.earlier, balancer.reason) = Default::default();

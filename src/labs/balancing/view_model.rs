@@ -26,6 +26,8 @@ pub struct BalancerView {
     pub heading: &'static str,
     /// The arrival of the latest request.
     pub latest: Option<Tick>,
+    /// The time at which to draw the queues. Loads that the balancer compared match them only at its decision.
+    pub time_shown: Tick,
     /// The servers that the requests before it went to.
     pub earlier: Vec<u16>,
     /// The reason for the decision, and a remark about it.
@@ -42,12 +44,6 @@ fn n_decided(result: &PolicyResult, at: Tick) -> usize {
 pub fn next_decision(result: &PolicyResult, at: Tick) -> Option<Tick> {
     let next = result.decisions.get(n_decided(result, at)).or(result.decisions.first())?;
     Some(next.at - result.outcome.counted_from)
-}
-
-/// Returns the time at which to draw the queues. Loads that the balancer compared match them only at its decision.
-pub fn time_shown(result: &PolicyResult, at: Tick) -> Tick {
-    let compared = result.decisions[..n_decided(result, at)].last().filter(|decision| !decision.scores.is_empty());
-    compared.map_or(at, |decision| decision.at - result.outcome.counted_from)
 }
 
 impl BalancerView {
@@ -74,6 +70,7 @@ impl BalancerView {
             servers: (0..setup.n_queues.min(QUEUES_SHOWN)).map(server).collect(),
             heading,
             latest: latest.map(|decision| decision.at),
+            time_shown: latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from),
             earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
             reason: match latest {
                 Some(decision) => [
@@ -100,7 +97,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         (_, Some(rival)) => {
             let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
-                true => format!("{pair}: a tie, so it takes {server}."),
+                true => format!("{pair}: a tie, so server {server}."),
                 false if decision.age > Tick::ZERO => format!("{pair}: server {server} seems emptier."),
                 false => format!("{pair}: server {server} is emptier."),
             }
@@ -112,7 +109,7 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         (BalancingPolicy::Fewest | BalancingPolicy::Quickest, _)
             if decision.scores.iter().filter(|other| **other == score(decision.queue)).count() > 1 =>
         {
-            format!("Compares all: a tie, so it takes {server} at random.")
+            format!("Compares all: a tie, so server {server} at random.")
         }
         (BalancingPolicy::Fewest, _) => format!("Compares all: server {server} seems the emptiest."),
         (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
@@ -170,7 +167,7 @@ mod tests {
             BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
         });
         expect![[r#"
-            Picks server 10 at random. The balancer ignores the queues.
+            Picks server 6 at random. The balancer ignores the queues.
             It is the turn of server 6. The balancer ignores the queues.
             Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
             Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
@@ -195,11 +192,11 @@ mod tests {
         let run = BalancingRun::compute(&scene::parse("busy=10&requests=10000"));
         let result = run.result(BalancingPolicy::Fewest);
         for at in (10..40).map(|tenths| Tick(tenths * 100_000)) {
-            let (view, shown) = (BalancerView::new(result, at), time_shown(result, at));
+            let view = BalancerView::new(result, at);
             let queues = queue_view_model(
                 &result.setup,
                 &result.outcome,
-                shown,
+                view.time_shown,
                 Tick::SECOND,
                 QueueGeometry::behind_balancer(false),
             );

@@ -141,7 +141,9 @@ impl LabLayout {
 
     fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
         let is_open = tab.is_none_or(|tab| self.is_open(tab));
-        let memo_key = memo_key.map(|memo_key| format!("{memo_key} {is_open} {}", self.viewport.is_narrow));
+        // What an open section's buttons do depends on the mode.
+        let open_in = is_open.then_some(&self.mode_query);
+        let memo_key = memo_key.map(|memo_key| format!("{memo_key} {open_in:?} {}", self.viewport.is_narrow));
         let deferred = (!is_open).then_some(Deferred { selector: ".drawer:not(.open)", is_playing: false });
         html! { <Memo {memo_key} {view} {deferred} /> }
     }

@@ -189,10 +189,19 @@ impl Mode {
         self.goal().filter(|goal| self.is_story() && goal.is_free_goal())
     }
 
+    /// Returns the goal of a challenge, or the story's free goal.
+    fn unscripted_goal(&self) -> Option<&Exercise> {
+        if self.is_story() { self.free_goal() } else { self.goal() }
+    }
+
+    /// Returns whether the scene is the student's own work: in Play, or on the way to a goal.
+    pub fn invites_edits(&self) -> bool {
+        *self == Mode::Play || self.unscripted_goal().is_some()
+    }
+
     /// Returns the keys of the settings that the open goal has locked.
     pub fn locked(&self) -> &[String] {
-        let goal = if self.is_story() { self.free_goal() } else { self.goal() };
-        goal.map_or(&[], |goal| &goal.locked)
+        self.unscripted_goal().map_or(&[], |goal| &goal.locked)
     }
 
     pub fn locks(&self, key: &str) -> bool {

@@ -49,7 +49,7 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
     let (Ok(exact), true) = (&run.exact, layout.is_open(Tab::Theory)) else { return placeholder() };
     let (session, system) = (&context.session, exact.system);
     let stages = stages(&session.config);
-    let start = scene::parse(&content::exercises(super::LAB.id).play.scene.query);
+    let start = scene::parse(&session.mode().goal().unwrap_or(&content::exercises(super::LAB.id).play).scene.query);
     let controls = html! {
         <>
             <span>{ "Your system: " }<b>{ dynamic_text(format::probability(system)) }</b></span>
@@ -64,10 +64,13 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
     chapters(controls, all)
 }
 
-/// Returns a click handler that opens `config` in Play.
+/// Returns a click handler that shows `config`. From a scripted scene, it opens Play.
 fn opening(session: &Session<AvailabilityConfig>, config: AvailabilityConfig) -> Callback<MouseEvent> {
     let session = session.clone();
-    Callback::from(move |_| session.play(config.clone()))
+    Callback::from(move |_| match session.mode().invites_edits() {
+        true => session.edit(config.clone()),
+        false => session.play(config.clone()),
+    })
 }
 
 /// Returns the members of a series, or else the whole system as one stage.
@@ -256,7 +259,10 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -
         title: "Where the number comes from",
         paragraphs: vec![
             within_stages(config).to_owned(),
-            "The stages are [in series](term:series): multiply their availabilities.".to_owned(),
+            match stages.len() {
+                1 => String::new(),
+                _ => "The stages are [in series](term:series): multiply their availabilities.".to_owned(),
+            },
         ],
         figure: html! {
             <div class="factors">

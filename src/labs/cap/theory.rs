@@ -10,7 +10,6 @@ use super::triangle::disc;
 use crate::lab_kit::live::{
     Bubble, ClientSlot, ClusterLayout, Expression, Participant, Rect, ServerView, Speech, ValueCard, ValueStyle,
 };
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
@@ -50,11 +49,11 @@ pub fn theory(page: &SimPage<CapConfig>) -> Html {
     chapters(switch("Your system", options), [meanings(is_ap), proof(is_ap), classes(is_ap)])
 }
 
-/// Shows one system in the picture. Outside Play, it opens Play.
+/// Shows one system in the picture. From a scripted scene, it opens Play.
 fn choose(session: &Session<CapConfig>, value: &str, side: Side) {
-    match session.mode() {
-        Mode::Play => session.set("side", InputValue { text: value.to_owned(), is_gesture: false }),
-        _ => session.play(CapConfig { show: Show::Only(side), ..initial_config() }),
+    match session.mode().invites_edits() {
+        true => session.set("side", InputValue { text: value.to_owned(), is_gesture: false }),
+        false => session.play(CapConfig { show: Show::Only(side), ..initial_config() }),
     }
 }
 

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::settings::{N_MAX, QuorumConfig};
 use super::{run, strings};
 use crate::lab_kit::last_result::LastResult;
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::live_params::initial_config;
@@ -21,12 +20,43 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw::{card, coord};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
 
-/// The number of trials and their seed, unless the lab samples the same latencies itself.
-const OWN_SAMPLE: (u32, u64) = (20_000, 1);
-/// The end of the curve's time axis, in milliseconds.
-const CURVE_MS: f64 = 20.0;
+/// A latency, a number of trials and their seed.
+type Sample = (Latency, u32, u64);
 
-/// The samples for one N. Their latency is that of hard disks, because a constant one would give no curve.
+/// The sample, unless the lab samples the same latencies itself.
+const OWN_SAMPLE: Sample = (HARD_DISKS.latency, 20_000, 1);
+
+/// Servers with measured latencies. The chapters use these, because a constant latency would give no curve.
+struct Hardware {
+    latency: Latency,
+    name: &'static str,
+    /// The middle of the curve's time axis.
+    later_ms: u8,
+    /// The distance between the curve's grid lines, as a share of reads.
+    grid_step: f64,
+    cost_note: &'static str,
+}
+
+const HARD_DISKS: Hardware = Hardware {
+    latency: Latency::LnkdDisk,
+    name: "hard disks",
+    later_ms: 10,
+    grid_step: 0.2,
+    cost_note: "Writes are slower here because they wait for a hard disk.",
+};
+const SSDS: Hardware = Hardware {
+    latency: Latency::LnkdSsd,
+    name: "SSDs",
+    later_ms: 2,
+    grid_step: 0.01,
+    cost_note: "On SSDs, a replica takes as long for a write as for a read.",
+};
+
+fn hardware(config: &QuorumConfig) -> Hardware {
+    if config.latency == SSDS.latency { SSDS } else { HARD_DISKS }
+}
+
+/// The samples for one N.
 struct Trials {
     samples: Samples,
     /// The results for W = R = 1, 2 and so on.
@@ -34,20 +64,24 @@ struct Trials {
 }
 
 thread_local! {
-    static TRIALS: LastResult<(u8, (u32, u64)), Trials> = const { LastResult::new() };
+    static TRIALS: LastResult<(u8, Sample), Trials> = const { LastResult::new() };
 }
 
 impl Trials {
-    fn new((n, (n_trials, seed)): &(u8, (u32, u64))) -> Trials {
-        let mut samples = Samples::new(Latency::LnkdDisk, *seed);
+    fn new((n, (latency, n_trials, seed)): &(u8, Sample)) -> Trials {
+        let mut samples = Samples::new(*latency, *seed);
         samples.grow(*n, *n_trials, u32::MAX);
         Trials { equal_quorums: (1..=*n).filter_map(|size| samples.evaluate(*n, size, size)).collect(), samples }
     }
 }
 
-/// Returns the number of trials and their seed. With the lab's own, the chapters agree with its tables and goals.
-fn sample(config: &QuorumConfig) -> (u32, u64) {
-    if config.latency == Latency::LnkdDisk { (run::N_TRIALS, config.scenario.seed) } else { OWN_SAMPLE }
+/// Returns what to sample. With the lab's own, the chapters agree with its tables and goals.
+fn sample(config: &QuorumConfig) -> Sample {
+    if config.latency == hardware(config).latency {
+        (config.latency, run::N_TRIALS, config.scenario.seed)
+    } else {
+        OWN_SAMPLE
+    }
 }
 
 /// Renders the chapters. Sampling takes a few frames, so a closed tab has none.
@@ -83,13 +117,13 @@ pub fn voting_rules(figure: Html) -> Html {
     })
 }
 
-/// Renders a minus and a plus button for each of N, W and R. Outside Play, they open Play with the new values.
+/// Renders a minus and a plus button for each of N, W and R. From a scripted scene, they open Play.
 fn steppers(session: &Session<QuorumConfig>) -> Html {
     let QuorumConfig { n, w, r, .. } = session.config;
     let stepper = |(key, value, max): (&'static str, u8, u8)| {
         let name = key.to_uppercase();
         let button = |sign: &'static str, verb: &str, next: u8| {
-            let (session, is_possible) = (session.clone(), (1..=max).contains(&next));
+            let (session, is_possible) = (session.clone(), (1..=max).contains(&next) && !session.mode().locks(key));
             let onclick = is_possible.then(|| Callback::from(move |_| set_size(&session, key, next)));
             html! {
                 <button type="button" aria-label={format!("{verb} {name}")} aria-disabled={(!is_possible).to_string()} {onclick}>
@@ -108,7 +142,7 @@ fn steppers(session: &Session<QuorumConfig>) -> Html {
 
 fn set_size(session: &Session<QuorumConfig>, key: &'static str, size: u8) {
     let text = size.to_string();
-    if *session.mode() == Mode::Play {
+    if session.mode().invites_edits() {
         return session.set(key, InputValue { text, is_gesture: false });
     }
     let QuorumConfig { n, w, r, .. } = session.config;
@@ -186,6 +220,7 @@ fn rough_percent(share: f64) -> String {
 }
 
 fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
+    let Hardware { latency, name, later_ms, .. } = hardware(config);
     let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
     let paragraphs = match config.r + config.w > config.n {
         true => [
@@ -200,9 +235,9 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
         ],
         false => [
             format!(
-                "With your N, W and R on servers with hard disks, *{}* of reads straight after a write are stale. After 10\u{a0}ms, *{}* are.",
+                "With your N, W and R on servers with {name}, *{}* of reads straight after a write are stale. After {later_ms}\u{a0}ms, *{}* are.",
                 stale(own, 0.0),
-                stale(own, 10.0)
+                stale(own, later_ms.into())
             ),
             "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
                 .to_owned(),
@@ -215,29 +250,32 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
         figure: staleness_figure(config, own, fastest, figure_width(is_narrow)),
         note: dynamic_text(format!(
             "{} simulated requests with no faults. {} the picture above, they have the latencies of LinkedIn’s \
-             hard-disk servers (Bailis et al., 2012).",
-            format_thousands(sample(config).0.into()),
-            if config.latency == Latency::LnkdDisk { "Like" } else { "Unlike" }
+             servers with {name} (Bailis et al., 2012).",
+            format_thousands(sample(config).1.into()),
+            if config.latency == latency { "Like" } else { "Unlike" }
         )),
     }
 }
 
 fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, width: f64) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
-    let n_fifths = ((stale_share(fastest, 0.0) * 5.0) as u8 + 1).max(3);
-    let x = |ms: f64| 50.0 + ms / CURVE_MS * (width - 76.0);
-    let y = |share: f64| 196.0 - share * 5.0 / f64::from(n_fifths) * 160.0;
+    let Hardware { later_ms, grid_step, .. } = hardware(config);
+    let (end_ms, marked) = (f64::from(2 * later_ms), [0.0, later_ms.into()]);
+    let n_steps = ((stale_share(fastest, 0.0) / grid_step) as u8 + 1).max(3);
+    let x = |ms: f64| 50.0 + ms / end_ms * (width - 76.0);
+    let y = |share: f64| 196.0 - share / grid_step / f64::from(n_steps) * 160.0;
     let curve = |trials: &Evaluated| {
-        let point = |nth: u8| f64::from(nth) * CURVE_MS / 40.0;
+        let point = |nth: u8| f64::from(nth) * end_ms / 40.0;
         let points = (0..=40).map(point).map(|ms| format!("{} {}", coord(x(ms)), coord(y(stale_share(trials, ms)))));
         format!("M{}", points.collect::<Vec<_>>().join("L"))
     };
-    let grid_line = |fifth: u8| {
-        let y = y(f64::from(fifth) / 5.0);
+    let grid_line = |nth: u8| {
+        let share = f64::from(nth) * grid_step;
+        let y = y(share);
         html! {
             <>
-                <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(CURVE_MS)))} />
-                { label("end soft", (42.0, y + 5.0), 14.0, format!("{}\u{a0}%", fifth * 20)) }
+                <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(end_ms)))} />
+                { label("end soft", (42.0, y + 5.0), 14.0, percent(share, 0)) }
             </>
         }
     };
@@ -262,16 +300,20 @@ fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated,
     let content = html! {
         <>
             { label("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
-            <g>{ for (0..=n_fifths).map(grid_line) }{ for [0, 5, 10, 15, 20].map(tick) }</g>
+            <g>{ for (0..=n_steps).map(grid_line) }{ for (0..=4).map(|nth| tick(nth * later_ms / 2)) }</g>
             { label("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
             <g>{ for (r + w > 2).then_some(comparison) }</g>
             <path class={line} d={curve(own) + &legend(54)} />
             { label(text, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
-            { for [0.0, 10.0].map(mark) }
+            { for marked.map(mark) }
         </>
     };
-    let [at_once, later] = [0.0, 10.0].map(|ms| rough_percent(stale_share(own, ms)));
-    drawing((width, 246.0), format!("The chance of a stale read: {at_once} at once, and {later} after 10 ms."), content)
+    let [at_once, later] = marked.map(|ms| rough_percent(stale_share(own, ms)));
+    drawing(
+        (width, 246.0),
+        format!("The chance of a stale read: {at_once} at once, and {later} after {later_ms} ms."),
+        content,
+    )
 }
 
 fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
@@ -313,7 +355,7 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
                 { bars("Read latency, 99th percentile", "R", &reads, r) }
             </div>
         },
-        note: dynamic_text("Writes are slower here because they wait for a hard disk."),
+        note: dynamic_text(hardware(config).cost_note),
     }
 }
 
@@ -346,5 +388,13 @@ mod tests {
         let config = QuorumConfig::from_query("n=3&r=2&w=2&hints=on&spares=2").0;
         let trials = Trials::new(&(3, OWN_SAMPLE)).equal_quorums;
         assert!(staleness(&config, &trials[1], &trials[0], false).paragraphs[0].ends_with(strings::SLOPPY_OVERLAP));
+    }
+
+    #[test]
+    fn a_scene_with_ssds_gets_their_curve() {
+        let config = QuorumConfig::from_query("r=1&w=1&lat=lnkd-ssd").0;
+        let own = &Trials::new(&(3, sample(&config))).equal_quorums[0];
+        let text = &staleness(&config, own, own, false).paragraphs[0];
+        assert!(text.contains("SSDs, *3\u{a0}%* of reads") && text.contains("2\u{a0}ms, *under 1"), "{text}");
     }
 }

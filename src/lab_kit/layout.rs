@@ -174,13 +174,14 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
 fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     const MAIN_BUTTON: &str = ".beside .guide .moves > :not([hidden])";
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
-    let is_summary = *mode == Mode::Summary;
+    let (is_summary, is_play) = (*mode == Mode::Summary, *mode == Mode::Play);
     use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.
         () if is_unanswered => browser::focus(".beside .guide .say"),
         // On a phone, the summary is taller than a step.
         () if is_summary => browser::focus_into_view(MAIN_BUTTON),
+        () if is_play => browser::focus_if_lost(".modes > [aria-pressed=true]"),
         () => browser::focus_if_lost(MAIN_BUTTON),
     });
 }

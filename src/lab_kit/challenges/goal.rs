@@ -78,7 +78,7 @@ impl GoalView<'_> {
         // An embed's locks would bend the goal's own start and solution.
         let loading = |name, to| (!embed::has_locks()).then(|| layout.move_button("", name, to));
         let first = match help {
-            _ if is_reached => Some(onward(layout, goal)),
+            _ if is_reached => onward(layout, goal),
             Help::None if !goal.hint.is_empty() => Some(layout.move_button("", HINT, Move::Hint)),
             Help::None | Help::Hint => loading(SHOW, Move::ShowSolution),
             Help::Solution => None,

@@ -8,7 +8,7 @@ use crate::lab_kit::page_state::Move;
 use crate::platform::embed;
 use crate::study::progress::activity::{Activity, Kind};
 use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::dynamic_text;
 
 const ALL: &str = "All challenges";
 const NEXT: &str = "Next challenge";
@@ -101,11 +101,11 @@ pub fn heading(layout: &LabLayout, challenge: &Exercise) -> Html {
 }
 
 /// Renders the main button after a challenge: to the next one, or to the list after the last.
-pub fn onward(layout: &LabLayout, challenge: &Exercise) -> Html {
+pub fn onward(layout: &LabLayout, challenge: &Exercise) -> Option<Html> {
     match offered(layout.lab).into_iter().skip_while(|other| other.id != challenge.id).nth(1) {
         // The host has asked for this one question.
-        _ if embed::preset().is_some() => placeholder(),
-        Some(next) => layout.move_button("primary", NEXT, Move::OpenChallenge(next)),
-        None => layout.move_button("primary", "Back to the list", Move::ListChallenges),
+        _ if embed::preset().is_some() => None,
+        Some(next) => Some(layout.move_button("primary", NEXT, Move::OpenChallenge(next))),
+        None => Some(layout.move_button("primary", "Back to the list", Move::ListChallenges)),
     }
 }

@@ -27,14 +27,15 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
         }
         (Phase::Answered(choice), _) => {
             let replay = playhead.map(|_| layout.move_button("", REPLAY, Move::Replay));
-            let buttons =
-                [Some(onward(layout, question)), replay, Some(layout.move_button("", EXPLORE, Move::Explore))];
+            let buttons = [onward(layout, question), replay, Some(layout.move_button("", EXPLORE, Move::Explore))];
             (Some(feedback(layout, question, choice)), buttons.into_iter().flatten().collect())
         }
         _ => (None, choice_buttons(question, &layout.on_move)),
     };
     let is_asking = layout.is_asking();
     let onkeydown = is_asking.then(|| choice_keys(question, &layout.on_move));
+    // The keys pass the focus from a choice, and from Skip, to the main button.
+    let keyed = |(nth, button): (usize, Html)| html! { <key={format!("{is_asking} {nth}")}>{ button }</> };
     html! {
         <section class={classes!("guide", "challenges", "predictions", is_asking.then_some("asks"))}
             aria-label={super::CHALLENGES} {onkeydown}>
@@ -43,7 +44,7 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
                 { say_and_ask(question.premise(), &question.ask) }
                 <div>{ for feedback }</div>
             </div>
-            <div class="moves">{ for buttons }</div>
+            <div class="moves">{ for buttons.into_iter().enumerate().map(keyed) }</div>
         </section>
     }
 }

@@ -132,6 +132,6 @@ impl Brief<'_> {
                 (self.help == Help::Solution).then(|| self.layout.move_button("", "Try it myself", Move::StartAgain))
             }
         };
-        (words, [onward(self.layout, self.goal)].into_iter().chain(other).collect())
+        (words, onward(self.layout, self.goal).into_iter().chain(other).collect())
     }
 }

@@ -95,11 +95,11 @@ fn conflict(lane: &LaneFrame) -> Option<String> {
 }
 
 fn failure(lane: &LaneFrame) -> Option<String> {
-    find(lane, Status::is_failure)?;
     let failed = || lane.clients.iter().flatten().filter(|other| other.status.is_failure());
     let owners: Vec<String> = failed().map(|other| format!("{}’s", client_name(other.operation().client))).collect();
     let requests = format!("{} {}", join_words(&owners, "and"), if owners.len() > 1 { "requests" } else { "request" });
     let how = match failed().filter(|other| other.status == Status::TimedOut).count() {
+        _ if owners.is_empty() => return None,
         0 => "did not reach a [quorum](term:quorum)",
         n if n == owners.len() => "timed out",
         _ => "failed",

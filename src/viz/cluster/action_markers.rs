@@ -6,7 +6,7 @@
 const ICON_WIDTH: f64 = 20.0;
 const CHAR_WIDTH: f64 = 7.5;
 /// How far a label may push the next one of the same setting. A label that needs more room is left out.
-const PUSH_MAX: f64 = 50.0;
+const PUSH_MAX: f64 = 25.0;
 
 /// The icon of a fault, or the label of a changed setting.
 pub struct Marker {
@@ -75,6 +75,7 @@ mod tests {
         assert_eq!(row(&story), "0 at 10, 1 at 123, 2 at 236");
         assert_eq!(row(&[(10.0, "N = 12"), (16.0, "W = 12"), (22.0, "")]), "0 at 10, 1 at 63, 2 at 116");
         assert_eq!(row(&[(10.0, "Wait for 1"), (20.0, "Wait for 2")]), "1 at 20");
+        assert_eq!(row(&[(10.0, "N = 4"), (13.0, "N = 5")]), "1 at 13");
         assert_eq!(row(&[(10.0, "W = 1"), (10.0, "R = 1")]), "0 at 10, 1 at 55.5");
     }
 }

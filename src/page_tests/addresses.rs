@@ -199,3 +199,11 @@ fn a_link_that_changes_what_its_goal_locks_opens_in_play() {
     assert!(opened(9).mode().goal().is_some());
     assert_eq!(opened(2).to_query(), "pods=2&run=8");
 }
+
+#[test]
+fn a_predictions_address_does_not_hint_at_its_answer() {
+    let by_id: Commit = open("challenge=every-second-crash");
+    // Links with this name have been shared, so it must not change.
+    expect_test::expect!["challenge=q-dzbhb8d"].assert_eq(&by_id.mode_query());
+    assert!(open(&by_id.to_query()).screen() == by_id.screen());
+}

@@ -14,6 +14,8 @@
 
 use std::rc::Rc;
 
+use faultline_model::placement::hash::hash_key;
+use faultline_model::prng::base32_id;
 use faultline_model::tick::Tick;
 
 use super::{Cause, Help, History, HostOptions, Mode, PageState, Phase, Screen, scene};
@@ -216,7 +218,9 @@ impl<C: Config> PageState<C> {
             }
             Mode::ChallengeList => ("mode", "challenges".to_owned()),
             Mode::Challenge { exercise, .. } if self.mode().own_prompt().is_none() => {
-                ("challenge", exercise.id.clone())
+                // A host page and a slide deck know an exercise by its id.
+                let is_veiled = self.mode().is_prediction() && !self.host.is_embedded && !self.is_presented;
+                ("challenge", if is_veiled { neutral_name(exercise) } else { exercise.id.clone() })
             }
             Mode::Play | Mode::Challenge { .. } => ("mode", "play".to_owned()),
         };
@@ -229,6 +233,11 @@ impl<C: Config> PageState<C> {
         };
         std::iter::once((key, name)).chain(phase).collect()
     }
+}
+
+/// Returns a prediction's name in the address bar, where its id would often give the answer away.
+fn neutral_name(prediction: &Exercise) -> String {
+    format!("q-{}", base32_id(hash_key(prediction.id.as_bytes())))
 }
 
 /// Returns the mode that the keys name, or else the one that the slide or the host's preset does.
@@ -244,7 +253,8 @@ fn target(
         SUMMARY => Some(Target::Step(n_steps)),
         number => number.parse::<usize>().ok()?.min(n_steps).checked_sub(1).map(Target::Step),
     };
-    let challenge = |id: &str| exercises.challenge(id).map(Target::Challenge);
+    let prediction = |name: &str| exercises.predictions().find(|it| neutral_name(it) == name);
+    let challenge = |name: &str| exercises.challenge(name).or_else(|| prediction(name)).map(Target::Challenge);
     let mode = |name: &str| match name {
         "play" => Some(Target::Play),
         "challenges" => Some(Target::ChallengeList),

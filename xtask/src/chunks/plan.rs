@@ -33,7 +33,16 @@ const CHUNK_TARGETS: [(&str, u64); 10] = [
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the further text and styles of text-heavy pages, by chunk. It is that of the largest page.
-const CONTENT_SIZES: [(&str, u64); 3] = [("reading", 42_000), ("studying", 34_000), ("daily", 20_000)];
+const CONTENT_SIZES: [(&str, u64); 8] = [
+    ("reading", 42_000),
+    ("studying", 34_000),
+    ("daily", 20_000),
+    ("availability", 7_000),
+    ("cap", 7_000),
+    ("quorum", 7_000),
+    ("raft", 5_000),
+    ("store", 4_000),
+];
 
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "progress"];

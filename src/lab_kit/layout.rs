@@ -20,7 +20,7 @@ use std::rc::Rc;
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::challenges::{OwnGoal, RunStatus};
+use super::challenges::{OwnGoal, RunStatus, evidence};
 use super::control_row::ControlRow;
 use super::controls::{BroughtControls, session_tools, undo_keys};
 use super::guest::{Guest, RunHandle};
@@ -133,7 +133,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     // During a question, a tab may hold only a note, and the question must stay in view.
     let is_asking = state.mode().awaits_answer();
     use_effect_with(*open_tab, move |tab: &Option<Tab>| match tab {
-        Some(_) if embed::is_embedded() => {}
+        Some(_) if embed::is_embedded() || evidence::has_focus() => {}
         Some(_) if is_asking => browser::reveal(".drawer.open .withheld"),
         Some(_) => browser::scroll_to(TABS_ID),
         None => {}

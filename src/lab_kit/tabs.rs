@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenges::{Condition, Judge, challenge_panel};
+use super::challenges::{Condition, Judge, challenge_panel, evidence};
 use super::guest::{RunHandle, Shared};
 use super::layout::LabLayout;
 use super::share::share_button;
@@ -153,7 +153,7 @@ impl LabLayout {
         let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
         let share = self.editor.is_none().then(|| share_button(&run));
         let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
-        let contents = |tab| {
+        let contents = |tab: Option<Tab>| {
             // The theory would solve a story's task, whereas the run only shows the attempt.
             let is_withheld = match tab {
                 Some(Tab::Theory) => self.mode.awaits_answer(),
@@ -163,9 +163,12 @@ impl LabLayout {
             if is_withheld {
                 return html! { <div class="section withheld">{ hint(CONCEALED) }</div> };
             }
+            let summaries = sections_of(tab).map(|section| section.summary);
+            let evidence_at = self.mode.shown().and_then(|question| evidence::position(question, tab?, summaries));
             // Keyed by summary, because a live run and a finite scenario have different sections.
             let content = |(nth, section): (usize, &RenderedSection)| {
-                html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
+                let (id, tabindex) = (evidence_at == Some(nth)).then_some((evidence::ID, "-1")).unzip();
+                html! { <div key={format!("{nth} {}", section.summary)} class="section" {id} {tabindex}>{ section.content.clone() }</div> }
             };
             sections_of(tab).enumerate().map(content).collect::<Html>()
         };

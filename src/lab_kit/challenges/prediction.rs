@@ -2,22 +2,19 @@
 
 use yew::prelude::*;
 
+use super::evidence;
 use super::list::{heading, onward};
 use crate::content::{Answer, Exercise};
 use crate::lab_kit::autoplay::has_played;
 use crate::lab_kit::choices::{choice_buttons, choice_keys, say_and_ask, skip_button, verdict};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Move, Phase};
-use crate::lab_kit::tabs::Tab;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
 const REPLAY: &str = "Replay";
 const EXPLORE: &str = "Explore this run";
-/// The `view` options that place a prediction's evidence in a tab, with that tab and the button that opens it.
-const EVIDENCE_TABS: [(&str, Tab, &str); 2] =
-    [("in-theory", Tab::Theory, "See it under Theory"), ("in-this-run", Tab::Run, "See it under This run")];
 
 /// Renders the question with its choices, or with the answer and what the run has shown.
 pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
@@ -60,21 +57,7 @@ fn feedback(layout: &LabLayout, question: &Exercise, choice: Option<usize>) -> H
             <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
             <p>{ with_terms(&question.takeaway) }</p>
             <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
-            { evidence_elsewhere(layout, question) }
+            { evidence::link(layout, question) }
         </div>
-    }
-}
-
-/// Renders the way to the tab that proves the answer, if the picture does not.
-fn evidence_elsewhere(layout: &LabLayout, question: &Exercise) -> Html {
-    let Some(&(_, tab, name)) = EVIDENCE_TABS.iter().find(|(view, ..)| question.has_view(view)) else {
-        return placeholder();
-    };
-    let open_tab = layout.open_tab.setter();
-    html! {
-        <p>
-            { "The evidence is not in the picture. " }
-            <button type="button" class="plain" onclick={move |_| open_tab.set(Some(tab))}>{ name }</button>
-        </p>
     }
 }

@@ -72,7 +72,7 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
     match result.is_stable() {
         false => ("Too long".to_owned(), "and growing".to_owned()),
         true if !result.has_successes() => ("Errors".to_owned(), "every time".to_owned()),
-        true if result.setup.is_failing => (mean, format!("but {} fail", format::percent(result.failed_share(), 1))),
+        true if result.setup.is_failing => (mean, format!("{} fail", format::percent(result.failed_share(), 1))),
         true => (mean, ON_AVERAGE.to_owned()),
     }
 }

@@ -216,7 +216,11 @@ fn stale_share(trials: &Evaluated, after_ms: f64) -> f64 {
 }
 
 fn rough_percent(share: f64) -> String {
-    if share > 0.0 && share < 0.005 { "under 1\u{a0}%".to_owned() } else { percent(share, 0) }
+    match share {
+        0.0 | 0.05.. => percent(share, 0),
+        0.005.. => percent(share, 1),
+        _ => "under 1\u{a0}%".to_owned(),
+    }
 }
 
 fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
@@ -395,6 +399,6 @@ mod tests {
         let config = QuorumConfig::from_query("r=1&w=1&lat=lnkd-ssd").0;
         let own = &Trials::new(&(3, sample(&config))).equal_quorums[0];
         let text = &staleness(&config, own, own, false).paragraphs[0];
-        assert!(text.contains("SSDs, *3\u{a0}%* of reads") && text.contains("2\u{a0}ms, *under 1"), "{text}");
+        assert!(text.contains("SSDs, *2.6\u{a0}%* of reads") && text.contains("2\u{a0}ms, *under 1"), "{text}");
     }
 }

@@ -10,16 +10,16 @@ test("Theory's buttons work on the open goal", async ({ page }) => {
   for (const stage of ["web", "db"]) await page.getByRole("button", { name: new RegExp(`^Try it: .*spare ${stage}`) }).click();
   await expect(lab.challenges.reached).toBeVisible();
 
-  for (const [id, challenge, button, result] of [
-    ["quorum", "survive-two-crashes", "Raise N", "N = 4"],
-    ["cap", "lose-consistency", "CP: refuses", "CP: refuses"],
-  ]) {
-    const other = await openLab(page, id, `challenge=${challenge}`);
-    await other.tabs.open("Theory");
-    await other.button(button).click();
-    await expect(other.tabs.panel("Theory").locator(".size b, [aria-pressed=true]").first()).toHaveText(result);
-    await other.modes.expectCurrent("Challenges");
-  }
+  const quorum = await openLab(page, "quorum", "challenge=survive-two-crashes");
+  await quorum.tabs.open("Theory");
+  await quorum.button("Raise N").click();
+  await expect(quorum.tabs.panel("Theory")).toContainText("of your 4 replicas");
+  await quorum.modes.expectCurrent("Challenges");
+
+  const cap = await openLab(page, "cap", "challenge=lose-consistency");
+  await cap.tabs.open("Theory");
+  for (const name of ["AP: answers", "CP: refuses"]) await page.getByRole("radio", { name }).check();
+  await cap.modes.expectCurrent("Challenges");
 });
 
 test("the focus goes from a prediction's choice to the main button, and from Explore to Play", async ({ page }) => {
@@ -28,4 +28,12 @@ test("the focus goes from a prediction's choice to the main button, and from Exp
   await expect(lab.challenges.button("Next challenge")).toBeFocused();
   await lab.challenges.button("Explore this run").press("Enter");
   await expect(page.getByRole("group", { name: "Mode" }).getByRole("button", { name: "Play" })).toBeFocused();
+});
+
+test("an answer leads to the section with its evidence, also if that tab is open", async ({ page }) => {
+  const lab = await openLab(page, "placement", "challenge=stale-tables&guess=1");
+  for (const state of ["closed", "open"]) {
+    await lab.button("See it under Theory").click();
+    await expect(page.locator(":focus").getByRole("heading", { name: /rout/i }).first(), state).toBeInViewport();
+  }
 });

@@ -47,12 +47,11 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
                 1 => "a single failed request pages".to_owned(),
                 n => format!("just {n} failed requests page"),
             };
-            let chance =
-                format!("With so little traffic, {failures} Ana, and chance decides when: here after {after}.");
+            let sparse = format!("With so little traffic, {failures} Ana: here after {after}.");
             match metrics.pages.iter().filter(|[start, _]| *start < from).count() {
-                0 if is_constant(settings) => format!("{burn}. {chance}"),
-                0 => chance,
-                n => format!("{chance} Before this incident, she had {}.", pluralise(n, "false alarm")),
+                0 if is_constant(settings) => format!("{burn}. {sparse}"),
+                0 => sparse,
+                n => format!("{sparse} Before this incident, she had {}.", pluralise(n, "false alarm")),
             }
         }
         Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
@@ -154,7 +153,7 @@ mod tests {
             config.run.n_failed_min = n_failed_min;
             let outcome = outcome(&config.run);
             let text = caption(&config.run, &outcome, &metrics(&config.run, &outcome), config.run.end);
-            assert!(text.contains(expected) && !text.contains("burn rate"), "{text}");
+            assert!(text.contains(expected) && !text.contains("burn rate") && !text.contains("chance"), "{text}");
         }
     }
 
@@ -162,7 +161,7 @@ mod tests {
     fn caption_names_the_cause() {
         for (query, expected) in [
             ("at=5m", "Ana has not been paged"),
-            ("errors=10m 1%25&load=10&run=1d", "chance decides when"),
+            ("errors=10m 1%25&load=10&run=1d", "a single failed request pages Ana: here after"),
             ("errors=10m 0.1%25", "has spent the whole error budget"),
             ("at=620s", "has fired yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),

@@ -29,7 +29,7 @@ fn cause(workload: &Workload) -> &'static str {
         }
         Quickest if setup.is_failing => "Server 1 fails instantly, so it seems to have the best response time.",
         TwoChoices | Fewest if setup.is_failing => {
-            "Server 1 fails instantly, so it always looks idle and attracts extra requests."
+            "Server 1 returns errors so fast that it often looks the least loaded, and attracts extra requests."
         }
         _ if workload.busy_permille() >= 1_000 && !setup.is_failing => {
             "The load uses up the total capacity, so no algorithm can keep up."

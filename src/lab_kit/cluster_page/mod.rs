@@ -86,6 +86,16 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let notice_span = replay_notice::use_replay_notice(&session, &playhead);
     layout.on_move = moves_that_keep_progress(&session, &playhead);
     let (selection, shows_routine) = (use_state_eq(ControlsState::default), use_state(|| false));
+    // A challenge opens without the menu of the scene before.
+    let deselect = selection.setter();
+    use_effect_with(
+        layout.mode.exercise().filter(|_| layout.mode.is_challenges()).map(|(it, _)| it.id.clone()),
+        move |challenge| {
+            if challenge.is_some() {
+                deselect.set(ControlsState::default());
+            }
+        },
+    );
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
     let server_menu = use_lazy_idle(spec.server_menu);
     let lazy_history = use_lazy_fn(spec.history, spec.first_history.is_none() && !layout.mode.is_scripted());

@@ -82,6 +82,7 @@ static TABS: TabSet<FamiliesTabProps> = TabSet {
             theory::chapter(&props.session.config, props.layout.viewport.is_narrow)
         }),
         section(Tab::Theory, strings::REASONS, reasons_tab),
+        section(Tab::Theory, "", |_| html! { <div class="panels">{ differences() }{ lab_links() }</div> }),
         section(Tab::Settings, "Distance · Failover · Live run", settings),
     ],
     condition: |props, name, value| condition(name, value, &props.config, &props.run()),
@@ -127,7 +128,7 @@ fn responses_tab(props: &FamiliesTabProps) -> Html {
 }
 
 fn reasons_tab(props: &FamiliesTabProps) -> Html {
-    html! { <div class="panels">{ reasons(props) }{ throughput(props) }{ differences() }{ lab_links() }</div> }
+    html! { <div class="panels">{ reasons(props) }{ throughput(props) }</div> }
 }
 
 /// Renders the menu of actions, which apply to all three designs at the playhead.

@@ -93,7 +93,7 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
         is_narrow,
     };
     let table = table(strings::TIMES, &head(&strings::TIMES_COLUMNS), strings::PERCENTILES.map(line).to_vec());
-    panel("times", strings::TIMES, vec![table, chart(&spec), paragraph(strings::fan_out_summary(config, run))])
+    panel("times", strings::TIMES, vec![table, paragraph(strings::fan_out_summary(config, run)), chart(&spec)])
 }
 
 /// Renders the number of requests in the system over time.

@@ -37,3 +37,11 @@ test("an answer leads to the section with its evidence, also if that tab is open
     await expect(page.locator(":focus").getByRole("heading", { name: /rout/i }).first(), state).toBeInViewport();
   }
 });
+
+test("a challenge opens without the menu of the one before", async ({ page }) => {
+  const lab = await openLab(page, "membership", "challenge=membership-bury-the-living");
+  await lab.openFaultMenu("D");
+  await expect(lab.button("Delay its messages")).toBeVisible();
+  await lab.challenges.select("Quick, but not hasty");
+  await expect(lab.button("Delay its messages")).toBeHidden();
+});

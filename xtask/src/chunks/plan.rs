@@ -33,7 +33,7 @@ const CHUNK_TARGETS: [(&str, u64); 10] = [
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the further text and styles of text-heavy pages, by chunk. It is that of the largest page.
-const CONTENT_SIZES: [(&str, u64); 8] = [
+const CONTENT_SIZES: [(&str, u64); 12] = [
     ("reading", 42_000),
     ("studying", 34_000),
     ("daily", 20_000),
@@ -41,13 +41,17 @@ const CONTENT_SIZES: [(&str, u64); 8] = [
     ("cap", 7_000),
     ("quorum", 7_000),
     ("raft", 5_000),
+    ("multi_leader", 5_000),
+    ("single_leader", 5_000),
     ("store", 4_000),
+    ("membership", 3_000),
+    ("families", 2_000),
 ];
 
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "progress"];
-/// The maximum number of rounds of weight adjustment.
-const MAX_ROUNDS: usize = 12;
+/// The maximum number of rounds of weight adjustment. About ten chunks are near their ceiling, and each needs several.
+const MAX_ROUNDS: usize = 32;
 /// The precision with which rounds are compared by their distance from the ceilings, in gzipped bytes.
 const SAME_SIZE: i64 = 2_000;
 /// The initial and minimum weight of a chunk that blocks a page's first load.

@@ -92,6 +92,17 @@ function stores(page) {
   return page.evaluate(async () => (await caches.keys()).filter((name) => name.startsWith("faultline ")));
 }
 
+/** Waits until the worker has stopped adding files. Closing the host before that could break a request in flight. */
+async function storedAll(page) {
+  const [name] = await stores(page);
+  const count = () => page.evaluate(async (name) => (await (await caches.open(name)).keys()).length, name);
+  await expect(async () => {
+    const before = await count();
+    await pause(1_000);
+    expect(await count()).toBe(before);
+  }).toPass();
+}
+
 /** Another build of the glossary's page, which says so. */
 const marked = (name) => (text) => text.replace(/<html( data-build="\w+")?/, `<html data-build="${name}"`);
 const build = (page) => page.locator("html").getAttribute("data-build");
@@ -143,6 +154,7 @@ test("a new version is used whole, when the visitor asks for it, and the old one
   await expect.poll(() => stores(page)).toHaveLength(1);
   expect(await stores(page)).not.toEqual([first]);
 
+  await storedAll(page);
   await host.close();
   await visit(page, `${host.address}glossary/`);
   expect(await build(page)).toBe("second");

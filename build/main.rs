@@ -1,8 +1,8 @@
-//! Build script. Compiles `content/` into a Rust index and text bundles. An error in a content file fails the build
-//! with its file, line and fix.
-//!
-//! A native release build also embeds the whole site in the CLI binary (see [`site`]).
+//! Build script. Selects the labs to compile, and embeds the course text ([`content`]) and the whole site ([`site`]) in
+//! the builds that need them.
 
+#[cfg(feature = "text-files")]
+mod content;
 mod pack;
 mod site;
 
@@ -10,20 +10,21 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+/// The environment variable that names the lab for the `one-lab` feature.
+const LAB_ENV: &str = "FAULTLINE_LAB";
+
 fn main() -> ExitCode {
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo sets it"));
     let (root, out_dir) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
-    if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|it| it == "wasm32")
-    {
+    if cfg!(feature = "split") && is_wasm() {
         // The wasm splitter builds its reference graph from the linker's relocations.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
-    let result =
-        compile_content(&root, &out_dir).and_then(|()| site::embed(&out_dir, &root).map_err(|error| vec![error]));
-    match result {
+    select_labs();
+    match embed(&root, &out_dir) {
         Ok(()) => ExitCode::SUCCESS,
         Err(errors) => {
-            for error in errors {
+            for error in errors.lines() {
                 println!("cargo::error={error}");
             }
             ExitCode::FAILURE
@@ -31,10 +32,27 @@ fn main() -> ExitCode {
     }
 }
 
-fn compile_content(root: &Path, out_dir: &Path) -> Result<(), Vec<String>> {
-    println!("cargo::rerun-if-changed=content");
-    let content = faultline_content::load(&root.join("content"))
-        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-    faultline_content::write(&content, out_dir).expect("the build folder can be written");
-    Ok(())
+fn is_wasm() -> bool {
+    env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32")
+}
+
+/// Sets `cfg(lab)` to a lab's id, or to `all`.
+fn select_labs() {
+    let mut selection = None;
+    if cfg!(feature = "one-lab") {
+        println!("cargo::rerun-if-env-changed={LAB_ENV}");
+        selection = env::var(LAB_ENV).ok();
+    }
+    println!("cargo::rustc-check-cfg=cfg(lab, values(any()))");
+    println!("cargo::rustc-cfg=lab={:?}", selection.as_deref().unwrap_or("all"));
+}
+
+fn embed(root: &Path, out_dir: &Path) -> Result<(), String> {
+    println!("cargo::rustc-check-cfg=cfg(embedded_content)");
+    // Other builds must not watch `content/`: cargo recompiles the app whenever this script runs.
+    #[cfg(feature = "text-files")]
+    if is_wasm() || site::is_installation() {
+        content::embed(root, out_dir)?;
+    }
+    site::embed(out_dir, root)
 }

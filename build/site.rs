@@ -17,15 +17,18 @@ const PREBUILT_ENV: &str = "FAULTLINE_SITE";
 const EXCLUDED: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"];
 const TARGET: &str = "wasm32-unknown-unknown";
 
+/// Returns whether the command is built to run without its checkout.
+pub fn is_installation() -> bool {
+    env::var("PROFILE").is_ok_and(|profile| profile == "release") || env::var_os(PREBUILT_ENV).is_some()
+}
+
 /// Packs the site into `OUT_DIR`, or packs an empty one.
 pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
     let pack = |site: Option<&Path>| {
         pack::write(site, out_dir).map_err(|error| format!("cannot write the site to {}: {error}", out_dir.display()))
     };
     println!("cargo::rerun-if-env-changed={PREBUILT_ENV}");
-    let is = |name: &str, value: &str| env::var(name).is_ok_and(|it| it == value);
-    let should_embed = is("PROFILE", "release") || env::var_os(PREBUILT_ENV).is_some();
-    if env::var_os("CARGO_FEATURE_SITE").is_none() || !should_embed || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
+    if !cfg!(feature = "site") || !is_installation() || crate::is_wasm() {
         return pack(None);
     }
     if let Some(folder) = env::var_os(PREBUILT_ENV).map(PathBuf::from) {
@@ -38,7 +41,7 @@ pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
         }
         return pack(Some(&folder));
     }
-    for name in ["src", "crates", "static", "index.html", "xtask"] {
+    for name in ["src", "content", "crates", "static", "index.html", "xtask"] {
         println!("cargo::rerun-if-changed={name}");
     }
     let source = out_dir.join("source");

@@ -3,11 +3,6 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod cli;
 
-/// A fifth of the size of the default allocator.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: rlsf::GlobalTlsf = rlsf::GlobalTlsf::new();
-
 #[cfg(target_arch = "wasm32")]
 fn main() {
     faultline::start();

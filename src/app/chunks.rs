@@ -64,11 +64,17 @@ macro_rules! chunk_table {
                 [$(matches!(self, $users).then_some(stringify!($shared))),*].into_iter().flatten()
             }
 
-            #[cfg(not(feature = "split"))]
+            #[cfg(all(not(feature = "split"), not(lab = "all")))]
+            fn linked_code(self) -> Option<EntryPoint> {
+                let lab = labs::view(self.name()).map(EntryPoint::Lab);
+                lab.or(Some(EntryPoint::Pages(pages::omitted::omitted_page)))
+            }
+
+            #[cfg(all(not(feature = "split"), lab = "all"))]
             fn linked_code(self) -> Option<EntryPoint> {
                 Some(match self {
                     $(Chunk::$variant => EntryPoint::Pages($view),)*
-                    Chunk::Lab(id) => EntryPoint::Lab(labs::descriptor(id)?.view),
+                    Chunk::Lab(id) => EntryPoint::Lab(labs::view(id)?),
                 })
             }
 

@@ -1,12 +1,11 @@
 //! Text bundles: files of course text that the browser fetches on demand, and lookups in the loaded ones.
 //!
-//! The build script validates the authors' files in `content/` and packs them, one bundle for each topic's lesson and
+//! `faultline-content` validates the authors' files in `content/` and packs them, one bundle for each topic's lesson and
 //! one for its cards. `app::route_deps` lists the bundles that each route needs.
 
 use std::sync::{Mutex, MutexGuard};
 
-#[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
-use super::BUNDLES;
+use super::files::{ARE_FETCHED, local_file};
 use super::{Card, Distractor, Inline, ListEntry, Misconception, Term, Texts, Topic, lock, published_topics, quoted};
 
 /// Identifies a text bundle: one file with all the text for one kind of page.
@@ -26,25 +25,11 @@ pub enum TextBundle {
     InterviewPrep,
 }
 
-/// The bundles that have been decoded.
-static DECODED: Mutex<Vec<(TextBundle, &'static Texts)>> = Mutex::new(Vec::new());
-/// The files that have arrived but have not been needed yet. Decoding them on first use keeps the decoder out of the
-/// main wasm module, and so out of the labs' first loads.
-static UNDECODED: Mutex<Vec<(TextBundle, Vec<u8>)>> = Mutex::new(Vec::new());
-
-/// Whether all bundles are compiled in.
-const IS_EMBEDDED: bool = cfg!(any(feature = "texts", not(target_arch = "wasm32")));
+static LOADED: Mutex<Vec<(TextBundle, &'static Texts)>> = Mutex::new(Vec::new());
 
 /// Returns the loaded bundles.
 pub fn loaded_bundles() -> MutexGuard<'static, Vec<(TextBundle, &'static Texts)>> {
-    let mut decoded = lock(&DECODED);
-    for (bundle, bytes) in lock(&UNDECODED).drain(..) {
-        // The folder's name is a hash of its contents, and decompression has checked that the file is whole.
-        let texts = Texts::decode(&bytes).expect("the text bundle belongs to this version of the page");
-        // Leaked: the text is needed for the lifetime of the page.
-        decoded.push((bundle, Box::leak(Box::new(texts))));
-    }
-    decoded
+    lock(&LOADED)
 }
 
 impl TextBundle {
@@ -71,25 +56,21 @@ impl TextBundle {
     /// Returns the bundle's contents if it is loaded. In native builds it always is.
     pub fn texts(self) -> Option<&'static Texts> {
         let find = || loaded_bundles().iter().find(|(bundle, _)| *bundle == self).map(|(_, texts)| *texts);
-        #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
         if find().is_none() {
-            let name = self.name();
-            let (_, bytes) = BUNDLES.iter().find(|(packed, _)| *packed == name)?;
-            self.register(bytes.to_vec());
+            self.register(Texts::decode(local_file(&format!("{}.bin", self.name()))?)?);
         }
         find()
     }
 
     /// Returns whether [`Self::texts`] would find the bundle.
     pub fn is_loaded(self) -> bool {
-        IS_EMBEDDED
-            || lock(&DECODED).iter().any(|(bundle, _)| *bundle == self)
-            || lock(&UNDECODED).iter().any(|(bundle, _)| *bundle == self)
+        !ARE_FETCHED || self.texts().is_some()
     }
 
-    /// Registers the bundle's file as loaded.
-    pub fn register(self, bytes: Vec<u8>) {
-        lock(&UNDECODED).push((self, bytes));
+    /// Registers the bundle as loaded.
+    pub fn register(self, texts: Texts) {
+        // Leaked: the text is needed for the lifetime of the page.
+        loaded_bundles().push((self, Box::leak(Box::new(texts))));
     }
 }
 

@@ -2,10 +2,9 @@
 
 use std::sync::{LazyLock, Mutex};
 
-use faultline_content::exercise::LabExercises;
+use faultline_content::exercise::{LabExercises, exercises_file};
 
-#[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
-use super::EXERCISES;
+use super::files::local_file;
 use super::lock;
 
 /// A story that a lecturer has made, ready to be played.
@@ -31,10 +30,9 @@ static LOADED: Mutex<Vec<(&str, &LabExercises)>> = Mutex::new(Vec::new());
 /// Returns a lab's exercises if they are loaded. In native builds they always are.
 pub fn loaded_exercises(lab: &str) -> Option<&'static LabExercises> {
     let find = || lock(&LOADED).iter().find(|(id, _)| *id == lab).map(|(_, exercises)| *exercises);
-    #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
     if find().is_none() {
-        let (lab, bytes) = EXERCISES.iter().find(|(id, _)| *id == lab)?;
-        register_exercises(lab, LabExercises::decode(bytes)?);
+        let bytes = local_file(&exercises_file(lab))?;
+        register_exercises(super::lab(lab)?.id, LabExercises::decode(bytes)?);
     }
     find()
 }

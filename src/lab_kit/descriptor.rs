@@ -76,15 +76,13 @@ impl<L: LabSpec> Linked<L> {
 }
 
 /// A lab's metadata and entry points. Only unsplit builds may refer to it, because a reference links in
-/// all of the lab's code.
+/// most of the lab's code.
 pub struct LabDescriptor {
     pub lab: Lab,
     /// The query keys that an embed can lock, each with its control's label. Excludes the fingerprint and the playhead.
     pub lockable: &'static [EmbedOption],
     /// The elements that an embed can hide, as CSS class and label.
     pub hideable: &'static [EmbedOption],
-    /// Renders the lab's interactive view.
-    pub view: fn() -> Html,
     /// Runs the scenario in a query string and describes the outcome as text.
     pub report: fn(query: &str) -> Report,
     /// See [`LabSpec::numbers`].
@@ -104,7 +102,6 @@ impl LabDescriptor {
             lab,
             lockable,
             hideable: L::HIDEABLE,
-            view: L::page,
             report: |query| {
                 let Linked { config, warnings, problem_query } = Linked::<L>::parse(query);
                 let RunSummary { mut text, fingerprint } = config.summary();

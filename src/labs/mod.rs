@@ -1,31 +1,55 @@
 //! The lab registry. Each entry in `content/labs.toml` has a module here, whose type `Spec` implements [`LabSpec`].
 //!
 //! The entry also makes the lab a lazily loaded chunk. Code that needs only a lab's metadata uses [`content`], and so
-//! depends on no lab's code.
+//! depends on no lab's code. `cfg(lab)` is `all`, except under `cargo xtask serve --lab`.
 
+#[cfg(any(lab = "all", lab = "alarm"))]
 pub mod alarm;
+#[cfg(any(lab = "all", lab = "availability"))]
 pub mod availability;
+#[cfg(any(lab = "all", lab = "balancing"))]
 pub mod balancing;
+#[cfg(any(lab = "all", lab = "cache"))]
 pub mod cache;
+#[cfg(any(lab = "all", lab = "cap"))]
 pub mod cap;
+#[cfg(any(lab = "all", lab = "clocks"))]
 pub mod clocks;
+#[cfg(any(lab = "all", lab = "commit"))]
 pub mod commit;
+#[cfg(any(lab = "all", lab = "families"))]
 pub mod families;
+#[cfg(any(lab = "all", lab = "flips"))]
 pub mod flips;
+#[cfg(any(lab = "all", lab = "healing"))]
 pub mod healing;
+#[cfg(any(lab = "all", lab = "history"))]
 pub mod history;
+#[cfg(any(lab = "all", lab = "membership"))]
 pub mod membership;
+#[cfg(any(lab = "all", lab = "multi_leader"))]
 pub mod multi_leader;
+#[cfg(any(lab = "all", lab = "once"))]
 pub mod once;
+#[cfg(any(lab = "all", lab = "placement"))]
 pub mod placement;
+#[cfg(any(lab = "all", lab = "queues"))]
 pub mod queues;
+#[cfg(any(lab = "all", lab = "quorum"))]
 pub mod quorum;
+#[cfg(any(lab = "all", lab = "raft"))]
 pub mod raft;
+#[cfg(any(lab = "all", lab = "rebalancing"))]
 pub mod rebalancing;
+#[cfg(any(lab = "all", lab = "replication_log"))]
 pub mod replication_log;
+#[cfg(any(lab = "all", lab = "saved"))]
 pub mod saved;
+#[cfg(any(lab = "all", lab = "single_leader"))]
 pub mod single_leader;
+#[cfg(any(lab = "all", lab = "store"))]
 pub mod store;
+#[cfg(any(lab = "all", lab = "storm"))]
 pub mod storm;
 #[cfg(test)]
 mod tests;
@@ -93,6 +117,15 @@ macro_rules! labs {
             )
         ),*];
 
+        /// Returns a lab's interactive view. It is not in the descriptor, so that the unit tests do not compile it.
+        #[cfg(not(feature = "split"))]
+        pub fn view(id: &str) -> Option<fn() -> yew::Html> {
+            match id {
+                $(stringify!($lab) => Some($lab::Spec::page),)*
+                _ => None,
+            }
+        }
+
         /// Loads a lab's chunk and returns its interactive view.
         #[cfg(feature = "split")]
         pub fn fetch(id: &str) -> ChunkFuture<fn() -> yew::Html> {
@@ -110,7 +143,7 @@ macro_rules! labs {
     };
 }
 
-content::with_labs!(labs);
+with_labs!(labs);
 
 impl EmbedOptions {
     /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label. They include the lab's

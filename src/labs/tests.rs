@@ -5,7 +5,6 @@ use std::fmt::Debug;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-use crate::content;
 use crate::lab_kit::session::testing;
 use crate::lab_kit::setting::Config;
 
@@ -37,4 +36,4 @@ macro_rules! round_trip_test {
     };
 }
 
-content::with_labs!(round_trip_test);
+with_labs!(round_trip_test);

@@ -32,6 +32,8 @@ mod lesson_text;
 mod metadata;
 pub mod myths;
 mod not_found;
+#[cfg(not(lab = "all"))]
+pub mod omitted;
 pub mod own;
 mod own_course;
 mod own_work;

@@ -127,12 +127,12 @@ impl PendingFetch {
         }
         let mut result = Ok(());
         for (bundle, request) in self.bundles {
-            // A bundle is decoded only later, so a host's fallback page or a Wi-Fi login page must be caught here.
-            let bytes = read_body(request).await.and_then(|bytes| match bytes.trim_ascii_start() {
+            let texts = read_body(request).await.and_then(|bytes| match bytes.trim_ascii_start() {
+                // A host's fallback page, or a Wi-Fi login page.
                 [b'<', b'!' | b'h' | b'H', ..] => Err("the server sent a web page instead".to_owned()),
-                _ => Ok(bytes),
+                _ => content::Texts::decode(&bytes).ok_or_else(|| "it is damaged".to_owned()),
             });
-            result = result.and(bytes.map(|bytes| bundle.register(bytes)));
+            result = result.and(texts.map(|texts| bundle.register(texts)));
         }
         result
     }

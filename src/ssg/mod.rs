@@ -24,7 +24,7 @@ pub use self::render::render;
 use crate::app::chunks::Chunk;
 use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
-use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, TextBundle, exercises_file};
+use crate::content::{self, Block, LABS, TextBundle, exercises_file};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::embed_snippet::markup::oembed_url;
 use crate::platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
@@ -58,11 +58,9 @@ struct ContentFiles {
 }
 
 impl ContentFiles {
-    /// Collects the content that is compiled into this binary.
-    fn embedded(stylesheets: Stylesheets) -> ContentFiles {
-        let bundles = BUNDLES.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
-        let exercises = EXERCISES.iter().map(|(lab, bytes)| (exercises_file(lab), bytes.to_vec()));
-        ContentFiles::new(bundles.chain(exercises).chain(thumbnails::files()).collect(), stylesheets)
+    fn collect(stylesheets: Stylesheets) -> ContentFiles {
+        let texts = content::text_files().iter().map(|(name, bytes)| (name.to_string(), bytes.to_vec()));
+        ContentFiles::new(texts.chain(thumbnails::files()).collect(), stylesheets)
     }
 
     fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
@@ -152,7 +150,7 @@ impl Options {
         content::begin_prerendering();
         let stylesheets = self.stylesheets.as_deref().map(read_stylesheets).transpose()?.unwrap_or_default();
         let has_stylesheets = !stylesheets.is_empty();
-        let content_files = ContentFiles::embedded(stylesheets);
+        let content_files = ContentFiles::collect(stylesheets);
         let template = Template::read(&self.template, self.chunks.as_deref(), content_files.folder.clone())?;
         let template = Template { has_stylesheets, ..template };
         for (name, bytes) in &content_files.files {
@@ -218,7 +216,7 @@ fn path_to_root(route: &Route) -> &'static str {
 }
 
 /// The HTML template shared by all pages.
-struct Template {
+pub struct Template {
     text: String,
     /// The content folder, relative to the site root.
     content_folder: String,
@@ -238,7 +236,8 @@ impl Template {
         Ok(Template::new(&text, &chunks, content_folder))
     }
 
-    fn new(text: &str, chunks: &str, content_folder: String) -> Template {
+    /// Creates a template from its text and the chunk manifest.
+    pub fn new(text: &str, chunks: &str, content_folder: String) -> Template {
         let text = text.replace(CONTENT_PLACEHOLDER, &format!("./{content_folder}"));
         // All asset names are content hashes, so this hash changes whenever any part of the site does.
         let mut hash = Fnv1a::default();
@@ -272,7 +271,7 @@ impl Template {
     }
 
     /// Renders a page. `base_path` is given if the page cannot know its own depth.
-    fn page(&self, route: &Route, base_path: Option<&str>) -> String {
+    pub fn page(&self, route: &Route, base_path: Option<&str>) -> String {
         let relative = path_to_root(route);
         let root = base_path.map_or(BaseUrl::Relative(relative), |base| BaseUrl::Absolute(base.to_owned()));
         let location = Location { route: route.clone(), query: String::new() };
@@ -283,7 +282,7 @@ impl Template {
     }
 
     /// Renders the empty app shell.
-    fn shell(&self, base_path: &str) -> String {
+    pub fn shell(&self, base_path: &str) -> String {
         self.fill("Faultline", "", "", base_path)
     }
 
@@ -294,78 +293,5 @@ impl Template {
             .replace("\"./", &format!("\"{root}"))
             .replace("<title>Faultline</title>", &format!("<title>{title}</title>"))
             .replace("%DESCRIPTION%", description)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const TEMPLATE: &str = "<html data-root=\"./\"><title>Faultline</title><meta content=\"%DESCRIPTION%\">\
-                            <link href=\"./a.css\"><!-- preloads --></head><div id=\"app\"></div>";
-
-    fn template() -> Template {
-        Template::new(TEMPLATE, "quorum p/chunk.wasm p/quorum.wasm\ncap p/cap.wasm\n", "words/".to_owned())
-    }
-
-    #[test]
-    fn a_nested_page_uses_relative_urls() {
-        let html = template().page(&Route::parse("topics/reliability/"), None);
-        for part in [
-            "data-root=\"../../\"",
-            "href=\"../../a.css\"",
-            "· Faultline</title>",
-            "href=\"../../quiz/\"",
-            "/concept-reliability.bin\" as=\"fetch\"",
-        ] {
-            assert!(html.contains(part), "{part} in {html}");
-        }
-    }
-
-    #[test]
-    fn a_page_preloads_only_its_own_chunk() {
-        let html = |path: &str| template().page(&Route::parse(path), None);
-        assert!(html("labs/quorum/").contains("href=\"../../p/quorum.wasm\" as=\"fetch\""));
-        assert!(!html("labs/cap/").contains("quorum.wasm") && !html("").contains("quorum.wasm"));
-    }
-
-    #[test]
-    fn any_change_gives_a_new_release_hash() {
-        let release = |text: &str, chunks: &str| Template::new(text, chunks, String::new()).text;
-        let page = "<html data-release=\"\">";
-        assert!(release(page, "").starts_with("<html data-release=\"") && !release(page, "").contains("\"\""));
-        assert_eq!(release(page, "a b"), release(page, "a b"));
-        assert_ne!(release(page, "a b"), release(page, "a c"));
-    }
-
-    #[test]
-    fn prerendered_pages_contain_no_iframe() {
-        let template = template();
-        for route in Route::all() {
-            assert!(!template.page(&route, None).contains("<iframe"), "{}", route.path());
-        }
-    }
-
-    #[test]
-    fn the_shell_has_an_empty_app_element() {
-        let html = template().shell("/course/");
-        assert!(html.contains("href=\"/course/a.css\"") && html.contains("<div id=\"app\"></div>"), "{html}");
-    }
-
-    #[test]
-    fn the_404_page_uses_the_base_path() {
-        let html = template().page(&Route::NotFound(String::new()), Some("/course/"));
-        assert!(html.contains("data-root=\"/course/\"") && html.contains("href=\"/course/glossary/\""), "{html}");
-    }
-
-    #[test]
-    fn every_page_can_be_read_without_wasm() {
-        let template = template();
-        for route in Route::all() {
-            let html = template.page(&route, None);
-            assert!(html.matches("<h1").count() == 1, "one h1 on {}", route.path());
-            assert!(html.len() > 2_000, "{} has text", route.path());
-            assert!(!html.contains("style="), "no inline style on {}", route.path());
-        }
     }
 }

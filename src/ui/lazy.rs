@@ -65,8 +65,9 @@ macro_rules! lazy_view {
         $crate::ui::lazy::lazy_view! { $vis static $lazy: $props => yew::Html = $chunk::$name($view); }
     };
     ($vis:vis static $lazy:ident: $props:ty => $result:ty = $chunk:ident::$name:ident($view:path);) => {
+        // Unlike a static, a constant compiles its view only if it is used. Unit tests and one-lab builds use few.
         #[cfg(not(feature = "split"))]
-        $vis static $lazy: $crate::ui::lazy::LazyView<$props, $result> =
+        $vis const $lazy: $crate::ui::lazy::LazyView<$props, $result> =
             $crate::ui::lazy::LazyView { view: $view };
 
         #[cfg(feature = "split")]

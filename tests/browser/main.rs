@@ -10,7 +10,7 @@ mod links;
 mod parity;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, BUNDLES, EXERCISES, LabExercises, TextBundle, register_exercises};
+use faultline::content::{self, LabExercises, TextBundle, exercises_file, register_exercises};
 use faultline::labs::DESCRIPTORS;
 use faultline::platform::jobs;
 use faultline::platform::navigation::{BaseUrl, Location};
@@ -88,16 +88,22 @@ fn a_sample_of_corpus_links_keeps_its_fingerprints() {
     }
 }
 
+fn text_file(name: &str) -> &'static [u8] {
+    content::text_files().iter().find(|(other, _)| *other == name).expect(name).1
+}
+
 fn load_exercises() {
-    for (lab, bytes) in EXERCISES.iter() {
-        register_exercises(lab, LabExercises::decode(bytes).expect("the build has encoded them"));
+    for lab in content::LABS {
+        let bytes = text_file(&exercises_file(lab.id));
+        register_exercises(lab.id, LabExercises::decode(bytes).expect("the build has encoded them"));
     }
 }
 
 #[wasm_bindgen_test]
 fn reports_match_the_native_ones() {
     load_exercises();
-    let (wasm, native) = (parity::reports(), include_str!("../parity/reports.txt"));
+    let (wasm, native) =
+        (parity::reports(|descriptor, query| (descriptor.report)(query)), include_str!("../parity/reports.txt"));
     for (at, (wasm, native)) in wasm.lines().zip(native.lines()).enumerate() {
         assert_eq!(wasm, native, "line {}", at + 1);
     }
@@ -140,8 +146,8 @@ async fn text_bundles_decode_and_topics_render_from_them() {
     assert!(content::Texts::decode(&[9, 9, 9]).is_none(), "a corrupt bundle is rejected");
     for bundle in TextBundle::all() {
         assert!(bundle.texts().is_none(), "no text is compiled in");
-        let (_, bytes) = BUNDLES.iter().find(|(name, _)| *name == bundle.name()).expect("every bundle has a file");
-        bundle.register(bytes.to_vec());
+        let bytes = text_file(&format!("{}.bin", bundle.name()));
+        bundle.register(content::Texts::decode(bytes).expect("the build has encoded it"));
         assert!(bundle.texts().is_some(), "{} decodes", bundle.name());
     }
     for topic in content::published_topics() {

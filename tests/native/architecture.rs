@@ -60,7 +60,6 @@ const LAYERS: &[&str] = &[
     "ssg::link_previews",
     "ssg",
     "cli",
-    "page_tests",
     "lib",
     "main",
 ];
@@ -100,6 +99,11 @@ const RULES: &[Rule] = &[
         reason: "the model uses floats only in `maths`",
         applies_to: |path| is_model(path) && !path.starts_with("crates/model/src/maths/"),
         forbidden: &["f32", "f64"],
+    },
+    Rule {
+        reason: "the model is always compiled without debug assertions; use `assert!`",
+        applies_to: is_model,
+        forbidden: &["debug_assert", "debug_assert_eq", "debug_assert_ne"],
     },
     Rule {
         reason: "a randomly seeded hasher makes runs and builds irreproducible",
@@ -162,7 +166,7 @@ const MACHINE_PATHS: [&str; 2] = [concat!("/wo", "rk/"), concat!("../sha", "red"
 type Violation = (usize, String);
 
 fn must_be_reproducible(path: &str) -> bool {
-    ["src/", "crates/", "build/", "xtask/src/", "xtask/bundle/"].iter().any(|it| path.starts_with(it))
+    ["src/", "crates/", "build/", "xtask/src/", "xtask/release/", "xtask/bundle/"].iter().any(|it| path.starts_with(it))
 }
 
 fn is_model(path: &str) -> bool {

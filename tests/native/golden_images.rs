@@ -118,7 +118,7 @@ fn every_golden_file_belongs_to_a_lab() {
 }
 
 #[test]
-fn images_are_well_formed_and_labelled() {
+fn images_are_well_formed_labelled_and_inside_their_view_box() {
     for descriptor in DESCRIPTORS {
         for query in good_links(descriptor) {
             let svg = render_svg(descriptor, &query);
@@ -134,29 +134,22 @@ fn images_are_well_formed_and_labelled() {
                     assert!(is_number || key == "aria-label", "{at}: {}", element.tag());
                 }
             }
+            check_rectangles(&elements, &at);
         }
     }
 }
 
-#[test]
-fn rectangles_stay_inside_the_view_box() {
-    for descriptor in DESCRIPTORS {
-        for query in good_links(descriptor) {
-            let svg = render_svg(descriptor, &query);
-            let elements = markup::parse(&svg).expect("tested above");
-            let view: Vec<f64> = numbers(elements[0].get("viewBox").unwrap_or_default());
-            let [left, top, width, height] = view[..] else {
-                panic!("{}?{query}: viewBox {view:?}", descriptor.lab.id)
-            };
-            for (at, element) in elements.iter().enumerate().filter(|(_, element)| element.name == "rect") {
-                let get = |key| element.get(key).and_then(|value| value.parse::<f64>().ok()).unwrap_or(f64::NAN);
-                let offsets = markup::ancestors(&elements, at).filter_map(|above| translation(above.get("transform")?));
-                let (x, y) = offsets.fold((get("x"), get("y")), |(x, y), (dx, dy)| (x + dx, y + dy));
-                let is_in_x = left <= x && x + get("width") <= left + width;
-                let is_in_y = top <= y && y + get("height") <= top + height;
-                assert!(is_in_x && is_in_y, "{}?{query}: {} in {view:?}", descriptor.lab.id, element.tag());
-            }
-        }
+/// Checks that an image's rectangles stay inside its view box.
+fn check_rectangles(elements: &[markup::Element], link: &str) {
+    let view: Vec<f64> = numbers(elements[0].get("viewBox").unwrap_or_default());
+    let [left, top, width, height] = view[..] else { panic!("{link}: viewBox {view:?}") };
+    for (at, element) in elements.iter().enumerate().filter(|(_, element)| element.name == "rect") {
+        let get = |key| element.get(key).and_then(|value| value.parse::<f64>().ok()).unwrap_or(f64::NAN);
+        let offsets = markup::ancestors(elements, at).filter_map(|above| translation(above.get("transform")?));
+        let (x, y) = offsets.fold((get("x"), get("y")), |(x, y), (dx, dy)| (x + dx, y + dy));
+        let is_in_x = left <= x && x + get("width") <= left + width;
+        let is_in_y = top <= y && y + get("height") <= top + height;
+        assert!(is_in_x && is_in_y, "{link}: {} in {view:?}", element.tag());
     }
 }
 

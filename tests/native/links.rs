@@ -1,7 +1,6 @@
 //! Lab URLs: the canonical form is stable, pinned links and links of every model version replay, and malformed links do
 //! no harm.
 
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use faultline::content;
@@ -187,11 +186,6 @@ fn mutate(query: &str, mutation: &Mutation) -> String {
     before.iter().copied().chain(between.chars()).chain(after.iter().copied()).collect()
 }
 
-thread_local! {
-    /// The canonical queries already tested, per lab.
-    static TESTED: RefCell<BTreeSet<(&'static str, String)>> = RefCell::default();
-}
-
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(192))]
 
@@ -205,15 +199,10 @@ proptest! {
             let query = mutations.iter().fold(base.get(&good).clone(), |query, mutation| mutate(&query, mutation));
             let canonical = (descriptor.canonical)(&query);
             prop_assert_eq!(&(descriptor.canonical)(&canonical), &canonical);
-            // Most mutations just drop a setting, so many lead to a configuration that was already tested.
-            if TESTED.with_borrow(|tried| tried.contains(&(descriptor.lab.id, canonical.clone()))) {
-                continue;
-            }
             let (opened, again) = (reports::report(descriptor, &query), reports::report(descriptor, &canonical));
             prop_assert_eq!(again.warnings, vec![]);
             prop_assert_eq!(again.text, opened.text);
             prop_assert_eq!(again.fingerprint, opened.fingerprint);
-TESTED.with_borrow_mut(|tried| tried.insert((descriptor.lab.id, canonical)));
         }
     }
 }

@@ -5,5 +5,5 @@ mod shared;
 
 #[test]
 fn reports_match_the_golden_file() {
-    expect_test::expect_file!["../parity/reports.txt"].assert_eq(&shared::reports());
+    expect_test::expect_file!["../parity/reports.txt"].assert_eq(&shared::reports(crate::reports::report));
 }

@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use faultline::content;
-use faultline::labs::{DESCRIPTORS, LabDescriptor};
+use faultline::labs::{DESCRIPTORS, LabDescriptor, Report};
 use faultline::platform::query;
 
-/// Returns the expected contents of `reports.txt`.
-pub fn reports() -> String {
+/// Returns the expected contents of `reports.txt`. `report` runs one query.
+pub fn reports(report: fn(&LabDescriptor, &str) -> Report) -> String {
     let mut text = String::new();
     for descriptor in DESCRIPTORS {
         let presets =
@@ -23,7 +23,7 @@ pub fn reports() -> String {
         let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(pinned).collect();
         queries.dedup();
         for query in queries.into_iter().chain(live_queries(descriptor)) {
-            let report = (descriptor.report)(&query);
+            let report = report(descriptor, &query);
             let (outcome, fingerprint) = (without_log(&report.text), report.fingerprint);
             writeln!(text, "--- {}?{query}\n{outcome}Trace: {fingerprint}\n", descriptor.lab.id)
                 .expect("writing to a string");

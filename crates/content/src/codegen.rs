@@ -6,16 +6,16 @@
 
 use std::fmt::Write;
 
-use crate::bundles::bundles;
 use crate::compile_exercises::lab_exercises;
-use crate::exercise::exercises_file;
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
-use crate::types::Texts;
+
+const HEADER: &str =
+    "// @generated from content/. Update it with `UPDATE_EXPECT=1 cargo test --test native content_index`.\n";
 
 /// Generates the index. Each table is a separate static, so that a chunk links in only those that it uses.
 pub fn generate_index(content: &Content) -> String {
-    let mut out = String::new();
+    let mut out = HEADER.to_owned();
     let mut table = |name: &str, kind: &str, rows: String| {
         writeln!(out, "pub static {name}: &[{kind}] = {rows};").expect("writing to a string");
     };
@@ -33,8 +33,6 @@ pub fn generate_index(content: &Content) -> String {
     };
     table("GRADABLE_COUNTS", "u16", list(topics, n_gradable));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
-    table("BUNDLES", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
-    table("EXERCISES", "(&str, &[u8])", list(&content.labs, include_exercises));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("LAB_SUMMARIES", "LabSummary", list(&content.labs, lab_summary));
     table("THUMBNAIL_QUERIES", "&str", list(&content.labs, |lab| format!("{:?}", lab.thumbnail)));
@@ -43,37 +41,32 @@ pub fn generate_index(content: &Content) -> String {
     let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
     table("CHALLENGE_COUNTS", "u8", list(&exercises, |lab| lab.challenges.len().to_string()));
     table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
-    out + &lab_rows(&content.labs)
+    out + &lab_rows(&content.labs) + &lab_macros(&content.labs)
 }
 
-/// Generates a constant for each lab, and a macro that passes all lab ids to another macro. A lab's code therefore does
-/// not compile without its entry in `labs.toml`, nor the entry without the code.
+/// Generates a constant for each lab.
 fn lab_rows(labs: &[Lab]) -> String {
     let row = |Lab { id, title, question, .. }: &Lab| {
         let (name, id) = (id.get_ref().to_uppercase(), id.get_ref());
         format!("pub const {name}: Lab = Lab {{ id: {id:?}, title: {title:?}, question: {question:?} }};\n")
     };
     let rows: String = labs.iter().map(row).collect();
+    format!("pub mod rows {{\nuse super::Lab;\n{rows}}}\n")
+}
+
+/// Generates `with_labs!`, which passes the ids of the compiled labs to another macro: all of them, or the one that the
+/// build script has selected. An entry in `labs.toml` therefore does not compile without its lab's code.
+fn lab_macros(labs: &[Lab]) -> String {
     // Each lab's module, its constant and the chunk of its static view: a declarative macro cannot derive these names.
-    let names = |id: &str| format!("{id} {} {id}_static", id.to_uppercase());
-    let ids = labs.iter().map(|lab| names(lab.id.get_ref())).collect::<Vec<_>>().join(", ");
-    format!(
-        "pub mod rows {{\nuse super::Lab;\n{rows}}}\n\
-         // The ids in content/labs.toml. Each needs its `pub mod` in src/labs/mod.rs.\n\
-         macro_rules! with_labs {{ ($then:ident) => {{ $then! {{ {ids} }} }}; }}\n\
-         pub(crate) use with_labs;\n"
-    )
-}
-
-/// Generates an `include_bytes!` of a bundle that the build script writes.
-fn include_bundle((name, _): &(String, Texts)) -> String {
-    format!("({name:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{name}.bin\")))")
-}
-
-/// Generates an `include_bytes!` of a lab's exercises, which the build script writes.
-fn include_exercises(lab: &Lab) -> String {
-    let (id, file) = (lab.id.get_ref(), exercises_file(lab.id.get_ref()));
-    format!("({id:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{file}\")))")
+    let names = |id: &&str| format!("{id} {} {id}_static", id.to_uppercase());
+    let definition = |selection: &str, ids: &[&str]| {
+        let arguments = ids.iter().map(names).collect::<Vec<_>>().join(", ");
+        let rule = format!("($then:ident) => {{ $then! {{ {arguments} }} }};");
+        format!("#[cfg(lab = {selection:?})] #[macro_export] macro_rules! with_labs {{ {rule} }}\n")
+    };
+    let ids: Vec<&str> = labs.iter().map(|lab| lab.id.get_ref().as_str()).collect();
+    let single_labs: String = ids.iter().map(|id| definition(id, &[id])).collect();
+    definition("all", &ids) + &single_labs
 }
 
 fn card_ids(entry: &TopicContent) -> String {
@@ -116,10 +109,12 @@ fn pillar(pillar: &Pillar) -> String {
     format!("Pillar {{ id: {:?}, title: {:?}, line: {:?} }}", pillar.id.get_ref(), pillar.title, pillar.line)
 }
 
+/// Writes each item on a line of its own, which keeps the diffs of the committed index short.
 fn list<T>(items: &[T], emit: impl Fn(&T) -> String) -> String {
-    format!("&[{}]", items.iter().map(emit).collect::<Vec<_>>().join(", "))
+    let lines: String = items.iter().map(|item| format!("    {},\n", emit(item))).collect();
+    format!("&[\n{lines}]")
 }
 
 fn strings(items: &[String]) -> String {
-    list(items, |item| format!("{item:?}"))
+    format!("&{items:?}")
 }

@@ -43,6 +43,11 @@ impl Diagnostics {
     }
 }
 
+/// Formats errors, each on a line of its own.
+pub fn error_lines(errors: Vec<Diagnostic>) -> String {
+    errors.iter().map(|error| format!("{error}\n")).collect()
+}
+
 /// Converts a byte offset to a one-based line number.
 pub fn line_at(text: &str, offset: usize) -> usize {
     text.as_bytes()[..offset.min(text.len())].iter().filter(|byte| **byte == b'\n').count() + 1

@@ -55,10 +55,10 @@ pub use bundles::bundles;
 #[cfg(feature = "compile")]
 pub use codegen::generate_index;
 #[cfg(feature = "compile")]
-pub use diagnostic::{Diagnostic, Diagnostics};
+pub use diagnostic::{Diagnostic, Diagnostics, error_lines};
 #[cfg(feature = "compile")]
 pub use load::{Content, TopicContent, load};
 #[cfg(feature = "compile")]
 pub use markdown::{parse_blocks, parse_inline};
 #[cfg(feature = "compile")]
-pub use output::write;
+pub use output::{text_files, write};

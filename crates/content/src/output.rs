@@ -22,11 +22,13 @@ pub fn write(content: &Content, folder: &Path) -> io::Result<()> {
     let text_folder = folder.join(TEXT_FOLDER);
     fs::create_dir_all(&text_folder)?;
     fs::write(folder.join(INDEX), generate_index(content))?;
-    for (name, texts) in bundles(&content.catalog()) {
-        fs::write(text_folder.join(format!("{name}.bin")), texts.encode())?;
-    }
-    for lab in content.labs.iter().map(|lab| lab.id.get_ref()) {
-        fs::write(text_folder.join(exercises_file(lab)), lab_exercises(lab, content).encode())?;
-    }
-    Ok(())
+    text_files(content).iter().try_for_each(|(name, bytes)| fs::write(text_folder.join(name), bytes))
+}
+
+/// Returns the name and contents of each file that pages fetch: the text bundles, and each lab's exercises.
+pub fn text_files(content: &Content) -> Vec<(String, Vec<u8>)> {
+    let texts = bundles(&content.catalog()).into_iter().map(|(name, texts)| (format!("{name}.bin"), texts.encode()));
+    let labs = content.labs.iter().map(|lab| lab.id.get_ref());
+    let exercises = labs.map(|lab| (exercises_file(lab), lab_exercises(lab, content).encode()));
+    texts.chain(exercises).collect()
 }

@@ -3,7 +3,7 @@
 //! It shows either a live run ([`super::live`]) or a finite scenario, whose clients stop. Both use the same renderer,
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
-pub(crate) mod dispatch;
+pub mod dispatch;
 mod events;
 pub(crate) mod history_strip;
 mod live_sections;

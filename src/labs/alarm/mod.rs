@@ -31,7 +31,7 @@ use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
 
-pub(crate) type Spec = AlarmConfig;
+pub type Spec = AlarmConfig;
 
 impl LabSpec for AlarmConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -69,7 +69,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
 
-pub(crate) type Spec = AvailabilityConfig;
+pub type Spec = AvailabilityConfig;
 
 impl LabSpec for AvailabilityConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

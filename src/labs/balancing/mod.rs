@@ -26,7 +26,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::BALANCING;
 
-pub(crate) type Spec = BalancingConfig;
+pub type Spec = BalancingConfig;
 
 impl LabSpec for BalancingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

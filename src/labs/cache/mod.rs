@@ -31,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CACHE;
 
-pub(crate) type Spec = CacheConfig;
+pub type Spec = CacheConfig;
 
 impl LabSpec for CacheConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

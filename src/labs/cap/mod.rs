@@ -39,7 +39,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CAP;
 
-pub(crate) type Spec = CapConfig;
+pub type Spec = CapConfig;
 
 impl LabSpec for CapConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -30,7 +30,7 @@ use view_model::{Geometry, Scene};
 
 const LAB: Lab = content::rows::CLOCKS;
 
-pub(crate) type Spec = ClocksConfig;
+pub type Spec = ClocksConfig;
 
 impl LabSpec for ClocksConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

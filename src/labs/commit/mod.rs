@@ -30,7 +30,7 @@ use view_model::{PictureVm, Reveal};
 
 const LAB: Lab = content::rows::COMMIT;
 
-pub(crate) type Spec = CommitConfig;
+pub type Spec = CommitConfig;
 
 impl LabSpec for CommitConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -51,7 +51,7 @@ use settings::FamiliesConfig;
 
 const LAB: Lab = content::rows::FAMILIES;
 
-pub(crate) type Spec = FamiliesConfig;
+pub type Spec = FamiliesConfig;
 
 impl LabSpec for FamiliesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -27,7 +27,7 @@ use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
 
-pub(crate) type Spec = FlipsConfig;
+pub type Spec = FlipsConfig;
 
 impl LabSpec for FlipsConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -28,7 +28,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::HEALING;
 
-pub(crate) type Spec = HealingConfig;
+pub type Spec = HealingConfig;
 
 impl LabSpec for HealingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

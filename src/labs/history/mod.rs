@@ -36,7 +36,7 @@ use view_model::{Scene, Window};
 
 const LAB: Lab = content::rows::HISTORY;
 
-pub(crate) type Spec = HistoryConfig;
+pub type Spec = HistoryConfig;
 
 impl LabSpec for HistoryConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

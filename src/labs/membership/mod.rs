@@ -34,7 +34,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MEMBERSHIP;
 
-pub(crate) type Spec = MembershipConfig;
+pub type Spec = MembershipConfig;
 
 impl LabSpec for MembershipConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -31,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MULTI_LEADER;
 
-pub(crate) type Spec = MultiConfig;
+pub type Spec = MultiConfig;
 
 impl LabSpec for MultiConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -30,7 +30,7 @@ use view_model::{PictureVm, Reveal};
 
 const LAB: Lab = content::rows::ONCE;
 
-pub(crate) type Spec = OnceConfig;
+pub type Spec = OnceConfig;
 
 impl LabSpec for OnceConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

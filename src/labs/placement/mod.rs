@@ -34,7 +34,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::PLACEMENT;
 
-pub(crate) type Spec = PlacementConfig;
+pub type Spec = PlacementConfig;
 
 impl LabSpec for PlacementConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

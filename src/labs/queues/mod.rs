@@ -25,7 +25,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUEUES;
 
-pub(crate) type Spec = QueuesConfig;
+pub type Spec = QueuesConfig;
 
 impl LabSpec for QueuesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

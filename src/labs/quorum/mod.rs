@@ -41,7 +41,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUORUM;
 
-pub(crate) type Spec = QuorumConfig;
+pub type Spec = QuorumConfig;
 
 impl LabSpec for QuorumConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

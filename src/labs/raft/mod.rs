@@ -34,7 +34,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::RAFT;
 
-pub(crate) type Spec = RaftConfig;
+pub type Spec = RaftConfig;
 
 impl LabSpec for RaftConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

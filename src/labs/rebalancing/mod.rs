@@ -38,7 +38,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REBALANCING;
 
-pub(crate) type Spec = RebalancingConfig;
+pub type Spec = RebalancingConfig;
 
 impl LabSpec for RebalancingConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

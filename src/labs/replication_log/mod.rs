@@ -31,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REPLICATION_LOG;
 
-pub(crate) type Spec = LogConfig;
+pub type Spec = LogConfig;
 
 impl LabSpec for LogConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

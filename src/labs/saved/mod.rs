@@ -37,7 +37,7 @@ use view_model::Snapshot;
 
 const LAB: Lab = content::rows::SAVED;
 
-pub(crate) type Spec = SavedConfig;
+pub type Spec = SavedConfig;
 
 impl LabSpec for SavedConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -30,7 +30,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::SINGLE_LEADER;
 
-pub(crate) type Spec = LeaderConfig;
+pub type Spec = LeaderConfig;
 
 impl LabSpec for LeaderConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -44,7 +44,7 @@ use settings::StoreConfig;
 
 const LAB: Lab = content::rows::STORE;
 
-pub(crate) type Spec = StoreConfig;
+pub type Spec = StoreConfig;
 
 impl LabSpec for StoreConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

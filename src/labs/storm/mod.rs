@@ -27,7 +27,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
 
-pub(crate) type Spec = StormConfig;
+pub type Spec = StormConfig;
 
 impl LabSpec for StormConfig {
     const HIDEABLE: &'static [EmbedOption] = &[

@@ -153,8 +153,7 @@ impl HistoryChart<'_> {
         };
         let second = 10.0 * geometry.per_ms * self.time_scale;
         let grid = format!("M0 0V{}M0 0H{}", coord(geometry.row_height), coord(second));
-        // Not `%`, which would link a kilobyte of floating-point code into every first load.
-        let shift = (scroll / second).trunc() * second - scroll;
+        let shift = 0.0 - scroll % second;
         let row = |(at, name): (usize, &&'static str)| {
             let y = geometry.row_height * (at as f64 + 0.5) + 8.0;
             if self.is_narrow {

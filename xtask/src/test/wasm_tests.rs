@@ -7,9 +7,9 @@ use crate::{bundle_tools, files, setup, shell};
 use anyhow::{Result, bail};
 use std::path::Path;
 
-/// Default features are off, as in the site's builds, so the tests fetch their content bundles.
-const CARGO_ARGS: &str =
-    "test --package faultline --test browser --target wasm32-unknown-unknown --no-default-features";
+/// Default features are off, as in the site's builds, so the tests load the text bundles themselves.
+const CARGO_ARGS: &str = "test --package faultline --test browser --target wasm32-unknown-unknown --no-default-features \
+     --features text-files";
 
 const CHROMIUM_FLAGS: &[&str] = &[
     "--headless",

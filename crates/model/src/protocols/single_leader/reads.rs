@@ -79,7 +79,7 @@ impl SingleLeader {
 }
 
 fn answer_read(replica: &Replica, request: &Request, out: &mut Outbox<SingleLeader>) {
-    debug_assert_eq!(request.action, Command::Read);
+    assert_eq!(request.action, Command::Read);
     let (seen, index) = replica.log.read(request.key).map_or((None, 0), |(seen, index)| (Some(seen), index));
     let outcome = Outcome::Done(seen.into_iter().collect());
     out.answer(request.client, Answer { op: request.op, outcome, context: index_context(index) });

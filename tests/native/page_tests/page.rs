@@ -1,13 +1,12 @@
 //! A lab's page as a browser would show it for a state's URL, and ways to change that state.
 
+use faultline::app::{App, AppProps};
+use faultline::lab_kit::page_state::{Action, HostOptions, Move, PageState};
+use faultline::lab_kit::setting::{Config, Control};
+use faultline::platform::navigation::{BaseUrl, Location};
+use faultline::platform::route::Route;
+use faultline::ssg::render;
 use faultline_strict_html::{Element, ancestors, is_within, parse};
-
-use crate::app::{App, AppProps};
-use crate::lab_kit::page_state::{Action, HostOptions, Move, PageState};
-use crate::lab_kit::setting::{Config, Control};
-use crate::platform::navigation::{BaseUrl, Location};
-use crate::platform::route::Route;
-use crate::ssg::render;
 
 /// Opens a standalone page.
 pub fn open<C: Config>(query: &str) -> PageState<C> {

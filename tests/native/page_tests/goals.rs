@@ -1,14 +1,15 @@
-//! Every goal starts unmet, and its solution reaches it through the reducer, using only the controls on screen.
+//! Every goal starts unmet, and its solution reaches it through the reducer, using only the controls on screen. So does
+//! "Show me".
 
+use faultline::content::{self, Answer, Exercise, Requirement};
+use faultline::lab_kit::descriptor::LabSpec;
+use faultline::lab_kit::page_state::{Move, PageState, scene};
+use faultline::platform::{embed, query};
+use faultline::viz::cluster::actions::UserActionKind;
 use faultline_model::tick::Tick;
 
 use super::live::{LiveControls, presses_for};
 use super::page::{Page, offered_values, open, press, set};
-use crate::content::{self, Answer, Exercise, Requirement};
-use crate::lab_kit::descriptor::LabSpec;
-use crate::lab_kit::page_state::{Move, PageState, scene};
-use crate::platform::{embed, query};
-use crate::viz::cluster::actions::UserActionKind;
 
 pub fn check<C: LabSpec>(live: Option<LiveControls<C>>) {
     let exercises = content::exercises(C::LAB);
@@ -33,6 +34,14 @@ fn check_goal<C: LabSpec>(goal: &Exercise, start: &PageState<C>, live: Option<&L
     require(!is_reached, || "is reached at its start".to_owned())?;
     let is_setting = |key: &String| C::SETTINGS.iter().any(|row| row.key == key);
     require(goal.locked.iter().all(is_setting), || "locks an unknown setting".to_owned())?;
+    if start.mode().is_challenges() && goal.solution.is_some() {
+        let shown = press(&press(start, Move::Hint), Move::ShowSolution);
+        let shown = match (&goal.answer, live) {
+            (Answer::Count { .. }, Some(live)) => (live.wait)(&shown),
+            _ => shown,
+        };
+        require(judged(&shown).1, || "is not reached by “Show me”".to_owned())?;
+    }
     let before = page.goal_texts();
     let solved = match (&goal.answer, live) {
         (Answer::Count { .. }, Some(live)) => {
@@ -140,7 +149,7 @@ fn solve_live<C: LabSpec>(
 
 #[test]
 fn the_last_goal_of_a_story_shows_its_solution() {
-    use crate::labs::replication_log::Spec;
+    use faultline::labs::replication_log::Spec;
     let story = &content::exercises("replication_log").story;
     let (last, start) = (&story[story.len() - 1], press(&open::<Spec>(""), Move::OpenStep(story.len() - 1)));
     assert!(Page::new(&start).text_of(&["moves"]).contains("Show me"));
@@ -155,7 +164,7 @@ fn the_last_goal_of_a_story_shows_its_solution() {
 
 #[test]
 fn a_run_that_misses_the_point_reaches_no_goal() {
-    use crate::labs::{healing, storm};
+    use faultline::labs::{healing, storm};
     fn check<C: LabSpec>(id: &str, changes: &[(&str, &str)]) {
         let start = open::<C>(&format!("challenge={id}"));
         let page = Page::new(&changes.iter().fold(start, |state, (key, value)| set(&state, key, value)));
@@ -171,7 +180,7 @@ fn a_run_that_misses_the_point_reaches_no_goal() {
 
 #[test]
 fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
-    use crate::labs::{alarm, balancing, cache, flips, healing, once, single_leader};
+    use faultline::labs::{alarm, balancing, cache, flips, healing, once, single_leader};
     fn check<C: LabSpec>(id: &str, key: &str, value: &str) {
         let start = open::<C>(&format!("challenge={id}"));
         assert!(set(&start, key, value).scene() == start.scene(), "{id}");

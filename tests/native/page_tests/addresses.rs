@@ -1,10 +1,11 @@
 //! What URLs and presses mean, shown on single examples.
 
+use faultline::content;
+use faultline::lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, scene};
+use faultline::lab_kit::setting::Config;
+use faultline::labs::{commit, healing, quorum};
+
 use super::page::{open, press, set};
-use crate::content;
-use crate::lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, scene};
-use crate::lab_kit::setting::Config;
-use crate::labs::{commit, healing, quorum};
 
 type Commit = PageState<commit::Spec>;
 

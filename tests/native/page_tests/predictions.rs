@@ -1,10 +1,11 @@
 //! Every question shows its own scene with the outcome hidden, whatever was open before. Nothing else hides one,
 //! although a story's task withholds the theory.
 
+use faultline::content::{self, Exercise};
+use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, scene};
+use faultline::lab_kit::setting::Config;
+
 use super::page::{Page, open, press};
-use crate::content::{self, Exercise};
-use crate::lab_kit::page_state::{Action, Mode, Move, PageState, scene};
-use crate::lab_kit::setting::Config;
 
 const STAGE: &[&str] = &["stage"];
 const CAPTION: &[&str] = &["caption", "stage-caption"];
@@ -68,7 +69,7 @@ fn problem<C: Config>(question: &Exercise, asked: &PageState<C>, answered: &Page
 
 #[test]
 fn the_player_is_withheld_only_before_a_question_about_the_same_run() {
-    use crate::labs::{alarm, healing, storm};
+    use faultline::labs::{alarm, healing, storm};
     fn limits<C: Config>() -> [bool; 3] {
         ["step=1", "step=5", "mode=play"].map(|query| Page::new(&open::<C>(query)).attribute("data-limit").is_some())
     }

@@ -1,7 +1,8 @@
 //! A closed tab starts no long computation. Outside a browser, one that started would finish during the render.
 
+use faultline::labs::{membership, raft};
+
 use super::page::{Page, open};
-use crate::labs::{membership, raft};
 
 #[test]
 fn trials_wait_for_their_tab() {

@@ -1,6 +1,10 @@
 //! Seeded random sequences of presses, edits, undo and reload. After each one the text is about the scene on screen,
 //! and the URL restores both.
 
+use faultline::content::{self, Exercise};
+use faultline::lab_kit::page_state::{Action, KEYS, Mode, Move, PageState, Phase, scene};
+use faultline::lab_kit::setting::Config;
+use faultline::viz::cluster::actions::UserActionKind;
 use faultline_model::prng;
 use faultline_model::tick::Tick;
 use rand::seq::IndexedRandom;
@@ -8,10 +12,6 @@ use rand::{Rng, RngExt};
 
 use super::live::LiveControls;
 use super::page::{Page, offered_values, open, press, set};
-use crate::content::{self, Exercise};
-use crate::lab_kit::page_state::{Action, KEYS, Mode, Move, PageState, Phase, scene};
-use crate::lab_kit::setting::Config;
-use crate::viz::cluster::actions::UserActionKind;
 
 const N_SEEDS: u64 = 6;
 const N_PRESSES: usize = 150;
@@ -70,7 +70,7 @@ fn random_press<C: Config>(rng: &mut impl Rng, state: &PageState<C>, live: Optio
     let other = &all.choose(rng).expect("the lab has a story").scene.query;
     match rng.random_range(0..10) {
         0 => open(&state.to_query()),
-        1 => state.reduce(Action::Open(crate::platform::query::encode_scene(other))),
+        1 => state.reduce(Action::Open(faultline::platform::query::encode_scene(other))),
         2 => {
             // By chance, the user builds the scene of some exercise.
             let scene: C = scene::parse(other);

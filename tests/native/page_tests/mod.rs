@@ -6,10 +6,12 @@ mod closed_tabs;
 mod goals;
 mod instants;
 mod live;
+mod number_fields;
 mod outcomes;
 mod page;
 mod predictions;
 mod random_presses;
+mod texts;
 
 use self::live::{LiveControls, NotLive, Probe};
 
@@ -19,8 +21,8 @@ macro_rules! lab_tests {
             // Labs with a live run have `Probe::LIVE` of their own.
             #[allow(unused_imports)]
             use super::NotLive as _;
-            use super::{LiveControls, Probe, goals, predictions, random_presses};
-            use crate::labs::$lab::Spec;
+            use super::{LiveControls, Probe, goals, number_fields, predictions, random_presses};
+            use faultline::labs::$lab::Spec;
 
             const LIVE: Option<LiveControls<Spec>> = Probe::<Spec>::LIVE;
 
@@ -35,6 +37,11 @@ macro_rules! lab_tests {
             }
 
             #[test]
+            fn numeric_settings_take_or_reject_a_decimal_comma_and_reject_a_huge_value() {
+                number_fields::check::<Spec>();
+            }
+
+            #[test]
             fn random_presses_keep_text_picture_and_url_together() {
                 random_presses::check::<Spec>(LIVE);
             }
@@ -42,4 +49,4 @@ macro_rules! lab_tests {
     )*};
 }
 
-crate::content::with_labs!(lab_tests);
+faultline::with_labs!(lab_tests);

@@ -2,18 +2,17 @@
 
 use std::marker::PhantomData;
 
+use faultline::lab_kit::cluster_page::dispatch::{Moment, live_actions};
+use faultline::lab_kit::live::{LiveLab, user_actions};
+use faultline::lab_kit::page_state::{Action, PageState};
+use faultline::lab_kit::sim::live_params::{config_at, phases};
+use faultline::viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
+use faultline::viz::cluster::canvas::Press;
+use faultline::viz::cluster::hit_targets::hit_targets;
+use faultline::viz::cluster::snapshot::ClusterSnapshot;
+use faultline::viz::cluster::view_model::NEVER;
 use faultline_model::scenario::{Action as Fault, Links};
 use faultline_model::tick::Tick;
-
-use crate::lab_kit::cluster_page::dispatch::{Moment, live_actions};
-use crate::lab_kit::live::{LiveLab, user_actions};
-use crate::lab_kit::page_state::{Action, PageState};
-use crate::lab_kit::sim::live_params::{config_at, phases};
-use crate::viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
-use crate::viz::cluster::canvas::Press;
-use crate::viz::cluster::hit_targets::hit_targets;
-use crate::viz::cluster::snapshot::ClusterSnapshot;
-use crate::viz::cluster::view_model::NEVER;
 
 /// What the tests can do in a lab that has a live run.
 pub struct LiveControls<C> {

@@ -2,6 +2,18 @@
 
 use std::rc::Rc;
 
+use faultline::content::{self, strip_terms};
+use faultline::lab_kit::history_link::operations_of;
+use faultline::lab_kit::live::{LiveLab, user_actions};
+use faultline::lab_kit::page_state::{Move, PageState, scene};
+use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::sim::live_params::phases;
+use faultline::labs::{cap, membership, multi_leader, quorum, raft, single_leader};
+use faultline::viz::cluster::actions::UserActionKind;
+use faultline::viz::cluster::caption::{CaptionOptions, caption};
+use faultline::viz::cluster::clients::Summarise;
+use faultline::viz::cluster::instant::{Instant, RunKind, UNKNOWN};
+use faultline::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, Speech};
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::prng;
 use faultline_model::tick::Tick;
@@ -10,18 +22,6 @@ use rand::{Rng, RngExt};
 
 use super::live::Probe;
 use super::page::{Page, offered_values, open, press};
-use crate::content::{self, strip_terms};
-use crate::lab_kit::history_link::operations_of;
-use crate::lab_kit::live::{LiveLab, user_actions};
-use crate::lab_kit::page_state::{Move, PageState, scene};
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::live_params::phases;
-use crate::labs::{cap, membership, multi_leader, quorum, raft, single_leader};
-use crate::viz::cluster::actions::UserActionKind;
-use crate::viz::cluster::caption::{CaptionOptions, caption};
-use crate::viz::cluster::clients::Summarise;
-use crate::viz::cluster::instant::{Instant, RunKind, UNKNOWN};
-use crate::viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, Speech};
 
 const N_SEEDS: u64 = 5;
 const N_PRESSES: usize = 6;
@@ -278,7 +278,7 @@ fn routine_messages_count_as_something_happening() {
 fn only_the_repairs_that_close_a_finite_run_leave_its_results() {
     let is_marked = |more: &str| {
         let steps = "0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;40 read c1 r2 x";
-        let query = crate::platform::query::encode_query(&format!("r=1&lat=2ms&at=60ms&do={steps};{more}"));
+        let query = faultline::platform::query::encode_query(&format!("r=1&lat=2ms&at=60ms&do={steps};{more}"));
         Page::new(&open::<quorum::Spec>(&query)).text_of(&["pictures"]).contains("stale read")
     };
     assert_eq!(["60 heal", "60 crash r1", "55 write c0 r0 x=3"].map(is_marked), [true, false, false]);

@@ -1,13 +1,14 @@
 //! Story steps that answer their own question: predictions, decisions and tasks.
 
+use faultline::content::{self, strip_terms};
+use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, scene};
+use faultline::lab_kit::setting::Config;
+use faultline::labs::{availability, cap, commit, quorum};
+use faultline::viz::cluster::actions::UserActionKind;
+use faultline_model::tick::Tick;
+
 use super::live::Probe;
 use super::page::{Page, offered_values, open, press};
-use crate::content::{self, strip_terms};
-use crate::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, scene};
-use crate::lab_kit::setting::Config;
-use crate::labs::{availability, cap, commit, quorum};
-use crate::viz::cluster::actions::UserActionKind;
-use faultline_model::tick::Tick;
 
 fn guide<C: Config>(state: &PageState<C>) -> String {
     Page::new(state).text_of(&["guide"])
@@ -66,8 +67,8 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<cap::Spec>();
     check::<availability::Spec>();
     check::<commit::Spec>();
-    check::<crate::labs::placement::Spec>();
-    check::<crate::labs::store::Spec>();
+    check::<faultline::labs::placement::Spec>();
+    check::<faultline::labs::store::Spec>();
 }
 
 fn slide(state: &PageState<quorum::Spec>, key: &'static str, value: &str) -> PageState<quorum::Spec> {
@@ -131,20 +132,20 @@ fn adding_the_spare_by_hand_solves_the_task() {
 #[test]
 fn links_to_the_steps_of_earlier_stories_open_the_step_with_that_number() {
     fn check<C: Config>(number: usize, scene: &str) {
-        let scene = crate::platform::query::encode_query(scene);
+        let scene = faultline::platform::query::encode_query(scene);
         for key in ["step", "present"] {
             assert!(open::<C>(&format!("{scene}&{key}={number}")).screen() == open(&format!("step={number}")).screen());
         }
     }
     check::<quorum::Spec>(3, "live=69ms&seed=2&r=1&lat=6ms..7ms&timeout=24ms&do=33.1 partition c0 | r2");
-    check::<crate::labs::placement::Spec>(5, "data=users&access=celebrity&hot=1&show=hash");
+    check::<faultline::labs::placement::Spec>(5, "data=users&access=celebrity&hot=1&show=hash");
     check::<cap::Spec>(1, "live=46ms&workload=value&lat=3ms&timeout=14ms&do=");
     check::<availability::Spec>(2, "d=web_server 99% > (database 99% | database_2 99%)&mttr=6h");
 }
 
 #[test]
 fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
-    let asked = press(&open::<crate::labs::flips::Spec>(""), Move::OpenStep(1));
+    let asked = press(&open::<faultline::labs::flips::Spec>(""), Move::OpenStep(1));
     assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does the checksum detect the error?"));
     assert!(
         Page::new(&press(&asked, Move::Answer(Some(1))))
@@ -156,7 +157,7 @@ fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
 #[test]
 fn only_total_order_draws_a_sequence_number() {
     let draws = |order: &str| {
-        let state = open::<crate::labs::clocks::Spec>(&format!("mode=play&view=broadcast&order={order}"));
+        let state = open::<faultline::labs::clocks::Spec>(&format!("mode=play&view=broadcast&order={order}"));
         Page::new(&state).has_class("control-message")
     };
     assert_eq!(["causal", "total"].map(draws), [false, true]);

@@ -1,0 +1,353 @@
+// @generated from content/. Update it with `UPDATE_EXPECT=1 cargo test --test native content_index`.
+pub static TOPICS: &[Topic] = &[
+    Topic { id: "reliability", title: "Reliability and availability", is_published: true, labs: &["availability"], n_cards: 69 },
+    Topic { id: "fault-tolerance", title: "Fault tolerance", is_published: true, labs: &[], n_cards: 74 },
+    Topic { id: "single-leader", title: "Single-leader replication", is_published: true, labs: &["single_leader", "replication_log"], n_cards: 84 },
+    Topic { id: "multi-leader", title: "Multi-leader replication", is_published: true, labs: &["multi_leader"], n_cards: 45 },
+    Topic { id: "quorums", title: "Leaderless replication and quorums", is_published: true, labs: &["quorum", "families"], n_cards: 66 },
+    Topic { id: "cap", title: "CAP and consistency", is_published: true, labs: &["cap"], n_cards: 56 },
+    Topic { id: "sharding", title: "Sharding", is_published: true, labs: &["placement"], n_cards: 61 },
+    Topic { id: "rebalancing", title: "Rebalancing", is_published: true, labs: &["rebalancing"], n_cards: 53 },
+    Topic { id: "consensus", title: "Consensus", is_published: true, labs: &["raft"], n_cards: 17 },
+    Topic { id: "membership", title: "Failure detection and membership", is_published: true, labs: &["membership"], n_cards: 18 },
+    Topic { id: "traffic", title: "Traffic", is_published: true, labs: &["storm", "balancing"], n_cards: 41 },
+    Topic { id: "messaging", title: "Messaging", is_published: true, labs: &["once", "commit"], n_cards: 44 },
+    Topic { id: "durability", title: "Durability", is_published: true, labs: &["saved", "flips"], n_cards: 27 },
+    Topic { id: "operations", title: "Operations", is_published: true, labs: &["healing", "alarm"], n_cards: 24 },
+    Topic { id: "scaling", title: "Scaling", is_published: true, labs: &["queues", "cache"], n_cards: 38 },
+    Topic { id: "clocks", title: "Time and order", is_published: true, labs: &["clocks"], n_cards: 22 },
+    Topic { id: "consistency", title: "Consistency guarantees", is_published: true, labs: &["history"], n_cards: 22 },
+    Topic { id: "store", title: "System design: a key-value store", is_published: true, labs: &["store"], n_cards: 24 },
+];
+pub static PARTS: &[Part] = &[
+    Part { title: "Reliability", tagline: "Parts fail. What does a spare buy you?", topics: &["reliability", "fault-tolerance", "membership"] },
+    Part { title: "Replication and consistency", tagline: "Keep copies, and keep them honest.", topics: &["single-leader", "multi-leader", "quorums", "cap", "clocks", "consistency", "consensus"] },
+    Part { title: "Sharding and scaling", tagline: "Spread the work when one server is too small.", topics: &["sharding", "rebalancing", "traffic", "scaling"] },
+    Part { title: "Running in production", tagline: "Keep it running, on a bad day too.", topics: &["messaging", "durability", "operations", "store"] },
+];
+pub static OUTLINES: &[Outline] = &[
+    Outline { topic: "reliability", question: "How often does a system fail, and how much does a spare part help?", summary: "What reliable, available and redundant mean, and how to calculate the availability of a system from its parts: in series, in parallel, and k of n.", pillars: &["availability"] },
+    Outline { topic: "fault-tolerance", question: "How does a system keep working when some of its parts fail?", summary: "A server dies at night: who notices, who takes over, what is lost, and what would have helped. At the end stand the ten pillars of a reliable system.", pillars: &["fault-tolerance", "consistency", "availability", "partition-tolerance", "scalability", "durability", "observability", "self-healing", "loose-coupling", "idempotency"] },
+    Outline { topic: "single-leader", question: "If one server takes all writes, what do readers see, and what is lost when it crashes?", summary: "A leader, its followers and the log between them: waiting for copies or not, failover, replication lag, and what a user can rely on in spite of it.", pillars: &["consistency", "availability", "durability"] },
+    Outline { topic: "multi-leader", question: "If several servers accept writes, what happens when two of them change the same data?", summary: "Every data centre accepts writes, so writes can conflict. Three ways to deal with that: last write wins, version vectors, and your own merge.", pillars: &["consistency", "availability"] },
+    Outline { topic: "quorums", question: "How many replicas must answer before you can trust a read?", summary: "What N, R and W mean, what you can rely on when reads and writes overlap, and how a server that missed a write catches up.", pillars: &["consistency", "availability"] },
+    Outline { topic: "cap", question: "When the network is partitioned, do you want an answer or the right answer?", summary: "What a network partition is, why a system must then choose between consistency and availability, and the levels of consistency from weak to strong.", pillars: &["consistency", "availability", "partition-tolerance"] },
+    Outline { topic: "sharding", question: "How do you divide data over many servers, so that none of them does all the work?", summary: "Sharding by key range and by hash, what hot spots are, how many shards to make, and how a request finds the right server.", pillars: &["scalability"] },
+    Outline { topic: "rebalancing", question: "When a server joins or leaves, how much data has to move?", summary: "Hash mod N, fixed and dynamic shards, consistent hashing with virtual nodes, and whether a person should start the move.", pillars: &["scalability", "availability"] },
+    Outline { topic: "consensus", question: "How do servers agree on one value, even if some of them crash?", summary: "Why a majority decides, how Raft elects a leader and keeps a log, how Paxos is related, and when the servers must wait.", pillars: &["consistency", "fault-tolerance"] },
+    Outline { topic: "membership", question: "How does a cluster notice that a server is down, and how often is it wrong?", summary: "Heartbeats, time-outs and gossip: how news spreads, what a suspicion is worth, and why there are always some false alarms.", pillars: &["fault-tolerance", "self-healing"] },
+    Outline { topic: "traffic", question: "How do you spread requests over servers, and what do you do when there are too many?", summary: "Proxies, load balancers, retries, circuit breakers and rate limits: what each of them protects, and what harm it can do.", pillars: &["availability", "fault-tolerance"] },
+    Outline { topic: "messaging", question: "What happens when a message arrives twice, late or never?", summary: "Message queues and logs, delivery at least once or at most once, idempotent receivers and two-phase commit, and when to use gRPC, GraphQL or WebSocket.", pillars: &["loose-coupling", "idempotency"] },
+    Outline { topic: "durability", question: "When is data really saved?", summary: "How data survives a crash, a broken disk and the loss of a whole site: logs, checkpoints, checksums, error-correcting codes, copies and backups, with Redis as an example.", pillars: &["durability"] },
+    Outline { topic: "operations", question: "How do you notice that something is wrong, and how is it repaired?", summary: "What to measure, when to wake a person, how Kubernetes repairs itself, and how to change a running system without breaking it.", pillars: &["observability", "self-healing"] },
+    Outline { topic: "scaling", question: "If twice as many users come, what do you add, and when does adding stop helping?", summary: "Why waiting grows long before a server is full, why more machines can make a system slower, what a cache does, and how to choose between SQL and NoSQL.", pillars: &["scalability"] },
+    Outline { topic: "clocks", question: "Which came first, when no two clocks agree?", summary: "Why clocks cannot order events, and what can: happens-before, Lamport and vector clocks, consistent snapshots, and FIFO, causal and total order broadcast.", pillars: &["consistency"] },
+    Outline { topic: "consistency", question: "Which answers may a replicated system give?", summary: "Linearizability, sequential and causal consistency, PRAM and the session guarantees: what each allows, what it costs, and how to check a history.", pillars: &["consistency"] },
+    Outline { topic: "store", question: "How do sharding, replication and quorums fit together in one system?", summary: "Design a store from its requirements: replicas on a ring, across zones and regions, five consistency levels, and what a fault or a joining node does to a request.", pillars: &["scalability", "availability", "consistency", "partition-tolerance"] },
+];
+pub static CARD_IDS: &[(&str, &[&str])] = &[
+    ("reliability", &["reliability-wrong-basket", "reliability-four-expectations", "reliability-always-503", "reliability-one-week-a-year", "reliability-a-second-every-hour", "reliability-often-or-long", "reliability-double-or-halve", "reliability-planned-maintenance", "reliability-three-incidents", "reliability-peak-load", "explain-availability", "explain-reliability", "nines-three-a-year", "nines-four-a-week", "nines-of-995", "nines-month-or-year", "nines-a-perfect-year", "series-two-at-three-nines", "series-ten-services", "series-promise-on-dependencies", "parallel-two-at-three-nines", "parallel-unequal", "parallel-how-many-for-six-nines", "parallel-same-database", "parallel-behind-a-switch", "parallel-where-to-double", "k-of-n-two-or-three-of-three", "k-of-n-poor-parts", "improve-first-web-shop", "common-cause-pair", "common-cause-third-server", "redundancy-two-power-supplies", "mtbf-survive", "mtbf-disk-fleet", "mtbf-pair-without-repair", "mtbf-two-of-three-without-repair", "performance-which-figure", "performance-fast-and-fragile", "performance-one-user-at-night", "performance-fast-until-noon", "performance-mixed-machines", "predict-doubled-web-server", "predict-two-of-three-at-ninety", "number-downtime", "number-availability-measured", "number-availability-of-repair", "number-mtbf-needed", "number-outages", "number-without-a-failure", "number-series", "number-parallel", "interview-series", "interview-parallel", "composite-sla-two-services", "composite-sla-fallback-queue", "error-budget-thirty-days", "solve-series-for-one-part", "mttf-rates-in-series", "mttf-survive-half", "mttf-three-in-parallel", "tmr-reliability", "tmr-mttf", "tmr-crossover", "standby-mttf", "standby-against-parallel", "cut-set-define", "cut-set-series-and-pair", "cut-set-count-three-of-four", "bridge-two-cases"]),
+    ("fault-tolerance", &["fault-error-failure", "fault-tolerance-cart", "fault-tolerance-against-reliability", "fault-tolerance-limits", "explain-fault-tolerance", "failure-same-release", "failure-heisenbug", "failure-wrong-bytes", "failure-no-answer", "failure-expired-certificate", "failure-most-frequent", "checkpoint-what-is-lost", "checkpoint-and-log", "log-before-or-after", "failover-where-the-time-goes", "failover-hot-or-cold", "failover-heartbeat-cable", "failover-impatient", "failover-lost-orders", "active-active-at-70", "active-active-or-passive", "consensus-four-nodes", "consensus-what-it-gives", "retries-three-layers", "retries-which-failure", "correct-or-resend", "quorum-writes-of-five", "quorum-all-must-acknowledge", "isolation-thread-pool", "primary-replica-leader-crash", "peer-to-peer-price", "microservices-for-free", "shards-without-copies", "cloud-lost-region", "cloud-one-login", "load-balancer-dead-server", "load-balancer-fastest-server", "self-healing-liveness", "degrade-gracefully", "alert-on-what", "recovery-backup-never-tried", "k8s-node-crash-how-soon", "k8s-bare-pod", "pillar-consistency-statefulset", "k8s-etcd-agreement", "k8s-etcd-split", "k8s-node-cut-off", "k8s-rolling-update-readiness", "k8s-hpa-arithmetic", "scaling-the-wrong-part", "k8s-file-in-container", "k8s-green-dashboards", "observability-which-tool", "k8s-restart-same-bug", "k8s-queue-outage", "loose-coupling-chain-of-calls", "idempotent-which", "idempotent-kubectl", "k8s-payment-timeout", "explain-k8s-node-crash", "explain-k8s-node-unreachable", "explain-k8s-rolling-update", "explain-k8s-autoscale", "explain-k8s-persistent-volume", "explain-k8s-monitoring", "explain-k8s-restart", "explain-k8s-message-queue", "explain-k8s-idempotent-payment", "order-raft-election", "order-rolling-update", "order-node-lost", "number-k-of-n", "number-retries-in-layers", "number-byzantine"]),
+    ("single-leader", &["replicate-what-it-buys", "replicate-five-nodes", "replicate-more-writes", "replicate-same-rack", "replicate-no-backup", "replicate-near-users", "explain-database-replication", "leader-one-order", "leader-write-at-follower", "leader-names", "leader-two-masters", "explain-leader-based-replication", "ack-asynchronous-leader-dies", "ack-all-one-down", "ack-one-of-two", "ack-kth-quickest", "ack-received-not-applied", "ack-too-few", "ack-fallback", "explain-synchronous-replication", "explain-asynchronous-replication", "failover-three-steps", "failover-who", "failover-longest-log", "failover-alone", "failover-discarded", "failover-ids-again", "split-brain-two-acks", "fencing-old-leader", "fencing-reads", "vote-without-fencing", "timeout-load-spike", "timeout-long", "explain-failover-limitations", "standby-what-is-lost", "standby-both-active", "standby-load-balancers", "lag-same-query", "lag-how-long", "lag-relational-database", "explain-replication-lag", "ryw-vanished", "ryw-whose-writes", "ryw-own-profile", "ryw-position", "ryw-two-devices", "ryw-after-failover", "explain-read-your-writes", "explain-implement-read-your-writes", "monotonic-two-followers", "monotonic-hash", "monotonic-or-own", "monotonic-frozen", "prefix-answer-first", "prefix-for-free", "explain-monotonic-reads", "explain-achieve-monotonic-reads", "log-now", "log-counter", "log-rollback", "log-condition", "log-followers-agree", "log-rows-size", "log-upgrade", "log-which-kind", "explain-statement-based-replication", "explain-statement-based-limitations", "price-far-leader", "price-cut-from-leader", "explain-single-leader-disadvantages", "order-failover", "order-old-leader", "predict-only-copy-gone", "predict-two-of-three-lose", "predict-ids-in-the-log", "predict-condition-in-a-log-of-rows", "number-read-replicas", "number-writes-at-risk", "interview-asynchronous-failover", "interview-read-your-writes", "interview-split-brain", "least-lost-write", "log-deterministic-update", "log-shipping-random"]),
+    ("multi-leader", &["multi-local-write", "multi-or-single-latency", "multi-link-cut", "multi-site-down", "multi-reads-afar", "multi-calendar", "multi-dangers", "explain-multi-leader-replication", "explain-multi-leader-advantages", "conflict-when-noticed", "conflict-why-not-ask", "conflict-hours-apart", "conflict-user-name", "conflict-counter-ids", "explain-multi-leader-limitations", "compare-before", "compare-concurrent", "compare-then-what", "settle-keep-the-last", "settle-lww-skew", "settle-lww-how-many", "settle-siblings", "settle-cart", "settle-likes-lww", "settle-likes-sum", "settle-balance", "settle-which-rule", "home-one-leader", "home-fails", "home-shared-record", "explain-multi-leader-conflicts", "topology-ring", "topology-round-and-round", "topology-overtaken", "families-cut", "families-peers", "families-choose", "order-conflict", "predict-three-likes", "predict-ring-mended", "predict-half-are-writes", "predict-leader-down-three-families", "number-on-the-way-between-sites", "interview-last-write-wins", "least-lost-in-conflict"]),
+    ("quorums", &["leaderless-one-replica-down", "leaderless-who-gets-the-write", "leaderless-back-with-old-data", "leaderless-which-answer", "explain-leaderless-replication", "explain-leaderless-reads-and-writes", "quorum-half-and-half", "quorum-three-crashes-for-reads", "quorum-w-equals-n", "quorum-r-equals-n", "quorum-two-and-two-of-five", "quorum-fourth-replica", "quorum-read-availability", "explain-quorum-consensus", "quorum-slow-replica", "quorum-tail-of-three", "quorum-both-always", "staleness-one-of-three", "staleness-published-figure", "staleness-is-a-chance", "quorum-new-then-old", "quorum-failed-write-surfaces", "quorum-concurrent-one-lost", "quorum-sloppy-stale", "quorum-backwards-in-time", "quorum-is-no-lock", "quorum-write-back", "quorum-dynamo-family", "explain-quorum-limitations", "versions-compare-two", "versions-same-coordinator", "versions-resolve-siblings", "lww-clock-ahead", "lww-when-safe", "lww-cassandra", "conflict-merge-carts", "explain-last-write-wins", "repair-cold-key", "repair-by-somebody-elses-read", "hints-counted-or-not", "hints-are-not-enough", "merkle-three-of-a-million", "order-read-repair", "order-hinted-handoff", "predict-smaller-side-reads", "predict-half-informed-writer", "number-crashes-survived", "number-overlap", "number-smallest-quorum", "number-blind-read", "interview-quorum", "interview-majority", "least-stale-read", "least-two-copies", "families-write-beside-the-leader", "families-three-adds-at-once", "families-partition-without-conflict", "votes-minimal-read-quorums", "votes-heavy-replica-down", "votes-smallest-read-quorum", "votes-second-rule", "votes-count-legal-pairs", "grid-row-and-column", "refused-write-is-not-stored", "refused-or-timed-out-retry", "refused-needs-detection"]),
+    ("cap", &["consistency-replica-behind", "consistency-of-acid", "consistency-which-pattern", "strong-with-one-crashed", "strong-new-then-old", "eventual-which-value", "eventual-how-soon", "weak-against-eventual", "eventual-both-were-told-done", "explain-consistency", "explain-strong-consistency", "explain-eventual-consistency", "partition-or-crash", "partition-one-way", "partition-tolerance-means", "partition-retries", "explain-partition-tolerance", "cap-in-a-sound-network", "cap-formal-availability", "cap-ca-asked-for", "cap-proof", "explain-cap-theorem", "cp-who-is-served", "cp-even-split", "raft-how-many-agree", "cp-failed-and-done", "ap-accepts-what", "ap-bank", "ap-cart", "ap-cart-removal", "ap-cash-machine", "delay-beyond-the-time-out", "delay-longer-time-out", "pacelc-price", "pacelc-stale", "pacelc-class-answers-alone", "pacelc-class-waits-for-majority", "pacelc-class-is-a-configuration", "latency-little", "latency-batching", "latency-which-time", "sync-one-is-silent", "async-acknowledged-and-gone", "async-with-an-answer", "systems-etcd-serializable", "systems-cassandra-quorum", "systems-mongodb-w1", "systems-dynamodb", "explain-etcd-consistency", "order-agreement", "predict-majority-loses-one", "predict-fast-clock-in-a-cut", "number-majority", "interview-cap", "interview-eventual-consistency", "least-refused"]),
+    ("sharding", &["shard-what-copies-cure", "shard-one-record", "shard-copies-or-shards", "shard-busiest-decides", "shard-what-is-given-up", "shard-three-questions", "explain-partitioning", "explain-partitioning-challenges", "explain-increase-throughput", "strategy-names-by-letter", "strategy-time-comes-first", "strategy-sensor-comes-first", "strategy-hundred-neighbours", "strategy-random-look-ups", "strategy-random-hot-key", "strategy-users-week", "strategy-everybodys-week", "strategy-thousand-keys", "strategy-which-hash", "explain-partitioning-strategies", "hot-bound-of-one-key", "hot-another-hash", "hot-reads-or-writes", "salting-hundred-on-ten", "salting-reads", "salting-at-the-end", "salting-not-all", "hot-split-by-the-system", "explain-hot-spots", "shards-move-one", "shards-hundred-times-the-data", "shards-twelve-on-ten", "shards-more-nodes-than-shards", "shards-why-not-a-million", "shards-by-splitting", "explain-number-of-partitions", "routing-any-node", "routing-three-places", "routing-old-table", "routing-gossip-or-consensus", "routing-dns-is-half", "explain-service-discovery", "unequal-equal-shares", "unequal-weighted-shards", "unequal-weight-by-disk", "database-node-lost", "database-all-shards-up", "load-name-the-parameters", "load-hit-rate", "load-at-the-database", "load-which-parameter", "scale-slow-for-one", "scale-axes", "scale-one-counter", "explain-scalability", "order-old-table", "predict-hot-key-on-twenty", "predict-fifteen-on-ten", "number-report-over-all-shards", "number-search-over-all-shards", "interview-hot-spot"]),
+    ("rebalancing", &["rebalance-the-least", "rebalance-why", "rebalance-time-of-a-newcomer", "rebalance-time-after-a-failure", "mod-n-ten-to-eleven", "mod-n-larger-cluster", "mod-n-doubled", "mod-n-how-long", "fixed-thousand-shards", "fixed-what-grows", "dynamic-empty", "dynamic-move-one", "per-node-doubles", "per-node-half-a-share", "explain-rebalancing-strategies", "ring-by-hand-owner", "ring-by-hand-join", "ring-by-hand-leave", "ring-ten-caches", "ring-the-word-consistent", "ring-steps", "ring-different-nodes", "explain-consistent-hashing", "ring-largest-of-ten", "ring-hundred-tokens", "ring-who-gets-the-load", "ring-fewer-tokens", "ring-weights", "ring-in-name", "ring-agreement", "rendezvous-node-leaves", "jump-node-crashes", "bounded-loads", "meanwhile-who-answers", "meanwhile-writes", "automatic-eighty-five", "automatic-slow-node", "automatic-a-person-waits", "automatic-gently", "automatic-dead-node", "automatic-one-minute", "automatic-in-between", "automatic-re-mirroring", "explain-automatic-rebalancing", "order-move-a-shard", "order-ring-look-up", "predict-mod-n-one-leaves", "predict-one-token-fails", "predict-twelve-shards-eleventh-node", "number-mod-moved", "number-ring-moved", "number-ring-unevenness", "interview-mod-n"]),
+    ("consensus", &["consensus-define", "consensus-why-majority", "consensus-two-crashes", "raft-random-timeouts", "raft-longer-log", "raft-pre-vote", "raft-commit-latency", "order-raft-write", "raft-older-term", "predict-raft-after-the-cut", "order-raft-cut-off-leader", "raft-read-from-old-leader", "consensus-lock-and-pause", "paxos-what-to-propose", "predict-paxos-unconfirmed", "consensus-flp", "consensus-where-used"]),
+    ("membership", &["detector-slow-leader", "detector-patience-price", "detector-two-properties", "detector-phi", "detector-own-network", "watch-all-to-all", "watch-swim-detection", "gossip-what-is-it", "gossip-rounds", "gossip-push-pull", "gossip-lost-messages", "gossip-who-decides", "witnesses-indirect", "witnesses-two-say-so", "witnesses-incarnation", "membership-what-may-be-done", "order-swim-suspicion", "number-gossip-rounds"]),
+    ("traffic", &["proxy-three-kinds", "proxy-school", "proxy-forward-tls", "proxy-reverse-client-address", "gateway-what-belongs", "gateway-in-series", "explain-forward-proxy", "explain-reverse-proxy", "explain-api-gateway", "balancer-what-for", "balancer-one-fails", "balancer-grpc-layer-4", "balancer-by-path", "balancer-two-choices", "balancer-herd", "balancer-fails-at-once", "balancer-round-robin-slow", "balancer-sticky", "explain-load-balancer", "explain-load-balancing-algorithms", "retry-back-off-steady", "storm-still-down", "storm-short-outage", "storm-half-the-load", "breaker-states", "breaker-threads", "breaker-against-retry", "breaker-shards", "limiter-what-for", "limiter-token-bucket", "limiter-window-edge", "limiter-four-gateways", "overload-which-guard", "order-circuit-breaker", "number-token-bucket", "number-back-off", "interview-load-balancing", "interview-rate-limit", "balancer-p99-count", "balancer-avoids-slow-server", "balancer-stale-data-unaffected"]),
+    ("messaging", &["queue-what-is-it", "queue-slower-than-arrivals", "queue-wait", "queue-acknowledge-when", "queue-visibility", "queue-poison", "events-what-is-it", "events-listener-down", "events-new-listener", "exactly-once-effect", "key-of-each-try", "key-with-an-error", "outbox", "kafka-what-is-it", "kafka-order", "kafka-consumers", "kafka-acks-all", "kafka-exactly-once", "two-phase-steps", "two-phase-in-doubt", "two-phase-is-no-quorum", "two-phase-saga", "cache-two-phase-why-not", "cache-delete-or-set", "cache-stale-set", "cache-delete-first", "explain-two-phase-commit-in-caching", "grpc-what-is-it", "grpc-deadline", "grpc-field-numbers", "graphql-what-is-it", "graphql-n-plus-one", "graphql-errors", "websocket-what-is-it", "websocket-against-polling", "websocket-deploy", "websocket-missed", "call-which", "order-two-phase-commit", "order-outbox", "number-drain-a-queue", "interview-idempotency", "two-phase-one-votes-no", "two-phase-who-stays-locked"]),
+    ("durability", &["durable-write-or-fsync", "durable-fsync-error", "durable-ladder", "log-group-commit", "log-half-written", "checkpoint-best-interval", "code-reed-solomon", "code-detect-correct", "code-ecc-three-bits", "code-sum-swapped", "checksum-end-to-end", "checksum-scrubbing", "backup-rpo-rto", "backup-replica-delayed", "copies-common-cause", "redis-rdb-aof", "redis-wait", "redis-lock-pause", "order-commit-with-a-log", "order-recovery", "number-storage-overhead", "number-checkpoint-interval", "code-parity-three-flips", "code-parity-or-sum", "code-burst-or-scattered", "log-redo-before-pages", "log-pages-before-fsync"]),
+    ("operations", &["monitoring-what-and-why", "monitoring-fast-errors", "monitoring-outside", "monitoring-which-of-three", "monitoring-labels", "monitoring-average-percentile", "monitoring-counter-reset", "monitoring-silence", "monitoring-burn-rate", "alarm-when-all-fail", "alarm-short-window", "alarm-small-service", "monitoring-false-alarms", "controller-loop", "controller-restarts-seen", "canary-how-long", "operations-restore-first", "number-error-budget", "healing-before-detection", "healing-mttr-sum", "healing-no-headroom", "healing-n-plus-one", "healing-shorter-eviction-delay", "alarm-budget-lasts"]),
+    ("scaling", &["load-parameters-named", "performance-parameters-named", "little-threads", "queueing-90-to-95", "queueing-common-queue", "queueing-uneven-work", "queueing-slow-machine", "tail-fan-out", "tail-hedging-cost", "scaling-best-number", "cache-what-is-it", "cache-mean-time", "cache-cold", "cache-stampede", "cache-ttl-hit-ratio", "cache-write-behind", "eviction-rules", "eviction-loop", "eviction-scan", "eviction-belady-anomaly", "explain-caching-algorithms", "redis-what-is-it", "redis-one-at-a-time", "redis-full", "sql-nosql-differences", "sql-nosql-copied-name", "sql-nosql-scale", "sql-nosql-schema", "sql-nosql-transactions", "order-cache-aside", "number-threads", "number-response-time", "number-slowest-of-many", "number-cached-time", "interview-cache", "queueing-utilisation-from-rate", "queueing-twice-as-fast", "eviction-lru-after-a-hit"]),
+    ("clocks", &["clocks-arrives-before-sent", "clocks-measure-a-duration", "clocks-synchronised-enough", "clocks-chain-of-messages", "clocks-earlier-is-not-before", "clocks-three-rules", "clocks-concurrency-not-transitive", "clocks-lamport-receive", "clocks-lamport-converse", "clocks-lamport-tie", "clocks-lamport-total-order", "clocks-vector-receive", "clocks-vector-compare", "clocks-vector-counts-past", "clocks-vector-or-version-vector", "clocks-cut-orphan", "clocks-cut-in-transit", "clocks-chandy-lamport", "clocks-fifo-is-not-causal", "clocks-causal-is-not-total", "clocks-total-order-sender-waits", "clocks-total-order-and-consensus"]),
+    ("consistency", &["history-read-during-write", "history-stale-read", "history-new-old-inversion", "history-two-locks", "history-check-by-hand", "history-longer-operations", "history-timeout-takes-effect", "history-what-is-recorded", "history-sequential-definition", "history-opposite-orders", "history-both-miss", "history-answer-before-question", "history-causal-dependencies", "history-hierarchy", "history-own-write-missing", "history-back-in-time", "history-pram-order", "history-partition", "history-eventual-has-no-violation", "history-not-serializability", "history-retried-write", "history-one-passing-test"]),
+    ("store", &["store-shard-crash", "store-preference-list", "store-replicas-use-capacity", "store-zone-outage", "store-zone-aware-walk", "store-two-zones", "store-alone-in-a-zone", "store-explain-zones", "store-five-levels", "store-quorum-of-three-regions", "store-local-quorum-stale", "store-quorum-latency", "store-partition-quorum", "store-survive-a-region", "store-each-quorum-overlap", "store-quorum-then-local-read", "store-fast-writes-fresh-reads", "store-refused-write", "store-refused-or-timed-out", "store-join-confirmations", "store-join-requests", "store-join-steps", "store-conflicting-requirements", "store-design-method"]),
+];
+pub static PROBLEM_COUNTS: &[u8] = &[
+    8,
+    3,
+    2,
+    1,
+    4,
+    1,
+    2,
+    3,
+    0,
+    1,
+    2,
+    1,
+    2,
+    1,
+    4,
+    0,
+    0,
+    0,
+];
+pub static GRADABLE_COUNTS: &[u16] = &[
+    58,
+    56,
+    67,
+    38,
+    58,
+    45,
+    44,
+    42,
+    15,
+    14,
+    28,
+    31,
+    23,
+    20,
+    30,
+    16,
+    17,
+    20,
+];
+pub static PILLARS: &[Pillar] = &[
+    Pillar { id: "fault-tolerance", title: "Fault tolerance", line: "The system keeps working when some of its parts fail." },
+    Pillar { id: "consistency", title: "Consistency", line: "Readers get the values that the system promises, whichever replica they ask." },
+    Pillar { id: "availability", title: "Availability", line: "Users get a useful answer whenever they ask." },
+    Pillar { id: "partition-tolerance", title: "Partition tolerance", line: "The system keeps its guarantees even when the network is partitioned." },
+    Pillar { id: "scalability", title: "Scalability", line: "More machines can handle more load, without a new design." },
+    Pillar { id: "durability", title: "Durability", line: "Data that was confirmed as saved survives crashes." },
+    Pillar { id: "observability", title: "Observability", line: "You can tell from outside what is going on inside, with metrics, logs and traces." },
+    Pillar { id: "self-healing", title: "Self-healing", line: "The system notices its failures and repairs itself before anybody is called." },
+    Pillar { id: "loose-coupling", title: "Loose coupling", line: "Parts depend little on each other, so trouble in one does not spread to the next." },
+    Pillar { id: "idempotency", title: "Idempotency", line: "Doing an operation twice has the same effect as doing it once, so a retry is safe." },
+];
+pub static LABS: &[Lab] = &[
+    rows::AVAILABILITY,
+    rows::SINGLE_LEADER,
+    rows::REPLICATION_LOG,
+    rows::MULTI_LEADER,
+    rows::QUORUM,
+    rows::CAP,
+    rows::CLOCKS,
+    rows::HISTORY,
+    rows::RAFT,
+    rows::FAMILIES,
+    rows::PLACEMENT,
+    rows::REBALANCING,
+    rows::MEMBERSHIP,
+    rows::STORM,
+    rows::BALANCING,
+    rows::QUEUES,
+    rows::CACHE,
+    rows::ONCE,
+    rows::COMMIT,
+    rows::SAVED,
+    rows::FLIPS,
+    rows::HEALING,
+    rows::ALARM,
+    rows::STORE,
+];
+pub static LAB_SUMMARIES: &[LabSummary] = &[
+    LabSummary { minutes: 10, key_terms: "availability, series, parallel, single point of failure, redundancy" },
+    LabSummary { minutes: 12, key_terms: "leader, follower, asynchronous, synchronous, replication lag, failover, lost write" },
+    LabSummary { minutes: 8, key_terms: "statement-based, row-based, non-deterministic, replica, diverge, log shipping" },
+    LabSummary { minutes: 10, key_terms: "multi-leader, write conflict, last write wins, converge, sibling" },
+    LabSummary { minutes: 12, key_terms: "replica, quorum, stale read, overlap, R + W > N, availability" },
+    LabSummary { minutes: 10, key_terms: "partition, consistency, availability, CP, AP, CAP theorem" },
+    LabSummary { minutes: 15, key_terms: "Lamport clock, vector clock, concurrent, consistent cut, causal broadcast" },
+    LabSummary { minutes: 15, key_terms: "linearizable, sequential consistency, causal consistency" },
+    LabSummary { minutes: 15, key_terms: "election, term, candidate, majority, committed, log repair" },
+    LabSummary { minutes: 8, key_terms: "single-leader, multi-leader, leaderless, failover, conflict, split brain" },
+    LabSummary { minutes: 10, key_terms: "shard, partitioning, hot spot, hot key, skew, range query, scatter-gather" },
+    LabSummary { minutes: 8, key_terms: "hash mod N, consistent hashing, ring, successor, virtual node, rebalancing" },
+    LabSummary { minutes: 10, key_terms: "heartbeat, timeout, suspect, false positive, failure detector" },
+    LabSummary { minutes: 12, key_terms: "retry storm, timeout, back-off, load shedding, goodput, metastable failure, retry budget" },
+    LabSummary { minutes: 10, key_terms: "round robin, least connections, power of two choices, herd effect, utilisation, p99" },
+    LabSummary { minutes: 10, key_terms: "utilisation, arrival rate, service time, response time, M/M/1, Little’s law, percentile" },
+    LabSummary { minutes: 12, key_terms: "hit ratio, miss, eviction, cold cache, stampede, request coalescing" },
+    LabSummary { minutes: 10, key_terms: "at-most-once, at-least-once, exactly-once, acknowledge, redeliver, idempotent, consumer" },
+    LabSummary { minutes: 8, key_terms: "two-phase commit, participant, prepare, commit, abort, in doubt, blocking, atomicity" },
+    LabSummary { minutes: 10, key_terms: "write-ahead log, fsync, torn write, atomicity, durability, recovery" },
+    LabSummary { minutes: 8, key_terms: "checksum, error detection, error correction, parity, bit flip, burst error" },
+    LabSummary { minutes: 10, key_terms: "heartbeat, evict, reschedule, headroom, N+1, MTTR" },
+    LabSummary { minutes: 10, key_terms: "SLO, SLI, error budget, burn rate, alert, multi-window" },
+    LabSummary { minutes: 20, key_terms: "sharding, preference list, availability zone, correlated failure, region, stale read, PACELC" },
+];
+pub static THUMBNAIL_QUERIES: &[&str] = &[
+    "d=web_server 99% > (database 99% | database_2 99%)&mttr=6h",
+    "live=75ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=43.1 crash r0",
+    "followers=1&lag=3s&script=insert author=ana likes=3 at=1000;insert author=ana at=NOW();insert author=ana likes=RANDOM() at=3000",
+    "live=75ms&followers=0&between=0ms&lat=10ms&do=&set=36.1ms gap=0ms",
+    "live=69ms&seed=2&r=1&lat=6ms..7ms&timeout=24ms&do=33.1 partition c0 | r2",
+    "live=95ms&side=cp&workload=value&lat=3ms&timeout=14ms&do=47 partition r0 r1 | r2",
+    "pick=b3",
+    "",
+    "live=72ms&logs=-;-;-;-;-&beat=8ms&wait=20ms&spread=16ms&lat=4ms&seed=22&do=",
+    "between=20ms&acks=0&run=cut",
+    "example=names&by=hash&requests=hot",
+    "data=photos",
+    "live=680ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=400 crash r0",
+    "run=60s",
+    "rule=chance",
+    "busy=95&seed=8",
+    "room=2000&at=50s",
+    "row=2",
+    "",
+    "pages=2",
+    "flips=44",
+    "pods=9&run=8&at=2m30s",
+    "six=off&ticket=off&short=off&at=653s",
+    "regions=1&nodes=6&down=eu2&at=15ms",
+];
+pub static STORY_CARDS: &[&[&str]] = &[
+    &["series-two-at-three-nines", "parallel-two-at-three-nines", "nines-three-a-year", "predict-doubled-web-server", "parallel-same-database"],
+    &["ack-asynchronous-leader-dies", "lag-same-query", "leader-one-order", "ack-one-of-two", "ack-all-one-down"],
+    &["log-now", "log-rows-size", "log-deterministic-update", "log-upgrade", "log-shipping-random"],
+    &["multi-local-write", "settle-lww-how-many", "conflict-when-noticed", "interview-last-write-wins", "order-conflict"],
+    &["leaderless-back-with-old-data", "leaderless-which-answer", "quorum-half-and-half", "quorum-w-equals-n", "quorum-two-and-two-of-five"],
+    &["interview-cap", "cp-who-is-served", "ap-accepts-what", "cap-in-a-sound-network", "pacelc-stale"],
+    &["clocks-arrives-before-sent", "clocks-cut-orphan", "clocks-vector-compare", "clocks-fifo-is-not-causal", "clocks-lamport-converse"],
+    &["history-read-during-write", "history-sequential-definition", "history-stale-read", "history-opposite-orders", "history-pram-order"],
+    &["raft-random-timeouts", "consensus-two-crashes", "order-raft-write", "predict-raft-after-the-cut", "order-raft-cut-off-leader"],
+    &["conflict-merge-carts", "leaderless-one-replica-down", "families-write-beside-the-leader", "families-three-adds-at-once", "families-partition-without-conflict"],
+    &["interview-hot-spot", "strategy-hundred-neighbours", "hot-another-hash", "salting-reads", "strategy-users-week"],
+    &["ring-by-hand-owner", "predict-one-token-fails", "interview-mod-n", "ring-ten-caches", "fixed-thousand-shards"],
+    &["detector-patience-price", "detector-slow-leader", "witnesses-two-say-so", "detector-own-network", "detector-two-properties"],
+    &["storm-short-outage", "interview-rate-limit", "retry-back-off-steady", "storm-half-the-load", "storm-still-down"],
+    &["balancer-p99-count", "balancer-avoids-slow-server", "balancer-herd", "balancer-stale-data-unaffected", "balancer-two-choices"],
+    &["queueing-utilisation-from-rate", "number-response-time", "queueing-90-to-95", "queueing-twice-as-fast", "queueing-common-queue"],
+    &["eviction-lru-after-a-hit", "interview-cache", "cache-cold", "cache-stampede", "cache-mean-time"],
+    &["interview-idempotency", "queue-acknowledge-when", "exactly-once-effect", "key-of-each-try", "queue-visibility"],
+    &["two-phase-one-votes-no", "two-phase-in-doubt", "two-phase-who-stays-locked", "order-two-phase-commit", "two-phase-steps"],
+    &["log-redo-before-pages", "log-half-written", "durable-write-or-fsync", "order-commit-with-a-log", "log-pages-before-fsync"],
+    &["code-sum-swapped", "code-ecc-three-bits", "code-parity-three-flips", "code-burst-or-scattered", "code-parity-or-sum"],
+    &["healing-before-detection", "healing-mttr-sum", "healing-no-headroom", "healing-n-plus-one", "healing-shorter-eviction-delay"],
+    &["number-error-budget", "alarm-budget-lasts", "alarm-when-all-fail", "monitoring-burn-rate", "alarm-short-window"],
+    &["store-shard-crash", "store-zone-outage", "store-local-quorum-stale", "store-quorum-latency", "store-partition-quorum"],
+];
+pub static GUIDES: &[Guide] = &[
+    Guide { minutes: 10, aim: "Work out the availability of parts in series and in parallel, and find the part to improve first.", belief: "A system is as available as its weakest part.", ask: "Two parts of 99 % are both needed. How long is the shop down in a year?" },
+    Guide { minutes: 12, aim: "Explain how asynchronous replication can lose an acknowledged write, and what synchronous replication costs.", belief: "A confirmed write is safe.", ask: "The leader confirms a write and crashes. What does the next reader get?" },
+    Guide { minutes: 8, aim: "Explain why statement-based replication can make replicas diverge, and row-based replication cannot.", belief: "The same statements in the same order give the same tables.", ask: "Which SQL statements give a different result a moment later?" },
+    Guide { minutes: 10, aim: "Recognise a conflict, and compare ways to resolve it.", belief: "If all copies agree in the end, nothing was lost.", ask: "Two people are both told “saved”. Whose value is there a minute later?" },
+    Guide { minutes: 12, aim: "Choose N, W and R, and explain how overlapping quorums prevent stale reads.", belief: "Once a write is confirmed, every read returns it.", ask: "A read waits for one reply. Can it return a stale value?" },
+    Guide { minutes: 10, aim: "Explain why a network partition forces a choice between consistency and availability.", belief: "You pick any two of consistency, availability and partition tolerance.", ask: "The network is partitioned, and two people each withdraw 80 from a balance of 100. What should the bank do?" },
+    Guide { minutes: 15, aim: "Order events with happens-before, compute Lamport and vector timestamps, and judge cuts and delivery orders.", belief: "The event with the smaller timestamp happened before the other.", ask: "Two events have the Lamport timestamps 3 and 7. Could the first have caused the second? Must it have?" },
+    Guide { minutes: 15, aim: "Decide which consistency models allow a history, and justify it with an order or a conflict.", belief: "Under causal consistency, writes by different clients may be seen in any order.", ask: "Ben reads Ana’s 1 and then writes 2. Dev reads 2 and then 1. Is that causally consistent?" },
+    Guide { minutes: 15, aim: "Say for each rule of Raft what goes wrong without it.", belief: "Any server may lead if a majority votes for it.", ask: "A server that missed a write asks for votes. What happens if it wins?" },
+    Guide { minutes: 8, aim: "Compare single-leader, multi-leader and leaderless replication by latency, availability and lost writes.", belief: "More leaders make a system better in every way.", ask: "Which of the three would you choose for a bank, and which for a shopping cart?" },
+    Guide { minutes: 10, aim: "Choose between ranges and hashes, and recognise a hot key.", belief: "A good hash spreads any load evenly.", ask: "Most writes are for one user. How many servers share them?" },
+    Guide { minutes: 8, aim: "Explain why consistent hashing moves few keys when a server joins, and hash mod N moves most.", belief: "A new server moves only its own share of the keys.", ask: "Keys are placed by hash mod N. An eleventh server joins. How many keys move?" },
+    Guide { minutes: 10, aim: "Weigh detection time against false positives when choosing a timeout.", belief: "A server that does not answer has crashed.", ask: "How long would you wait for a silent server, and what does the wait cost?" },
+    Guide { minutes: 12, aim: "Explain how retries keep a service down, and name what brings it back.", belief: "Retries make a service reliable.", ask: "The outage lasts ten seconds. When does the service recover?" },
+    Guide { minutes: 10, aim: "Compare load-balancing algorithms, including when the load figures are stale.", belief: "The emptiest server is always the best choice.", ask: "The balancer’s figures are a second old. Where do all requests go?" },
+    Guide { minutes: 10, aim: "Estimate a response time from the servers’ utilisation.", belief: "Waiting time grows in proportion to the load.", ask: "A server is busy half of the time, then three quarters. How much longer do people wait?" },
+    Guide { minutes: 12, aim: "Work out what a cache spares the database, and what happens when it is empty.", belief: "A site without its cache is only slower.", ask: "The cache answers nine of ten requests. How much load hits the database when the cache is cold?" },
+    Guide { minutes: 10, aim: "Explain at-least-once delivery, and how an idempotent consumer avoids duplicates.", belief: "The right order of steps makes a payment happen exactly once.", ask: "Would you record the payment first, or take the money first?" },
+    Guide { minutes: 8, aim: "Follow two-phase commit, and say when it blocks.", belief: "A bank that hears nothing can safely give up.", ask: "Both banks have voted yes, and the coordinator is silent. What may they do?" },
+    Guide { minutes: 10, aim: "Put the steps of a write-ahead log in order, and say when a change is safe.", belief: "What a program has written is on the disk.", ask: "At which step may the program say “saved”?" },
+    Guide { minutes: 8, aim: "Distinguish error detection from error correction.", belief: "A checksum notices every change.", ask: "Two characters are swapped. Which checksum detects it?" },
+    Guide { minutes: 10, aim: "Add up the delays between a node failure and its repair, and plan N+1 headroom.", belief: "Kubernetes replaces a failed node at once.", ask: "A node falls silent. For how long do requests fail?" },
+    Guide { minutes: 10, aim: "Derive a multi-window burn-rate alert from an error budget.", belief: "An alert should fire whenever the error rate is above the SLO’s limit.", ask: "The errors have stopped. How long does the alert keep firing?" },
+    Guide { minutes: 20, aim: "Choose the replica placement and the consistency levels that meet a set of requirements, and recognise requirements that no design can meet.", belief: "Three replicas survive any single failure.", ask: "Every key has three replicas, and one of three zones loses power. How many keys are unavailable?" },
+];
+pub static CHALLENGE_COUNTS: &[u8] = &[
+    18,
+    29,
+    10,
+    27,
+    25,
+    29,
+    10,
+    10,
+    13,
+    11,
+    22,
+    24,
+    15,
+    12,
+    7,
+    10,
+    11,
+    14,
+    9,
+    14,
+    9,
+    13,
+    8,
+    8,
+];
+pub static STORY_LENGTHS: &[u8] = &[
+    8,
+    5,
+    7,
+    4,
+    7,
+    6,
+    6,
+    6,
+    6,
+    6,
+    7,
+    7,
+    6,
+    6,
+    6,
+    6,
+    6,
+    5,
+    7,
+    7,
+    5,
+    6,
+    6,
+    8,
+];
+pub mod rows {
+use super::Lab;
+pub const AVAILABILITY: Lab = Lab { id: "availability", title: "Availability in series and parallel", question: "How often is a system down if its parts fail now and then?" };
+pub const SINGLE_LEADER: Lab = Lab { id: "single_leader", title: "Single-leader replication", question: "The leader crashes. Are the writes it confirmed still there?" };
+pub const REPLICATION_LOG: Lab = Lab { id: "replication_log", title: "Replication logs", question: "Followers replay the leader’s log. Do they end up with the same data?" };
+pub const MULTI_LEADER: Lab = Lab { id: "multi_leader", title: "Multi-leader replication", question: "Two people change the same value at once. Who wins?" };
+pub const QUORUM: Lab = Lab { id: "quorum", title: "Quorums (N, W, R)", question: "How many replicas must answer before you can trust a read?" };
+pub const CAP: Lab = Lab { id: "cap", title: "CAP theorem", question: "The network splits. Do you refuse to answer, or risk a wrong answer?" };
+pub const CLOCKS: Lab = Lab { id: "clocks", title: "Logical clocks", question: "Which came first, when no two clocks agree?" };
+pub const HISTORY: Lab = Lab { id: "history", title: "Consistency models", question: "Could a single copy have given these answers?" };
+pub const RAFT: Lab = Lab { id: "raft", title: "Raft consensus", question: "Raft is a handful of rules. What breaks if you take one away?" };
+pub const FAMILIES: Lab = Lab { id: "families", title: "Replication models compared", question: "One leader, several or none: what do you give up?" };
+pub const PLACEMENT: Lab = Lab { id: "placement", title: "Sharding and hot keys", question: "Which server gets which key?" };
+pub const REBALANCING: Lab = Lab { id: "rebalancing", title: "Consistent hashing", question: "A server joins. How many keys have to move?" };
+pub const MEMBERSHIP: Lab = Lab { id: "membership", title: "Failure detectors", question: "A server goes silent. How soon is it declared dead, and how often wrongly?" };
+pub const STORM: Lab = Lab { id: "storm", title: "Retry storms", question: "A busy service stops for ten seconds. What do the retries do to it?" };
+pub const BALANCING: Lab = Lab { id: "balancing", title: "Load balancing", question: "Which server should get the next request?" };
+pub const QUEUES: Lab = Lab { id: "queues", title: "Queueing and utilisation", question: "Why do waits explode long before a server is full?" };
+pub const CACHE: Lab = Lab { id: "cache", title: "Caching", question: "How much does a cache spare the database, and what if it is empty?" };
+pub const ONCE: Lab = Lab { id: "once", title: "Delivery guarantees and idempotency", question: "A server crashes. Does Ana pay twice?" };
+pub const COMMIT: Lab = Lab { id: "commit", title: "Two-phase commit", question: "Two banks must commit together, and the coordinator crashes. What then?" };
+pub const SAVED: Lab = Lab { id: "saved", title: "Write-ahead logging", question: "The power fails. Is everything you saved still there?" };
+pub const FLIPS: Lab = Lab { id: "flips", title: "Error detection and correction", question: "A few bits flip on the way. Which code notices?" };
+pub const HEALING: Lab = Lab { id: "healing", title: "Self-healing in Kubernetes", question: "A node fails. How long do your users feel it?" };
+pub const ALARM: Lab = Lab { id: "alarm", title: "SLO alerts", question: "Some requests are failing. When should somebody be woken up?" };
+pub const STORE: Lab = Lab { id: "store", title: "Design a key-value store", question: "Where do the copies go, and what can you afford to lose?" };
+}
+#[cfg(lab = "all")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { availability AVAILABILITY availability_static, single_leader SINGLE_LEADER single_leader_static, replication_log REPLICATION_LOG replication_log_static, multi_leader MULTI_LEADER multi_leader_static, quorum QUORUM quorum_static, cap CAP cap_static, clocks CLOCKS clocks_static, history HISTORY history_static, raft RAFT raft_static, families FAMILIES families_static, placement PLACEMENT placement_static, rebalancing REBALANCING rebalancing_static, membership MEMBERSHIP membership_static, storm STORM storm_static, balancing BALANCING balancing_static, queues QUEUES queues_static, cache CACHE cache_static, once ONCE once_static, commit COMMIT commit_static, saved SAVED saved_static, flips FLIPS flips_static, healing HEALING healing_static, alarm ALARM alarm_static, store STORE store_static } }; }
+#[cfg(lab = "availability")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { availability AVAILABILITY availability_static } }; }
+#[cfg(lab = "single_leader")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { single_leader SINGLE_LEADER single_leader_static } }; }
+#[cfg(lab = "replication_log")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { replication_log REPLICATION_LOG replication_log_static } }; }
+#[cfg(lab = "multi_leader")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { multi_leader MULTI_LEADER multi_leader_static } }; }
+#[cfg(lab = "quorum")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { quorum QUORUM quorum_static } }; }
+#[cfg(lab = "cap")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { cap CAP cap_static } }; }
+#[cfg(lab = "clocks")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { clocks CLOCKS clocks_static } }; }
+#[cfg(lab = "history")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { history HISTORY history_static } }; }
+#[cfg(lab = "raft")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { raft RAFT raft_static } }; }
+#[cfg(lab = "families")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { families FAMILIES families_static } }; }
+#[cfg(lab = "placement")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { placement PLACEMENT placement_static } }; }
+#[cfg(lab = "rebalancing")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { rebalancing REBALANCING rebalancing_static } }; }
+#[cfg(lab = "membership")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { membership MEMBERSHIP membership_static } }; }
+#[cfg(lab = "storm")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { storm STORM storm_static } }; }
+#[cfg(lab = "balancing")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { balancing BALANCING balancing_static } }; }
+#[cfg(lab = "queues")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { queues QUEUES queues_static } }; }
+#[cfg(lab = "cache")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { cache CACHE cache_static } }; }
+#[cfg(lab = "once")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { once ONCE once_static } }; }
+#[cfg(lab = "commit")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { commit COMMIT commit_static } }; }
+#[cfg(lab = "saved")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { saved SAVED saved_static } }; }
+#[cfg(lab = "flips")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { flips FLIPS flips_static } }; }
+#[cfg(lab = "healing")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { healing HEALING healing_static } }; }
+#[cfg(lab = "alarm")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { alarm ALARM alarm_static } }; }
+#[cfg(lab = "store")] #[macro_export] macro_rules! with_labs { ($then:ident) => { $then! { store STORE store_static } }; }

@@ -1,0 +1,56 @@
+//! What a lab's page says for a query. A test that only reads text belongs here, rather than in a browser.
+
+use faultline::lab_kit::setting::Config;
+use faultline::labs::{availability, cache, commit, membership, saved};
+use faultline::platform::query::encode_query;
+
+use super::page::{Page, open};
+
+const CAPTION: &[&str] = &["caption", "stage-caption"];
+
+/// Checks that the first element with one of the `classes` contains each expected text. `query` is not encoded.
+#[track_caller]
+fn check<C: Config>(query: &str, classes: &[&str], expected: &[&str]) {
+    let text = Page::new(&open::<C>(&encode_query(query))).text_of(classes);
+    for part in expected {
+        assert!(text.contains(part), "{query} does not say “{part}”: {text}");
+    }
+}
+
+#[test]
+fn the_working_covers_k_of_n_and_nested_groups_and_says_when_it_does_not_apply() {
+    let check = |query, expected: &[&str]| check::<availability::Spec>(query, &["calculation"], expected);
+    check("d=2 of 3 a 99%", &["0.99³ + 3 × 0.99² × 0.01 = 0.999702"]);
+    check("d=a 99% > b 99% | c 90%", &["a and b, in series: 0.99 × 0.99 = 0.9801", "1 − 0.0199 × 0.1 = 0.99801"]);
+    check("d=a 99% > db 99% | b 99% > db", &["A = 0.9899", "“db” is shared", "simple product does not apply"]);
+    check("d=a 99.9% | b 99.9%&beta=5", &["A = 0.9999491", "common cause", "It would give 0.999999."]);
+}
+
+#[test]
+fn beside_a_cut_link_the_expected_figures_say_that_they_cover_random_loss_only() {
+    let query =
+        |loss| format!("live=900ms&watch=monitor&every=100ms&silence=250ms&do=310 partition r0 | r3&loss={loss}");
+    let check = check::<membership::Spec>;
+    check(&query(0), CAPTION, &["lost at the cut link"]);
+    check(&query(0), &["lab"], &["This leaves out cut links and delays."]);
+    check(&query(10), &["lab"], &["after 2 random losses in a row", "Expected from random loss alone"]);
+}
+
+#[test]
+fn a_restart_without_an_outage_does_not_test_recovery() {
+    check::<cache::Spec>("room=1000", CAPTION, &["There was no outage"]);
+    let verdicts = Page::new(&open::<cache::Spec>("room=1000")).text_of(&["verdicts"]);
+    assert!(verdicts.to_lowercase().contains("not tested"), "{verdicts}");
+}
+
+#[test]
+fn a_power_cut_that_can_both_tear_and_lose_the_payment_is_labelled_with_both() {
+    check::<saved::Spec>("order=log-forcelog-saved-pages-clear-forcepages&pages=2", &["stage"], &["tear/lose"]);
+}
+
+#[test]
+fn a_link_opens_a_step_whose_run_has_the_default_settings() {
+    let state = open::<commit::Spec>("step=3&scene=default");
+    assert!(state.mode().is_same_place(open::<commit::Spec>("step=3").mode()));
+    assert_eq!(state.warnings, []);
+}

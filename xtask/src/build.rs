@@ -1,11 +1,12 @@
 //! The build pipeline behind `cargo xtask build`.
 //!
 //! 1. [`wasm`] compiles the app and its workers, splits the app into chunks and optimises the result.
+//!    `xtask/release` merges and packs the chunks.
 //! 2. `static/` and the HTML template are added, [`minify`] lowers the scripts and style sheets for older browsers,
 //!    and [`assets`] gives each file a content-hashed name.
 //! 3. The native `faultline pages` command prerenders every route and writes the content bundles, and
 //!    `faultline-previews` renders the link preview images.
-//! 4. [`precache`] writes the service worker's manifest, [`lms`] the SCORM and cmi5 packages, and [`single_file`] the
+//! 4. [`precache`] writes the service worker's manifest, and `xtask/release` the SCORM and cmi5 packages and the
 //!    self-contained HTML file.
 //! 5. [`verify_site`] checks every page, and the finished site replaces `dist/`.
 //!
@@ -13,7 +14,7 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, editor, files, first_load, gzip, licences, lms, minify, native_tools, precache, setup, shell, single_file,
+    assets, content, editor, files, first_load, gzip, licences, minify, native_tools, precache, setup, shell,
     size_ceilings, styles, verify_site, wasm,
 };
 use anyhow::{Result, ensure};
@@ -24,6 +25,10 @@ use std::{
 
 /// The parent of all intermediate site files, relative to the repository's root.
 pub const WORK_DIR: &str = "target/site";
+/// The directory of the LMS packages, relative to the site's root.
+pub const PACKAGES_DIR: &str = "packages";
+/// The whole site in one file, relative to the site's root.
+pub const SINGLE_FILE: &str = "faultline.html";
 /// The source of the HTML template. Its URLs are root-relative, as `trunk serve` requires.
 const TEMPLATE: &str = "index.html";
 /// Where the template's preloads go. The prerenderer adds each page's own, and explains the position.
@@ -77,6 +82,12 @@ impl Options {
 /// The directory for one build's intermediate files. Builds that may run concurrently use different ones.
 pub struct WorkDir(PathBuf);
 
+impl From<PathBuf> for WorkDir {
+    fn from(path: PathBuf) -> WorkDir {
+        WorkDir(path)
+    }
+}
+
 impl WorkDir {
     pub fn new(name: &str) -> WorkDir {
         WorkDir(crate::root().join(WORK_DIR).join(name))
@@ -87,7 +98,7 @@ impl WorkDir {
     }
 
     /// Returns the directory of the wasm bundle, the static files and the template before hashing.
-    fn sources(&self) -> PathBuf {
+    pub fn sources(&self) -> PathBuf {
         self.join("sources")
     }
 
@@ -96,9 +107,14 @@ impl WorkDir {
         self.join("staging")
     }
 
-    /// Returns the file in which the prerenderer lists each course's pages, for [`lms`].
-    fn course_listing(&self) -> PathBuf {
+    /// Returns the file in which the prerenderer lists each course's pages, for the LMS packages.
+    pub fn course_listing(&self) -> PathBuf {
         self.join("courses.txt")
+    }
+
+    /// Returns the file that has one line per chunk, with its name and its files.
+    pub fn chunk_list(&self) -> PathBuf {
+        self.join("parts.txt")
     }
 
     /// Returns the directory in which the prerenderer describes each link preview image.
@@ -114,13 +130,8 @@ impl WorkDir {
 
 /// Builds the site and, for a release, prints its sizes.
 pub fn run(options: &Options) -> Result<()> {
-    setup::prepare_build(options.mode)?;
     let start = Instant::now();
-    let work = WorkDir::new("dist");
-    let tools = native_tools::compile_in_background(options.mode);
-    let chunk_list = compile_wasm(options.mode, &work)?;
-    tools.wait()?;
-    assemble(options, &work, &chunk_list)?;
+    build_site(options, &WorkDir::new("dist"))?;
     // Only the tests enforce the ceilings, because another compiler version may need a few more bytes.
     if !options.mode.is_dev()
         && let Some(violations) = size_ceilings::report(&options.out_dir)?
@@ -141,15 +152,30 @@ pub fn existing_dist() -> Result<PathBuf> {
     Ok(dist)
 }
 
-/// Clears the work directory's sources and builds the wasm bundle there. Returns the chunk list of [`wasm::build`].
-pub fn compile_wasm(mode: Mode, work: &WorkDir) -> Result<String> {
-    files::recreate_dir(&work.sources())?;
-    wasm::build(&work.sources(), mode)
+/// Runs the whole pipeline.
+pub fn build_site(options: &Options, work: &WorkDir) -> Result<()> {
+    setup::prepare_build(options.mode)?;
+    content::compile(work)?;
+    let tools = native_tools::compile_in_background(options.mode, native_tools::for_mode(options.mode));
+    wasm::build(work, options.mode, None)?;
+    tools.wait()?;
+    assemble(options, work)
 }
 
-/// Runs the rest of the pipeline after [`compile_wasm`]. The [`native_tools`] must have been compiled.
-pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<()> {
-    let (sources, staging) = (work.sources(), work.staging());
+/// Merges and packs the chunks of a split build. Returns the chunk list, which is empty for any other build.
+fn merge_chunks(mode: Mode, work: &WorkDir) -> Result<String> {
+    if !mode.is_split() {
+        return Ok(String::new());
+    }
+    shell::progress("Merging the chunks");
+    native_tools::release_step("chunks", &work.0)?;
+    files::read_to_string(&work.chunk_list())
+}
+
+/// Runs the rest of the pipeline after [`wasm::build`]. The [`native_tools`] must have been compiled.
+pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
+    let staging = work.staging();
+    let chunk_list = merge_chunks(options.mode, work)?;
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
     if !options.lms_packages {
@@ -167,15 +193,16 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str) -> Result<(
     // Pages link to the downloads even when the build omits them. A development bundle is too large to distribute.
     let mut omitted = Vec::new();
     if options.lms_packages && is_release {
-        lms::write(&staging, &sources.join("static/course"), &work.course_listing(), &chunk_list)?;
+        shell::progress("Building the LMS packages");
+        native_tools::release_step("lms", &work.0)?;
     } else {
-        omitted.push(lms::PACKAGES_DIR);
+        omitted.push(PACKAGES_DIR);
     }
     if is_release {
         shell::progress("Building the single-file version");
-        single_file::write(&staging, &sources.join("static"), &work.0)?;
+        native_tools::release_step("single-file", &work.0)?;
     } else {
-        omitted.push(single_file::FILE_NAME);
+        omitted.push(SINGLE_FILE);
     }
     verify_site::verify(&staging, &options.base_path, &omitted)?;
     work.publish(&options.out_dir)
@@ -237,7 +264,7 @@ pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
         files::copy(&from.join(&path), &to.join(&path))?;
     }
     styles::gather(&crate::root(), &sources.join(styles::DIR))?;
-    files::write(&to.join("root").join(licences::FILE_NAME), licences::site_licence(mode)?)?;
+    licences::write(&to.join("root"), mode)?;
     for (name, file) in setup::vendored_modules() {
         files::copy(&file, &to.join(format!("{name}.js")))?;
     }
@@ -247,7 +274,7 @@ pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
 /// Writes every page and the content files to the staging directory.
 pub fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
     shell::progress("Prerendering pages");
-    let (template_file, chunk_list_file) = (work.join("template.html"), work.join("parts.txt"));
+    let (template_file, chunk_list_file) = (work.join("template.html"), work.chunk_list());
     files::write(&template_file, template)?;
     files::write(&chunk_list_file, chunk_list)?;
     let mut command = native_tools::command(native_tools::PRERENDERER);

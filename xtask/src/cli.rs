@@ -3,7 +3,7 @@
 use crate::{
     bench,
     build::{self, Mode},
-    chunks, record, screenshots, test,
+    chunk_table, record, screenshots, test,
 };
 use anyhow::{Context, Result, bail, ensure};
 use std::{ffi::OsString, path::PathBuf};
@@ -18,6 +18,8 @@ xflags::xflags! {
         cmd serve {
             /// Port to listen on (default: 8080)
             repeated --port port: String
+            /// Compile only this lab, such as quorum, which makes rebuilds quicker
+            repeated --lab lab: String
         }
         /// Write the static site to dist/
         cmd build {
@@ -36,11 +38,13 @@ xflags::xflags! {
             /// Disable the offline cache, and clear it in browsers that already have it
             repeated --no-offline
         }
-        /// Run tests (default: quick). Arguments after `--` go to Playwright
+        /// Run tests (default: basic). Arguments after `--` go to Playwright
         cmd test {
-            /// quick       Formatting, clippy, JavaScript lint, unit and native tests, browser smoke tests
-            /// extended    Clippy for wasm32, Python lint, docs, prometheus, e2e and compat
-            /// full        quick and extended
+            /// basic       Native tests and JavaScript unit tests; needs no browser
+            /// quick       basic, formatting, clippy, JavaScript lint and types, and smoke
+            /// extended    Clippy for wasm32, Python lint, docs, prometheus, e2e, compat, and smoke tests of the release
+            /// full        quick and extended, without the development build
+            /// rest        full without basic
             /// lint        Formatting, clippy (native and wasm32), and lint and types for JavaScript and Python
             /// js          JavaScript lint, types and unit tests
             /// native      Native tests of the whole workspace
@@ -56,6 +60,8 @@ xflags::xflags! {
             repeated group: String
             /// Test the existing dist/, and the previous smoke build if there is one
             repeated --no-build
+            /// Test only this lab, such as quorum: natively (`native`) and on a development build (`smoke`)
+            repeated --lab lab: String
         }
         /// Write contact sheets of the labs to target/screenshots/, and list overlapping, clipped and small text
         cmd screenshots {
@@ -111,7 +117,7 @@ const SEE_HELP: &str = "see `cargo xtask help`";
 /// A parsed command line.
 #[derive(Debug, PartialEq)]
 pub enum Command {
-    Serve { port: u16 },
+    Serve { port: u16, lab: Option<String> },
     Build(build::Options),
     Test(test::Options),
     Screenshots(screenshots::Options),
@@ -138,13 +144,11 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
         Err(error) => from_words(Some("")).ok().with_context(|| format!("{error}; {SEE_HELP}"))?,
     };
     Ok(match flags.subcommand {
-        XtaskCmd::Serve(flags) => Command::Serve { port: last(&flags.port, parse_port)?.unwrap_or(8080) },
+        XtaskCmd::Serve(flags) => {
+            Command::Serve { port: last(&flags.port, parse_port)?.unwrap_or(8080), lab: last(&flags.lab, parse_lab)? }
+        }
         XtaskCmd::Build(flags) => Command::Build(build_options(&flags, own)?),
-        XtaskCmd::Test(flags) => Command::Test(test::Options {
-            groups: parse_groups(&flags.group, test::Group::parse)?,
-            no_build: flags.no_build > 0,
-            playwright_args: forwarded.to_vec(),
-        }),
+        XtaskCmd::Test(flags) => Command::Test(test_options(&flags, forwarded)?),
         XtaskCmd::Screenshots(flags) => Command::Screenshots(screenshots::Options {
             labs: flags.lab.iter().map(|id| parse_lab(id)).collect::<Result<_>>()?,
             dark: flags.dark > 0,
@@ -163,6 +167,20 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
         XtaskCmd::TrunkHook(TrunkHook) => Command::TrunkHook,
         XtaskCmd::Help(Help) => Command::Help,
     })
+}
+
+fn test_options(flags: &Test, playwright_args: &[String]) -> Result<test::Options> {
+    const LAB_GROUPS: [test::Group; 2] = [test::Group::Native, test::Group::Smoke];
+    let mut groups = parse_groups(&flags.group, test::Group::parse)?;
+    let lab = last(&flags.lab, parse_lab)?;
+    if lab.is_some() {
+        let are_supported = groups.iter().all(|group| LAB_GROUPS.contains(group));
+        ensure!(are_supported, "`--lab` works only with the groups `native` and `smoke`; name no group to run both");
+        if groups.is_empty() {
+            groups.extend(LAB_GROUPS);
+        }
+    }
+    Ok(test::Options { groups, lab, no_build: flags.no_build > 0, playwright_args: playwright_args.to_vec() })
 }
 
 fn build_options(flags: &Build, arguments: &[String]) -> Result<build::Options> {
@@ -192,7 +210,7 @@ fn parse_groups<T>(names: &[String], parse: fn(&str) -> Option<T>) -> Result<Vec
 }
 
 fn parse_lab(id: &str) -> Result<String> {
-    ensure!(chunks::table::is_lab(id), "unknown lab `{id}`; use an id from content/labs.toml, such as `quorum`");
+    ensure!(chunk_table::is_lab(id), "unknown lab `{id}`; use an id from content/labs.toml, such as `quorum`");
     Ok(id.into())
 }
 
@@ -259,8 +277,8 @@ mod tests {
     fn parses_commands_and_options() {
         check("", Ok(Command::Help));
         check("test --help", Ok(Command::Help));
-        check("serve", Ok(Command::Serve { port: 8080 }));
-        check("serve --port 9000", Ok(Command::Serve { port: 9000 }));
+        check("serve", Ok(Command::Serve { port: 8080, lab: None }));
+        check("serve --port 9000", Ok(Command::Serve { port: 9000, lab: None }));
         let (release, dev) = (|| build::Options::new(Mode::Release), || build::Options::new(Mode::Development));
         check(
             "build --dev --base-path /a/b/",
@@ -286,10 +304,24 @@ mod tests {
             "test native e2e --no-build -- --grep lab",
             Ok(Command::Test(test::Options {
                 groups: vec![test::Group::Native, test::Group::E2e],
+                lab: None,
                 no_build: true,
                 playwright_args: vec!["--grep".into(), "lab".into()],
             })),
         );
+    }
+
+    #[test]
+    fn serve_and_test_take_a_lab() {
+        use test::Group::{Native, Smoke};
+        let lab = || Some("raft".to_owned());
+        let test = |groups| Ok(Command::Test(test::Options { groups, lab: lab(), ..test::Options::default() }));
+        check("serve --lab raft", Ok(Command::Serve { port: 8080, lab: lab() }));
+        check("test --lab raft", test(vec![Native, Smoke]));
+        check("test native --lab raft", test(vec![Native]));
+        check("test full --lab raft", Err("only with the groups `native` and `smoke`"));
+        check("serve --lab rfat", Err("unknown lab `rfat`"));
+        check("test --lab", Err("such as `quorum`"));
     }
 
     #[test]

@@ -11,7 +11,8 @@
 
 use crate::{
     build::{self, Mode, WorkDir},
-    files, precache, setup, shell,
+    content::{self, TEXT_DIR},
+    files, precache, setup, shell, wasm,
 };
 use anyhow::Result;
 use faultline_static_server::CSP_META;
@@ -22,24 +23,22 @@ use std::{
 
 /// The empty page that is served for every route.
 pub const APP_SHELL: &str = "shell.html";
-/// The generated Rust file with the part of the content that is compiled into the app.
-const CONTENT_INDEX: &str = "index.rs";
-/// The directory of the content bundles, in the site and in `faultline-content`'s output.
-const CONTENT_DIR: &str = "words";
 /// The file name prefix of a lab's embed options.
 const EMBED_OPTIONS_PREFIX: &str = "lab-";
 
 /// Each step's name, and its typical duration in the first build and in a rebuild.
 const STEPS: [(&str, &str, &str); 4] = [
     ("Checking tools", "a few seconds", "under a second"),
-    ("Compiling content", "a minute", "a second"),
-    ("Building the wasm bundle", "3 to 6 minutes", "half a minute"),
+    ("Compiling content", "half a minute", "a second"),
+    ("Building the wasm bundle", "3 to 6 minutes", "under a minute"),
     ("Assembling the site", "a second", "a second"),
 ];
 
 /// The development site, and the state needed to rebuild it incrementally.
 pub struct DevSite {
     pub dir: PathBuf,
+    /// The only lab to compile, if any.
+    lab: Option<String>,
     work: WorkDir,
     /// The content index that the current wasm bundle was compiled with, or `None` if there is no valid bundle.
     compiled_index: Option<Vec<u8>>,
@@ -48,46 +47,40 @@ pub struct DevSite {
 
 impl DevSite {
     /// Creates the site's state without building anything.
-    pub fn new() -> DevSite {
+    pub fn new(lab: Option<String>) -> DevSite {
         let dir = crate::root().join(build::WORK_DIR).join("dev");
-        DevSite { dir, work: WorkDir::new("serve"), compiled_index: None, built_once: false }
+        DevSite { dir, lab, work: WorkDir::new("serve"), compiled_index: None, built_once: false }
     }
 
     /// Builds the site. The wasm is recompiled only if `code_changed` is set or the content index has changed.
     pub fn build(&mut self, code_changed: bool) -> Result<()> {
         self.step(0, || setup::prepare_build(Mode::Development))?;
-        let content = self.work.join("content");
-        self.step(1, || {
-            let mut cargo = shell::cargo();
-            cargo.args(["run", "--quiet", "--package", "faultline-content", "--"]);
-            shell::run(cargo.arg(crate::root().join("content")).arg(&content), "compiling the content")
-        })?;
-        let index = files::read(&content.join(CONTENT_INDEX))?;
-        if code_changed || self.compiled_index.as_ref() != Some(&index) {
+        let content = self.step(1, || content::compile(&self.work))?;
+        if code_changed || self.compiled_index.as_ref() != Some(&content.index) {
             self.compiled_index = None;
-            self.step(2, || build::compile_wasm(Mode::Development, &self.work).map(drop))?;
-            self.compiled_index = Some(index);
+            self.step(2, || wasm::build(&self.work, Mode::Development, self.lab.as_deref()))?;
+            self.compiled_index = Some(content.index);
         }
-        self.step(3, || self.assemble(&content))?;
+        self.step(3, || self.assemble(&content.text_dir))?;
         self.built_once = true;
         Ok(())
     }
 
     /// Runs a step, printing its typical duration before and its actual duration after.
-    fn step(&self, index: usize, action: impl FnOnce() -> Result<()>) -> Result<()> {
+    fn step<T>(&self, index: usize, action: impl FnOnce() -> Result<T>) -> Result<T> {
         let (name, first_build, rebuild) = STEPS[index];
         let typical = if self.built_once { rebuild } else { first_build };
         println!("[{}/{}] {name} (usually {typical})", index + 1, STEPS.len());
         let start = Instant::now();
-        action()?;
+        let output = action()?;
         println!("  {}", shell::format_duration(start.elapsed()));
-        Ok(())
+        Ok(output)
     }
 
-    fn assemble(&self, content: &Path) -> Result<()> {
+    fn assemble(&self, text_dir: &Path) -> Result<()> {
         let site = build::stage_assets(Mode::Development, &self.work)?;
         let staging = self.work.staging();
-        files::copy_dir(&content.join(CONTENT_DIR), &staging.join(CONTENT_DIR))?;
+        files::copy_dir(text_dir, &staging.join(TEXT_DIR))?;
         files::write(&staging.join(APP_SHELL), app_shell(&site.template))?;
         precache::write(&staging, "/", false)?;
         self.work.publish(&self.dir)
@@ -102,7 +95,7 @@ fn app_shell(template: &str) -> String {
 
 /// Generates the list of what an embedding page can lock and hide in a lab, if `path` names such a list.
 pub fn embed_options(path: &str) -> Option<Vec<u8>> {
-    let name = path.strip_prefix(CONTENT_DIR)?.strip_prefix('/')?;
+    let name = path.strip_prefix(TEXT_DIR)?.strip_prefix('/')?;
     let lab = name.strip_prefix(EMBED_OPTIONS_PREFIX)?.strip_suffix(".txt")?;
     println!("Generating the embed options of {lab} (2 minutes if the CLI has to be compiled first)");
     let mut cargo = shell::cargo();

@@ -93,10 +93,8 @@ fn create_parent(path: &Path) -> Result<()> {
 }
 
 /// A temporary directory for tests, deleted on drop.
-#[cfg(test)]
 pub struct TempDir(pub std::path::PathBuf);
 
-#[cfg(test)]
 impl TempDir {
     /// Creates a directory that contains the given `(path, contents)` pairs.
     pub fn new(files: &[(&str, impl AsRef<[u8]>)]) -> TempDir {
@@ -112,7 +110,6 @@ impl TempDir {
     }
 }
 
-#[cfg(test)]
 impl Drop for TempDir {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);

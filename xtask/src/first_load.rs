@@ -5,7 +5,7 @@
 //! icons, which matter only for installation.
 
 use crate::{
-    files, licences, lms, references, single_file,
+    build, files, licences, references,
     sizes::{self, Size},
 };
 use anyhow::Result;
@@ -69,7 +69,7 @@ pub fn is_font(path: &str) -> bool {
 pub fn file_sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
     let mut files = files::list(site)?;
     files.retain(|path| {
-        ![lms::PACKAGES_DIR, PREVIEWS_DIR, single_file::FILE_NAME, licences::FILE_NAME]
+        ![build::PACKAGES_DIR, PREVIEWS_DIR, build::SINGLE_FILE, licences::FILE_NAME]
             .iter()
             .any(|dir| path.starts_with(dir))
     });

@@ -6,7 +6,7 @@
 //!   style sheets and the web app manifest. The only page among them is the app shell, in which the app can
 //!   render any route.
 //! - `pages` are cached when first requested, and the hash shows whether a cached copy belongs to this build. They are
-//!   the prerendered pages and the rarely used chunks ([`table::is_deferred`]), which returning visitors also prefetch.
+//!   the prerendered pages and the rarely used chunks ([`chunk_table::is_deferred`]), which returning visitors also prefetch.
 //!
 //! Downloads (LMS packages, the single-file build), link previews and the embed script are never cached.
 //!
@@ -15,7 +15,7 @@
 
 use crate::{
     assets::short_hash,
-    chunks::table,
+    chunk_table,
     files::{self, file_name},
     wasm,
 };
@@ -90,7 +90,7 @@ pub fn is_precached(path: &str) -> bool {
 /// Returns whether the wasm bundle's file with this stem is left out of the first visit's precache.
 fn is_deferred_chunk(stem: &str) -> bool {
     let is_main_module = file_name(wasm::PACKED_MAIN_MODULE).strip_suffix(".bin") == Some(stem);
-    !is_main_module && !stem.starts_with(SHARED_PREFIX) && table::is_deferred(stem)
+    !is_main_module && !stem.starts_with(SHARED_PREFIX) && chunk_table::is_deferred(stem)
 }
 
 /// Returns whether a file is of use only to a lab whose code is deferred.
@@ -99,7 +99,7 @@ fn belongs_to_deferred_lab(name: &str) -> bool {
     LAB_FILE_PREFIXES
         .iter()
         .filter_map(|prefix| stem.strip_prefix(prefix))
-        .any(|id| table::is_lab(id) && table::is_deferred(id))
+        .any(|id| chunk_table::is_lab(id) && chunk_table::is_deferred(id))
 }
 
 /// Formats the manifest. Its version is a hash of the other fields, so identical sites get identical service workers.

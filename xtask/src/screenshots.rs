@@ -3,7 +3,7 @@
 
 use crate::{
     build::{self, Mode, WorkDir},
-    native_tools, serve, setup, shell,
+    serve, setup, shell,
     test::playwright::NESTED_PATH,
 };
 use anyhow::{Context, Result, ensure};
@@ -45,11 +45,7 @@ fn development_site(no_build: bool) -> Result<PathBuf> {
     let site =
         build::Options { out_dir: work.join("root").join(NESTED_PATH), ..build::Options::new(Mode::Development) };
     if !(no_build && site.out_dir.exists()) {
-        setup::prepare_build(site.mode)?;
-        let tools = native_tools::compile_in_background(site.mode);
-        let chunk_list = build::compile_wasm(site.mode, &work)?;
-        tools.wait()?;
-        build::assemble(&site, &work, &chunk_list)?;
+        build::build_site(&site, &work)?;
     }
     Ok(site.out_dir)
 }

@@ -24,6 +24,10 @@ const LOG_TAIL_LINES: usize = 20;
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(crate::root());
+    // Lets rustc's allocator use huge pages, where the system offers them on request.
+    if env::var_os("MALLOC_CONF").is_none() && Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 

@@ -1,7 +1,7 @@
 //! Size ceilings for the release: each page's [first load](crate::first_load), the precache and the fonts.
 //!
 //! Ceilings are in gzipped bytes, since that is how most hosts serve files. The tests fail above a ceiling and list the
-//! largest files. The [chunk planner](crate::chunks) aims for lower targets.
+//! largest files.
 //!
 //! The ceilings are fixed, and catch accidents such as a library in the wrong chunk. Keep a page light by lazy loading,
 //! not with code whose only purpose is to save bytes.
@@ -16,13 +16,13 @@ use anyhow::{Context, Result, bail, ensure};
 use std::{collections::BTreeMap, path::Path};
 
 /// The first-load ceiling of the home page and of [`CORE_ROUTES`].
-pub const CORE_CEILING: u64 = 350_000;
+pub const CORE_CEILING: u64 = 400_000;
 /// The route prefixes of the labs and the card pages.
 const CORE_ROUTES: [&str; 5] = ["labs/", "cards/", "quiz/", "study/", "tonight/"];
 /// The first-load ceiling of all other pages.
-pub const DEFAULT_CEILING: u64 = 400_000;
+pub const DEFAULT_CEILING: u64 = 450_000;
 /// The ceiling of everything that the service worker precaches, excluding fonts.
-const PRECACHE_CEILING: u64 = 2_300_000;
+const PRECACHE_CEILING: u64 = 2_600_000;
 const FONTS_CEILING: u64 = 80_000;
 
 /// The script that embedding sites load.

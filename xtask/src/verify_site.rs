@@ -3,7 +3,7 @@
 //! Without this check, visitors would be the first to notice a bad template. Browsers block inline scripts and styles
 //! silently, and a URL that works at the root of a host can break in a subdirectory.
 
-use crate::{files, references::resolve, single_file};
+use crate::{build::SINGLE_FILE, files, references::resolve};
 use anyhow::{Result, bail};
 use faultline_strict_html::{self as html, Element};
 use std::path::Path;
@@ -21,7 +21,7 @@ pub fn verify(site: &Path, base_path: &str, omitted: &[&str]) -> Result<()> {
     let is_omitted = |path: &str| omitted.iter().any(|name| path.split('/').next() == Some(name));
     let exists = |path: &str| files.contains(path) || is_omitted(path);
     let mut errors = Vec::new();
-    for page in files.iter().filter(|path| path.ends_with(".html") && *path != single_file::FILE_NAME) {
+    for page in files.iter().filter(|path| path.ends_with(".html") && *path != SINGLE_FILE) {
         let text = files::read_to_string(&site.join(page))?;
         let new_errors = page_errors(page, &text, base_path, &exists);
         errors.extend(new_errors.into_iter().map(|(line, error)| format!("{page}:{line}: {error}")));

@@ -1,7 +1,7 @@
 //! Builds the wasm bundle: compiles, splits, binds and optimises the app and its two Web Workers.
 //!
 //! ```text
-//! source ─cargo▶ one module ─split, wasm-bindgen▶ main module, glue, split modules ─Binaryen▶ ─merge, pack▶ chunks
+//! source ─cargo▶ one module ─split, wasm-bindgen▶ main module, glue, split modules ─Binaryen▶ optimised modules
 //! ```
 //!
 //! A release is code-split into lazy-loaded chunks. Development and `--unsplit` builds stay in one module. The script
@@ -10,11 +10,15 @@
 //! All output goes into one directory, which is hashed as a whole: the glue and the chunk loader import each other, so
 //! the files cannot carry individual content hashes.
 
-use crate::{build::Mode, bundle_tools, chunks, editor, files, gzip, minify_imports, setup, shell, sizes::kilobytes};
+use crate::{
+    build::{Mode, WorkDir},
+    bundle_tools, editor, files, gzip,
+    optimiser::optimise,
+    setup, shell,
+};
 use anyhow::Result;
 use std::{
-    cmp::Reverse,
-    env, fs,
+    env,
     path::{Path, PathBuf},
     thread,
 };
@@ -46,30 +50,27 @@ const JOBS_MODULE: &str = "jobs.bin";
 const DEV_PROFILE: &str = "wasm-dev";
 const RELEASE_PROFILE: &str = "wasm-release";
 
-/// Builds the bundle below `sources`.
-///
-/// Returns the chunk list: one line per chunk, with its name and its files. The list is empty for an unsplit build.
-pub fn build(sources: &Path, mode: Mode) -> Result<String> {
+/// Clears the work directory's sources and builds the bundle there. With a `lab`, it has no other lab or page.
+pub fn build(work: &WorkDir, mode: Mode, lab: Option<&str>) -> Result<()> {
     let (dev, split) = (mode.is_dev(), mode.is_split());
     shell::progress(format!("Compiling the wasm bundle ({})", if dev { "development" } else { "release" }));
     // Separate cargo invocations would resolve different features and compile the model several times.
     let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];
     args.extend(split.then_some("--features=faultline/split"));
+    let lab_setting = lab.map(|lab| format!("env.FAULTLINE_LAB={lab:?}"));
+    args.extend(lab_setting.iter().flat_map(|setting| ["--features=faultline/one-lab", "--config", setting]));
     let app = compile("faultline", &crate::root(), dev, &args)?;
 
     shell::progress(if split { "Splitting the bundle and running wasm-bindgen" } else { "Running wasm-bindgen" });
-    let dir = sources.join(BUNDLE_DIR);
-    bind(&app, &dir, split)?;
-    build_workers(&app, &dir, dev)?;
-    if dev {
-        return Ok(String::new());
-    }
-    optimise(&dir)?;
-    minify_imports::minify_files(&sources.join(MAIN_MODULE), &sources.join(GLUE))?;
-    let chunk_list = if split { chunks::merge(&dir)? } else { String::new() };
-    let glue = sources.join(GLUE);
-    files::write(&glue, minify_imports::dedupe_modules(&files::read_to_string(&glue)?))?;
-    Ok(chunk_list)
+    files::recreate_dir(&work.sources())?;
+    let dir = work.sources().join(BUNDLE_DIR);
+    setup::ensure_bundle_tools(split)?;
+    thread::scope(|scope| {
+        let workers = scope.spawn(|| build_workers(&app, &dir, dev));
+        bind(&app, &dir, split)?;
+        workers.join().expect("building the workers does not panic")
+    })?;
+    if dev { Ok(()) } else { optimise(&dir, &work.join("optimised")) }
 }
 
 /// Builds only the two workers and the code editor, for development, and writes them below `dir`.
@@ -146,28 +147,4 @@ pub fn bind(module: &Path, dir: &Path, split: bool) -> Result<()> {
     let main_module = dir.join(UNBOUND_MODULE);
     bindgen(&main_module)?;
     files::remove(&main_module)
-}
-
-/// Optimises every `.wasm` file below `dir` for size with Binaryen (wasm-opt), using all cores.
-pub fn optimise(dir: &Path) -> Result<()> {
-    shell::progress("Optimising with Binaryen");
-    let size = |path: &PathBuf| fs::metadata(path).map_or(0, |metadata| metadata.len());
-    let mut modules: Vec<PathBuf> =
-        files::list(dir)?.into_iter().filter(|path| path.ends_with(".wasm")).map(|path| dir.join(path)).collect();
-    modules.sort_by_key(|path| Reverse(size(path)));
-    let size_before: u64 = modules.iter().map(size).sum();
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores)
-            .map(|core| {
-                // Dealing the modules round-robin from largest to smallest balances the load.
-                let mut wasm_opt = setup::wasm_opt();
-                wasm_opt.args(modules.iter().skip(core).step_by(cores));
-                scope.spawn(move || shell::run_logged(&mut wasm_opt, "Binaryen", &format!("wasm-opt-{core}")))
-            })
-            .collect();
-        threads.into_iter().try_for_each(|thread| thread.join().expect("running a command does not panic"))
-    })?;
-    shell::progress(format!("  {} → {}", kilobytes(size_before), kilobytes(modules.iter().map(size).sum())));
-    Ok(())
 }

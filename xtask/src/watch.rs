@@ -35,8 +35,10 @@ impl Snapshot {
             states
         };
         // The labs' style sheets are next to their code, but are not compiled.
-        let (mut assets, code): (FileStates, FileStates) =
+        let (mut assets, mut code): (FileStates, FileStates) =
             scan_all(CODE_PATHS).into_iter().partition(|(path, ..)| path.extension() == Some("css".as_ref()));
+        // The build writes the index itself.
+        code.retain(|(path, ..)| !path.ends_with(crate::content::INDEX));
         assets.extend(scan_all(ASSET_PATHS));
         Snapshot { code, assets }
     }

@@ -1,5 +1,5 @@
 // Fetches the parts of the program. The build writes all files into FILES, and one export for each part, by the name
-// that the program imports, with the gaps between its files' indices in that list.
+// that the program imports, with its files' indices in that list.
 //
 // A file is a packed module; the build prepends `unpack.js` to this script. The modules share the memory and the tables
 // of the main module and need nothing of each other, so their order does not matter.
@@ -38,9 +38,8 @@ for (const { href } of document.querySelectorAll("link[rel=preload]")) {
 }
 
 /** The program asks for a part and is called back when it is there, or has failed. */
-const part = (gaps) => async (callback, data) => {
-  let index = 0;
-  const outcome = await Promise.all(gaps.map((gap) => load(FILES[(index += gap)]))).then(
+const part = (indices) => async (callback, data) => {
+  const outcome = await Promise.all(indices.map((index) => load(FILES[index]))).then(
     () => true,
     (error) => (console.error(error), false),
   );

@@ -32,9 +32,6 @@ const FEATURES =
 for (const file of files) {
   const module = binaryen.readBinary(readFileSync(file));
   module.setFeatures(FEATURES);
-  // A plain form, from which the usual passes find more, twice.
-  module.runPasses(["flatten", "rereloop"]);
-  module.optimize();
   module.optimize();
   module.runPasses(["strip-debug", "strip-producers", "strip-target-features"]);
   writeFileSync(file, module.emitBinary());

@@ -1,5 +1,5 @@
 // @ts-check
-// Decodes a packed wasm module. `xtask/src/chunks/pack.rs` describes the format, and fills in the templates.
+// Decodes a packed wasm module. `xtask/release/src/chunks/pack.rs` describes the format, and fills in the templates.
 
 /**
  * The steps of each token: a byte to write or, if negative, the column from which to copy a LEB128 number.

@@ -49,10 +49,9 @@ function filesOf(part) {
   const assets = join(process.env.FAULTLINE_SERVER_ROOT, process.env.FAULTLINE_NESTED, "assets");
   const program = readdirSync(assets).find((name) => name.startsWith("program-"));
   const script = readFileSync(join(assets, program, "__wasm_split.js"), "utf8");
-  const [, gaps] = new RegExp(`load_${part}=\\w+\\((.*?)\\)`).exec(script);
+  const [, indices] = new RegExp(`load_${part}=\\w+\\((.*?)\\)`).exec(script);
   const files = script.match(/\w+\.bin/g);
-  let index = 0;
-  return JSON.parse(gaps).map((gap) => files[(index += gap)]);
+  return JSON.parse(indices).map((index) => files[index]);
 }
 
 test("a lab fetches the glossary's chunk only when a term is pressed", async ({ page }) => {

@@ -55,7 +55,7 @@ fn build_empty_app() -> Result<PathBuf> {
     }
     let bundle_dir = out_dir.join(wasm::BUNDLE_DIR);
     wasm::bind(&wasm::compile("empty-app", &source, false, &[])?, &bundle_dir, false)?;
-    wasm::optimise(&bundle_dir)?;
+    crate::optimiser::optimise(&bundle_dir, &crate::build::WorkDir::new("bench").join("optimised"))?;
     Ok(out_dir)
 }
 
@@ -119,7 +119,7 @@ mod tests {
         let (home, empty) = (page("", 50_000), page("empty/", 25_000));
         let text = markdown_table(&[ceiling_row(&home)]) + &markdown_table(&baseline_rows(&home, &empty));
         let ceiling = kilobytes(size_ceilings::page_ceiling(&home));
-        let expected = format!("| **first load of home, gzip** | 50.0 kB | ceiling {ceiling} | 0.14 |");
+        let expected = format!("| **first load of home, gzip** | 50.0 kB | ceiling {ceiling} | 0.12 |");
         assert!(text.contains(&expected), "{text}");
         assert!(text.contains("| first load of home, gzip | 50.0 kB | empty app 25.0 kB | 2.00 |"), "{text}");
     }

@@ -1,12 +1,14 @@
 //! The runner behind `cargo xtask test`: selects steps, runs them in order and prints a summary.
 //!
-//! There are two tiers. `quick`, the default, is meant for every change. `full` adds the `extended` steps, most of
-//! which need the release build. [`steps`] lists every step and its groups. The first failure ends the run.
+//! There are three tiers. `basic`, the default, needs no browser. `quick` adds lints and smoke tests, and `full` adds the
+//! `extended` steps, most of which need the release build. [`steps`] lists every step and its groups. The first failure
+//! ends the run.
 //!
 //! Steps run one at a time, but background tasks fill the CPU time that they leave idle: the sites are built during
 //! the lints and native tests ([`site_build`]), later steps' tools are installed during the extended lints, and
 //! `cargo install` compiles during the end-to-end tests, which often wait for an animation.
 
+mod one_lab;
 pub mod playwright;
 mod rust_lints;
 mod site_build;
@@ -26,12 +28,16 @@ use steps::{STEPS, Step};
 /// A set of steps that can be named on the command line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Group {
-    /// The default tier.
+    /// The default tier: the native tests and the JavaScript unit tests.
+    Basic,
+    /// [`Group::Basic`], the quicker lints and [`Group::Smoke`].
     Quick,
     /// The steps that [`Group::Full`] adds to the quick tier.
     Extended,
-    /// [`Group::Quick`] and [`Group::Extended`].
+    /// [`Group::Quick`] and [`Group::Extended`]. It builds only the release, and runs the smoke tests on that.
     Full,
+    /// [`Group::Full`] without [`Group::Basic`].
+    Rest,
     /// Formatting, clippy for both targets, and the JavaScript lint and type check.
     Lint,
     /// The JavaScript lint, type check and unit tests.
@@ -58,10 +64,12 @@ pub enum Group {
     Readme,
 }
 
-const GROUP_NAMES: [(&str, Group); 15] = [
+const GROUP_NAMES: [(&str, Group); 17] = [
+    ("basic", Group::Basic),
     ("quick", Group::Quick),
     ("extended", Group::Extended),
     ("full", Group::Full),
+    ("rest", Group::Rest),
     ("lint", Group::Lint),
     ("js", Group::Js),
     ("native", Group::Native),
@@ -80,13 +88,25 @@ impl Group {
     pub fn parse(name: &str) -> Option<Group> {
         GROUP_NAMES.iter().find(|(known, _)| *known == name).map(|(_, group)| *group)
     }
+
+    fn contains(self, step: &Step) -> bool {
+        match self {
+            Group::Full => {
+                Group::Extended.contains(step) || Group::Quick.contains(step) && !Group::Smoke.contains(step)
+            }
+            Group::Rest => Group::Full.contains(step) && !Group::Basic.contains(step),
+            listed => step.groups.contains(&listed),
+        }
+    }
 }
 
 /// The options of `cargo xtask test`.
 #[derive(Debug, Default, PartialEq)]
 pub struct Options {
-    /// The groups to run. An empty list means [`Group::Quick`].
+    /// The groups to run. An empty list means [`Group::Basic`].
     pub groups: Vec<Group>,
+    /// The only lab to test, if any.
+    pub lab: Option<String>,
     /// Whether to test the sites from an earlier build.
     pub no_build: bool,
     /// Extra arguments for Playwright in the smoke, end-to-end and compatibility tests.
@@ -95,17 +115,18 @@ pub struct Options {
 
 impl Options {
     fn selected_steps(&self) -> Vec<&'static Step> {
-        let is_selected = |group: &Group| {
-            self.groups.contains(group)
-                || self.groups.is_empty() && *group == Group::Quick
-                || self.groups.contains(&Group::Full) && matches!(group, Group::Quick | Group::Extended)
+        let groups = match &self.groups[..] {
+            // Arguments for Playwright ask for browser tests.
+            [] if !self.playwright_args.is_empty() => &[Group::Quick],
+            [] => &[Group::Basic],
+            named => named,
         };
-        STEPS.iter().filter(|step| step.groups.iter().any(is_selected)).collect()
+        STEPS.iter().filter(|step| groups.iter().any(|group| group.contains(step))).collect()
     }
 
     /// Returns whether any selected step belongs to `group`.
     fn includes(&self, group: Group) -> bool {
-        self.selected_steps().iter().any(|step| step.groups.contains(&group))
+        self.selected_steps().iter().any(|step| group.contains(step))
     }
 }
 
@@ -184,23 +205,30 @@ mod tests {
     }
 
     #[test]
-    fn the_default_tier_needs_no_release_build() {
-        assert_eq!(step_names(&[]), step_names(&[Group::Quick]));
-        let options = Options::default();
+    fn the_default_tier_needs_no_browser() {
+        assert_eq!(step_names(&[]), ["JavaScript unit tests", "Native tests"]);
+    }
+
+    #[test]
+    fn the_quick_tier_needs_no_release_build() {
+        let options = Options { groups: vec![Group::Quick], ..Options::default() };
         assert!([Group::Lint, Group::Js, Group::Native, Group::Smoke].iter().all(|group| options.includes(*group)));
         assert!(!options.includes(Group::E2e) && !options.includes(Group::Install));
     }
 
     #[test]
-    fn the_full_tier_is_quick_and_extended_without_overlap() {
-        assert_eq!(step_names(&[Group::Full]), [step_names(&[Group::Quick]), step_names(&[Group::Extended])].concat());
+    fn the_full_tier_is_basic_and_rest_without_overlap() {
+        let full = step_names(&[Group::Full]);
+        assert_eq!(full, step_names(&[Group::Basic, Group::Rest]));
+        assert_eq!(full.len(), step_names(&[Group::Basic]).len() + step_names(&[Group::Rest]).len());
     }
 
     #[test]
-    fn only_the_wasm_and_install_tests_are_outside_the_full_tier() {
-        let all: Vec<&str> = STEPS.iter().map(|step| step.name).collect();
-        let others = step_names(&[Group::Install, Group::Browser, Group::Archive, Group::Readme]);
-        assert_eq!([step_names(&[Group::Full]), others].concat(), all);
+    fn only_the_development_site_and_the_wasm_and_install_tests_are_outside_the_full_tier() {
+        let full = step_names(&[Group::Full]);
+        let outside: Vec<&str> = STEPS.iter().map(|step| step.name).filter(|name| !full.contains(name)).collect();
+        assert_eq!(outside, step_names(&[Group::Smoke, Group::Install, Group::Browser, Group::Archive, Group::Readme]));
+        assert!(full.contains(&"Smoke tests of the release"));
     }
 
     #[test]

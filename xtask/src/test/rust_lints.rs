@@ -2,6 +2,8 @@
 //!
 //! Their findings change with every Rust release. They therefore fail the run only on the tested compiler, which CI
 //! uses. On any other they are shown, and the tests still run.
+//!
+//! They yield to a site build in the background, which takes longer and later leaves a core idle.
 
 use crate::{files, shell};
 use anyhow::Result;
@@ -31,15 +33,27 @@ pub fn check_formatting() -> Result<()> {
 
 /// Runs clippy on [`NATIVE`] or [`WASM`].
 pub fn clippy(targets: &str) -> Result<()> {
-    shell::run(shell::cargo().arg("clippy").args(targets.split_whitespace()).args(["--", level_flag()]), "clippy")
+    shell::run(
+        shell::low_priority_cargo().arg("clippy").args(targets.split_whitespace()).args(["--", level_flag()]),
+        "clippy",
+    )
 }
 
-/// Documents the libraries and xtask. The `faultline` binary is left out: its output would overwrite the library's.
+/// Documents the libraries and `xtask/release`. The `faultline` binary is left out: its output would overwrite the library's.
 pub fn check_docs() -> Result<()> {
     let flags = format!("{} {}", env::var("RUSTDOCFLAGS").unwrap_or_default(), level_flag());
-    let mut cargo = shell::cargo();
+    let mut cargo = shell::low_priority_cargo();
     // `--examples` enables the features of the dev-dependencies, so that the dependencies that clippy checked are reused.
-    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--examples", "--keep-going"]);
+    cargo.args([
+        "doc",
+        "--workspace",
+        "--no-deps",
+        "--lib",
+        "--bin",
+        "faultline-release",
+        "--examples",
+        "--keep-going",
+    ]);
     shell::run(cargo.env("RUSTDOCFLAGS", flags.trim()), "rustdoc")
 }
 

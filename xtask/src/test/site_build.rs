@@ -2,7 +2,7 @@
 //!
 //! Each build starts with the test run and compiles its wasm while the lints and native tests run. The wasm builds have
 //! profiles of their own, so they never wait for cargo's lock on `target/debug`. A build then pauses until the native
-//! tools (the prerenderer and the preview renderer) exist, and assembles its site. The native tests compile those tools
+//! tools ([`crate::native_tools`]) exist, and assembles its site. The native tests compile most of those tools
 //! anyway; a build of only their packages would compile them again, because it resolves different features.
 //!
 //! The development site goes to `target/site/smoke/`, so the quick tier leaves a release in `dist/` untouched.
@@ -12,7 +12,7 @@ use crate::{
     background::{self, Task},
     build::{self, Mode, WorkDir},
     setup::{self, Tool},
-    shell,
+    shell, wasm,
 };
 use anyhow::{Context, Result};
 use std::{
@@ -22,7 +22,8 @@ use std::{
 
 /// Builds the native tools exactly as `cargo test --workspace` does, so that each command reuses the other's output.
 /// `--examples` is there to enable the features that dev-dependencies ask for.
-const BUILD_NATIVE_TOOLS: &str = "build --workspace --profile test --bin faultline --bin faultline-previews --examples";
+const BUILD_NATIVE_TOOLS: &str =
+    "build --workspace --profile test --bin faultline --bin faultline-previews --bin faultline-release --examples";
 
 /// Returns the web server's root for the smoke tests.
 pub fn smoke_server_root() -> PathBuf {
@@ -72,18 +73,22 @@ impl SiteBuilds {
         background::spawn(name, move || {
             setup::prepare_build(site.mode)?;
             setup::ensure(test_tools)?;
-            let chunk_list = build::compile_wasm(site.mode, &work)?;
+            wasm::build(&work, site.mode, None)?;
             native_tools.recv().context("the test run ended")?;
-            build::assemble(&site, &work, &chunk_list)
+            build::assemble(&site, &work)
         })
     }
 
-    /// Lets the builds go on to assemble their sites.
-    pub fn native_tools_are_ready(&mut self) {
+    /// Compiles the native tools if a build needs them, and lets the builds go on to assemble their sites.
+    pub fn compile_native_tools(&mut self) -> Result<()> {
+        if !self.waiting.is_empty() {
+            shell::run(shell::cargo().args(BUILD_NATIVE_TOOLS.split_whitespace()), "compiling the native tools")?;
+        }
         for sender in self.waiting.drain(..) {
             // A build that has already failed reports its error when a step waits for it.
             let _ = sender.send(());
         }
+        Ok(())
     }
 
     pub fn wait_for_dev(&mut self) -> Result<()> {
@@ -101,10 +106,7 @@ impl SiteBuilds {
             println!("Skipped because of --no-build");
             return Ok(());
         };
-        if !self.waiting.is_empty() {
-            shell::run(shell::cargo().args(BUILD_NATIVE_TOOLS.split_whitespace()), "compiling the prerenderer")?;
-            self.native_tools_are_ready();
-        }
+        self.compile_native_tools()?;
         task.wait()
     }
 }

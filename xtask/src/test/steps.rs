@@ -2,7 +2,7 @@
 
 use super::{
     Group::{self, *},
-    TestRun, playwright, rust_lints, site_build, wasm_tests,
+    TestRun, one_lab, playwright, rust_lints, site_build, wasm_tests,
 };
 use crate::{
     background, build, files, install_test, record,
@@ -26,14 +26,19 @@ pub const STEPS: &[Step] = &[
     Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| rust_lints::check_formatting() },
     Step { name: "JavaScript lint", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("lint") },
     Step { name: "JavaScript types", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("types") },
-    Step { name: "JavaScript unit tests", groups: &[Quick, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("unit") },
+    Step {
+        name: "JavaScript unit tests",
+        groups: &[Basic, Quick, Js],
+        tools: setup::JAVASCRIPT,
+        run: |_| npm_run("unit"),
+    },
     Step {
         name: "Clippy",
         groups: &[Quick, Lint],
         tools: setup::LINT,
         run: |_| rust_lints::clippy(rust_lints::NATIVE),
     },
-    Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
+    Step { name: "Native tests", groups: &[Basic, Quick, Native], tools: setup::NATIVE, run: native_tests },
     Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
     Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
     Step {
@@ -57,6 +62,12 @@ pub const STEPS: &[Step] = &[
         groups: &[Extended, E2e],
         tools: &[],
         run: |_| size_ceilings::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
+    },
+    Step {
+        name: "Smoke tests of the release",
+        groups: &[Extended],
+        tools: setup::SMOKE,
+        run: |run| browser_suite(run, &stage_dist()?, Some("smoke"), "the smoke tests"),
     },
     Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
     Step { name: "Firefox, WebKit and nginx", groups: &[Extended, Compat], tools: setup::COMPAT, run: compat_tests },
@@ -103,12 +114,16 @@ fn prometheus_tests(_: &mut TestRun) -> Result<()> {
 /// Compiles the tests first, so that the sites can be prerendered while the tests run.
 fn native_tests(run: &mut TestRun) -> Result<()> {
     cargo("compiling the native tests", "test --workspace --no-run")?;
-    run.sites.native_tools_are_ready();
-    cargo("the native tests", "test --workspace")
+    run.sites.compile_native_tools()?;
+    match &run.options.lab {
+        Some(lab) => one_lab::native_tests(lab),
+        None => cargo("the native tests", "test --workspace"),
+    }
 }
 
 fn smoke_tests(run: &mut TestRun) -> Result<()> {
-    browser_suite(run, &site_build::smoke_server_root(), Some("smoke"), "the smoke tests")
+    let suite = if run.options.lab.is_some() { "specs" } else { "smoke" };
+    browser_suite(run, &site_build::smoke_server_root(), Some(suite), "the browser tests")
 }
 
 /// Copies `dist/` into a nested folder of a new server root, and returns that root.
@@ -135,6 +150,7 @@ fn end_to_end_tests(run: &mut TestRun) -> Result<()> {
 fn browser_suite(run: &mut TestRun, server_root: &Path, suite: Option<&str>, step: &str) -> Result<()> {
     let mut command = playwright::command(server_root, playwright::NESTED_PATH, playwright::free_port()?)?;
     command.envs(suite.map(|suite| ("FAULTLINE_SUITE", suite))).args(&run.options.playwright_args);
+    command.args(run.options.lab.as_deref().map(one_lab::playwright_filter));
     // A filter may match tests in only one of the suites.
     let suite_count = [Smoke, E2e, Compat].into_iter().filter(|group| run.options.includes(*group)).count();
     if !run.options.playwright_args.is_empty() && suite_count > 1 {

@@ -2,10 +2,10 @@
 //!
 //! `license-fetcher` resolves the dependencies from `Cargo.lock` and reads their licence files from cargo's registry.
 
-use crate::{build, files, shell};
 use anyhow::{Context, Result, anyhow};
 use license_fetcher::prelude::{CargoDirective, ConfigBuilder, Package, package_list_with_licenses};
 use std::{collections::BTreeMap, path::Path};
+use xtask::{build, files, licences, shell};
 
 /// A cargo configuration for the browser and for the systems that the command runs on. With a fixed list of targets,
 /// every machine generates the same notices.
@@ -23,7 +23,7 @@ licence file, its authors hold the copyright, and the standard text of its licen
 /// # Errors
 /// Fails if cargo cannot resolve or download the dependencies, or if a crate states no licence.
 pub fn notices() -> Result<String> {
-    Ok(render(&third_party_crates()?)? + &super::section("QuickJS", &quickjs_licence()?))
+    Ok(render(&third_party_crates()?)? + &licences::section("QuickJS", &quickjs_licence()?))
 }
 
 /// Reads the JavaScript engine's own licence. `rquickjs-sys` keeps it in a subdirectory, which the library skips.
@@ -37,7 +37,7 @@ fn quickjs_licence() -> Result<String> {
 
 fn third_party_crates() -> Result<Vec<Package>> {
     // The library has no option for targets, but cargo reads them from the directory that it runs in.
-    let dir = crate::root().join(build::WORK_DIR).join("licences");
+    let dir = xtask::root().join(build::WORK_DIR).join("licences");
     files::write(&dir.join(".cargo/config.toml"), CARGO_CONFIG)?;
     let config = ConfigBuilder::default().manifest_dir(dir).cargo_directives([CargoDirective::Locked]);
     let config = config.enabled_features("faultline/split").build().map_err(|error| anyhow!("{error:?}"))?;
@@ -67,9 +67,9 @@ fn render(packages: &[Package]) -> Result<String> {
     texts.sort_unstable();
     let sections = texts.into_iter().map(|(mut names, text)| {
         names.dedup();
-        super::section(&names.join(", "), text)
+        licences::section(&names.join(", "), text)
     });
-    Ok(super::section("Rust crates", &format!("{INTRODUCTION}{list}")) + &sections.collect::<String>())
+    Ok(licences::section("Rust crates", &format!("{INTRODUCTION}{list}")) + &sections.collect::<String>())
 }
 
 #[cfg(test)]

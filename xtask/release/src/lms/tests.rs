@@ -1,13 +1,13 @@
 //! Builds the LMS packages of a small site, and checks their contents, manifests and reproducibility.
 
 use super::*;
-use crate::files::TempDir;
 use ::zip::ZipArchive;
 use std::{
     collections::BTreeMap,
     fs,
     io::{Cursor, Read},
 };
+use xtask::files::TempDir;
 
 const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n\
     step\tread\ttopics/cap/\tCAP\nstep\tlab\tlabs/cap/\tCAP lab\nstep\tcards\tcards/cap/\tCards: 100 %\n\
@@ -21,7 +21,7 @@ const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/
                      definition assets/definition.bin\nstudying_player assets/player.bin\n";
 
 /// The real template, so that the tests catch an unfilled placeholder.
-const TEMPLATE: &str = include_str!("../../../static/course/course.html");
+const TEMPLATE: &str = include_str!("../../../../static/course/course.html");
 
 fn site() -> TempDir {
     let page = |style: &str| {

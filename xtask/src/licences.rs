@@ -1,24 +1,23 @@
 //! Generates the site's `LICENSE.txt`: Faultline's licence, then those of the bundled fonts, npm modules and Rust
 //! crates. The single-file build, every LMS package and the installed command each contain a copy.
 
-mod crates;
-
-use crate::{build::Mode, files, setup};
+use crate::{build::Mode, files, native_tools, setup};
 use anyhow::Result;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The file's name, in the root of the site and of each LMS package.
 pub const FILE_NAME: &str = "LICENSE.txt";
 /// The path prefix of font licences within `static/`. The font's name follows it.
 pub const FONT_LICENCE_PREFIX: &str = "fonts/OFL-";
 
-/// Returns the text of `LICENSE.txt`. A development build omits the crates, to keep rebuilds fast.
+/// Writes `LICENSE.txt` to `dir`. A development build omits the crates, to keep rebuilds fast.
 ///
 /// # Errors
 /// Fails if a licence file is missing. Those of the npm modules are installed by `cargo xtask setup`.
-pub fn site_licence(mode: Mode) -> Result<String> {
-    let text = concatenate(font_licences()?.into_iter().chain(setup::vendored_licences()?))?;
-    Ok(if mode.is_dev() { text } else { text + &crates::notices()? })
+pub fn write(dir: &Path, mode: Mode) -> Result<()> {
+    let file = dir.join(FILE_NAME);
+    files::write(&file, concatenate(font_licences()?.into_iter().chain(setup::vendored_licences()?))?)?;
+    if mode.is_dev() { Ok(()) } else { native_tools::release_step("licences", &file) }
 }
 
 /// Returns each font's name and licence file.
@@ -36,7 +35,8 @@ fn concatenate(third_party: impl Iterator<Item = (String, PathBuf)>) -> Result<S
     Ok(text)
 }
 
-fn section(title: &str, text: &str) -> String {
+/// Formats one part of the file.
+pub fn section(title: &str, text: &str) -> String {
     format!("\n\n--- {title}\n\n{}", text.replace('\r', ""))
 }
 

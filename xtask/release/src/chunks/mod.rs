@@ -10,17 +10,16 @@
 mod grouping;
 mod pack;
 mod plan;
-pub mod table;
 
-use crate::{
-    bundle_tools,
+use anyhow::{Result, ensure};
+use pack::Packer;
+use std::{collections::BTreeMap, fmt::Write as _, path::Path};
+use xtask::{
+    bundle_tools, chunk_table,
     files::{self, file_name},
     precache, shell,
     wasm::{CHUNK_LOADER, GLUE, MAIN_MODULE, PACKED_MAIN_MODULE},
 };
-use anyhow::{Result, ensure};
-use pack::Packer;
-use std::{collections::BTreeMap, fmt::Write as _, mem, path::Path};
 
 /// The splitter's output: one line per chunk, with its name and its modules.
 const MODULE_LIST: &str = "parts.txt";
@@ -52,7 +51,7 @@ pub fn merge(dir: &Path) -> Result<String> {
     let mut packer = Packer::default();
     let main_size = pack_main_module(dir, &mut packer)?;
     let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
-    table::check_owners(&names)?;
+    chunk_table::check_owners(&names)?;
 
     let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
     let mut all_files = Vec::new();
@@ -62,7 +61,8 @@ pub fn merge(dir: &Path) -> Result<String> {
         // A file is named after a chunk if only that chunk and its dependants use it.
         let owner =
             group.chunks.ones().find(|bit| plan::with_dependants([*bit].into_iter().collect(), &names) == group.chunks);
-        let prefix = if users().all(table::is_deferred) { precache::DEFERRED_PREFIX } else { precache::SHARED_PREFIX };
+        let prefix =
+            if users().all(chunk_table::is_deferred) { precache::DEFERRED_PREFIX } else { precache::SHARED_PREFIX };
         let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
         let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();
         writeln!(merge_list, "{file} {}", modules.join(" "))?;
@@ -78,7 +78,7 @@ pub fn merge(dir: &Path) -> Result<String> {
         files::write(&dir.join(file), packer.pack(&read_module(file)?)?)?;
     }
     files::remove(&dir.join(MODULE_LIST))?;
-    let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE))?;
+    let template = files::read_to_string(&xtask::root().join(LOADER_TEMPLATE))?;
     files::write(&loader, decoder_script(&packer)? + &loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
 }
@@ -98,23 +98,19 @@ fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<u64> {
 /// Returns the script that unpacks what `packer` has packed.
 fn decoder_script(packer: &Packer) -> Result<String> {
     const PLACEHOLDER: &str = "const TEMPLATES = [];";
-    let template = files::read_to_string(&crate::root().join(DECODER_TEMPLATE))?;
+    let template = files::read_to_string(&xtask::root().join(DECODER_TEMPLATE))?;
     ensure!(template.contains(PLACEHOLDER), "{DECODER_TEMPLATE} does not contain `{PLACEHOLDER}`");
     Ok(template.replace(PLACEHOLDER, &format!("const TEMPLATES = {};", packer.templates_as_javascript())))
 }
 
-/// Fills in the loader template.
-///
-/// Every page loads this script, so a chunk lists its files as the gaps between their indices in `all_files`, which
-/// compress well.
+/// Fills in the loader template. A chunk lists its files by their indices in `all_files`.
 fn loader_script(template: &str, all_files: &[String], files_by_chunk: &BTreeMap<&str, Vec<String>>) -> Result<String> {
     const PLACEHOLDER: &str = "const FILES = [];";
     ensure!(template.contains(PLACEHOLDER), "{LOADER_TEMPLATE} does not contain `{PLACEHOLDER}`");
     let mut exports = String::new();
     for (name, files) in files_by_chunk {
-        let indices = (0..all_files.len()).filter(|index| files.contains(&all_files[*index]));
-        let gaps: Vec<usize> = indices.scan(0, |previous, index| Some(index - mem::replace(previous, index))).collect();
-        writeln!(exports, "export const __wasm_split_load_{name} = part({gaps:?});")?;
+        let indices: Vec<usize> = (0..all_files.len()).filter(|index| files.contains(&all_files[*index])).collect();
+        writeln!(exports, "export const __wasm_split_load_{name} = part({indices:?});")?;
     }
     Ok(template.replace(PLACEHOLDER, &format!("const FILES = {all_files:?};")) + &exports)
 }
@@ -125,11 +121,11 @@ mod tests {
 
     #[test]
     fn the_loader_exports_each_chunk_under_the_name_that_the_app_imports() {
-        let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE)).unwrap();
+        let template = files::read_to_string(&xtask::root().join(LOADER_TEMPLATE)).unwrap();
         let chunk = |name: &'static str| (name, vec!["shared_0.bin".to_string(), format!("{name}.bin")]);
         let all_files = ["other.bin", "shared_0.bin", "cap.bin", "raft.bin"].map(String::from);
         let script = loader_script(&template, &all_files, &BTreeMap::from([chunk("cap"), chunk("raft")])).unwrap();
         assert!(script.contains(r#"const FILES = ["other.bin", "shared_0.bin", "cap.bin", "raft.bin"];"#), "{script}");
-        assert!(script.ends_with("export const __wasm_split_load_raft = part([1, 2]);\n"), "{script}");
+        assert!(script.ends_with("export const __wasm_split_load_raft = part([1, 3]);\n"), "{script}");
     }
 }

@@ -18,7 +18,7 @@ macro_rules! chunk_table {
     };
 }
 
-include!("../../../src/app/chunks/table.rs");
+include!("../../src/app/chunks/table.rs");
 
 /// Each lab's id, and whether it is precached. The content build reports any errors in the file.
 static LABS: LazyLock<BTreeMap<String, bool>> = LazyLock::new(|| {
@@ -28,6 +28,10 @@ static LABS: LazyLock<BTreeMap<String, bool>> = LazyLock::new(|| {
 
 /// The name suffix of the counterexample search, which is deferred in every lab.
 const SEARCH_SUFFIX: &str = "_search";
+
+pub fn labs() -> impl Iterator<Item = &'static str> {
+    LABS.keys().map(String::as_str)
+}
 
 pub fn is_lab(name: &str) -> bool {
     LABS.contains_key(name)

@@ -28,7 +28,7 @@ pub struct Course {
     pub linked_pages: Vec<String>,
     /// The file names of the content bundles that its pages fetch.
     pub content_bundles: Vec<String>,
-    /// The chunks that its pages load. Each stands for all chunks that it [owns](crate::chunks::table).
+    /// The chunks that its pages load. Each stands for all chunks that it [owns](xtask::chunk_table).
     pub chunks: Vec<String>,
     /// The cards, in order. A challenge counts as a single card.
     pub cards: Vec<Card>,

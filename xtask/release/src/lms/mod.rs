@@ -22,14 +22,6 @@ mod manifest;
 mod package;
 mod zip;
 
-use crate::{
-    chunks,
-    files::{self, file_name},
-    first_load::{self, Scope},
-    licences,
-    shell::progress,
-    sizes::kilobytes,
-};
 use anyhow::{Context, Result, ensure};
 use listing::Course;
 use package::{Item, Package};
@@ -38,10 +30,17 @@ use std::{
     fmt::Write as _,
     path::Path,
 };
+use xtask::{
+    build::PACKAGES_DIR,
+    chunk_table,
+    files::{self, file_name},
+    first_load::{self, Scope},
+    licences,
+    shell::progress,
+    sizes::kilobytes,
+};
 use zip::ZipPool;
 
-/// The output directory, relative to the site's root.
-pub const PACKAGES_DIR: &str = "packages";
 /// The route of the protocol editor.
 const EDITOR_ROUTE: &str = "write/";
 /// The player's HTML template.
@@ -89,7 +88,6 @@ impl Standard {
 /// `player` is the directory of the player's files, `listing` is the prerenderer's course listing, and `chunk_list`
 /// names each chunk's files.
 pub fn write(site: &Path, player: &Path, listing: &Path, chunk_list: &str) -> Result<()> {
-    progress("Building the LMS packages");
     let text = files::read_to_string(listing)?;
     let courses = listing::parse(&text)?;
     let mut packager = Packager::new(site, player, chunk_list)?;
@@ -160,7 +158,7 @@ impl Packager<'_> {
             paths.extend(first_load::reachable_files(self.site, &format!("{page}index.html"), Scope::IncludingLazy)?);
             if page == EDITOR_ROUTE {
                 // The app starts the script worker at run time, so no page refers to it.
-                let is_script_worker = |path: &String| path.contains(&format!("/{}", crate::wasm::SCRIPT_WORKER_DIR));
+                let is_script_worker = |path: &String| path.contains(&format!("/{}", xtask::wasm::SCRIPT_WORKER_DIR));
                 paths.extend(files::list(self.site)?.into_iter().filter(is_script_worker));
             }
         }
@@ -191,7 +189,7 @@ impl Packager<'_> {
 
     /// Returns the files of a course's chunks, including lazy views such as a lab's tabs, which no page refers to.
     fn chunk_files(&self, course: &Course) -> BTreeSet<String> {
-        let is_needed = |chunk: &str| course.chunks.iter().any(|owner| chunks::table::owner(chunk) == Some(owner));
+        let is_needed = |chunk: &str| course.chunks.iter().any(|owner| chunk_table::owner(chunk) == Some(owner));
         let lines = self.chunk_list.lines().filter_map(|line| line.split_once(' '));
         let needed = lines.filter(|(chunk, _)| is_needed(chunk));
         needed.flat_map(|(_, files)| files.split_whitespace().map(str::to_owned)).collect()

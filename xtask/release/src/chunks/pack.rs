@@ -13,10 +13,10 @@
 //! Unpacking restores the module exactly, except that the sizes of the function bodies and of the code section are
 //! padded to a fixed width. That lets the decoder fill in each body's size instead of downloading it.
 
-use crate::gzip;
 use anyhow::{Result, ensure};
 use wasm_encoder::Encode;
 use wasmparser::{FunctionBody, Parser, Payload};
+use xtask::gzip;
 
 /// The tokens that have no template. `unpack.js` has the same numbers.
 const VERBATIM: u8 = 0;
@@ -262,8 +262,9 @@ impl Columns {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{chunks, files, files::TempDir, shell};
+    use crate::chunks;
     use wasm_encoder::{CodeSection, ConstExpr, DataSection, Function, FunctionSection, MemArg, Module, ValType};
+    use xtask::{files, files::TempDir, shell};
 
     /// Returns a module with every kind of template, rare instructions, and more templates than there are tokens.
     fn module() -> Vec<u8> {

@@ -10,19 +10,18 @@
 //!
 //! Prerendered pages are omitted: the file is useless without its wasm, and they would double its size.
 
-use crate::{
-    editor,
-    files::{self, file_name},
-    first_load, gzip, licences, minify, references, setup, shell, wasm,
-};
 use anyhow::{Context, Result, bail, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use faultline_strict_html::{self as html, Element};
 use sha2::{Digest, Sha256};
 use std::{collections::BTreeSet, path::Path};
+use xtask::{
+    build::SINGLE_FILE,
+    editor,
+    files::{self, file_name},
+    first_load, gzip, licences, minify, references, setup, shell, wasm,
+};
 
-/// The output's name, in the site's root.
-pub const FILE_NAME: &str = "faultline.html";
 /// The page that is scanned for the assets that all pages load.
 const HOME_PAGE: &str = "index.html";
 /// The key prefix of the script worker's modules, one of which has the same file name as the main module.
@@ -61,7 +60,7 @@ pub fn write(site: &Path, scripts: &Path, work: &Path) -> Result<()> {
     let script =
         bundle_scripts(&inventory, &relative_path(site, work)?, &relative_path(scripts, work)?, &work.join("single"))?;
     let page = page(&inventory, &script, &|path| files::read(&site.join(path)))?;
-    files::write(&site.join(FILE_NAME), page)
+    files::write(&site.join(SINGLE_FILE), page)
 }
 
 impl Inventory {

@@ -1,0 +1,166 @@
+//! Decides which wasm modules to merge into one file, trading requests against unneeded bytes.
+//!
+//! [`grouping`] does that for given weights of the chunks. If a page would come near its size ceiling,
+//! [`fit_to_allowances`] tries again with a higher weight for its chunk. There is nothing here to tune: a page that is
+//! still too large needs more lazy loading.
+
+use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
+use anyhow::Result;
+use std::collections::BTreeMap;
+use xtask::chunk_table;
+use xtask::gzip;
+use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
+
+/// The part of a lab's ceiling that is left for its HTML, styles, scripts and text, with a margin, in gzipped bytes.
+const LAB_RESERVE: u64 = 60_000;
+/// The same for other pages, some of which have much more text.
+const PAGE_RESERVE: u64 = 90_000;
+/// The chunks whose pages have the same ceiling as the labs.
+const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "progress"];
+const MAX_ROUNDS: usize = 10;
+/// The initial weight of a chunk that blocks a page's first load.
+const BLOCKING_WEIGHT: u64 = 10_000;
+/// The weight of a chunk that loads after its page is interactive.
+const NON_BLOCKING_WEIGHT: u64 = 150;
+/// The weight of the service worker, which eventually fetches every file.
+const CACHE_WEIGHT: u64 = 2_000;
+/// The size of merged and packed modules, as a percentage of the estimate for their concatenation.
+const MERGED_SIZE_PERCENT: u64 = 78;
+/// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
+const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
+
+/// Returns the chunk names in the splitter's `module_list`, and the groups to merge.
+///
+/// `main_size` is the packed size of the main module.
+pub fn plan(
+    module_list: &str,
+    read_module: impl Fn(&str) -> Result<Vec<u8>>,
+    main_size: u64,
+) -> Result<(Vec<&str>, Vec<ModuleGroup<'_>>)> {
+    let mut names = Vec::new();
+    let mut chunks_by_module: BTreeMap<&str, ChunkSet> = BTreeMap::new();
+    for line in module_list.lines() {
+        let mut fields = line.split_whitespace();
+        let Some(name) = fields.next() else { continue };
+        fields.for_each(|module| chunks_by_module.entry(module).or_default().grow_and_insert(names.len()));
+        names.push(name);
+    }
+    let contents: BTreeMap<&str, Vec<u8>> =
+        chunks_by_module.keys().map(|module| Ok((*module, read_module(module)?))).collect::<Result<_>>()?;
+    let module =
+        |(name, chunks)| Module { name, chunks: with_dependants(chunks, &names), bytes: contents[name].len() as u64 };
+    let modules: Vec<Module> = chunks_by_module.into_iter().map(module).collect();
+    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
+    let compressed_size = |group: &ModuleGroup| {
+        let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
+        gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
+    };
+    let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
+    let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
+    Ok((names, groups))
+}
+
+/// Adds the chunks that always load after one of `chunks`. For them, a module that is already loaded costs nothing.
+pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
+    // Sets of different lengths are never equal.
+    chunks.grow(names.len());
+    for (suffix, earlier_suffix) in LOAD_ORDER {
+        for (bit, lab) in names.iter().enumerate().filter_map(|(bit, name)| Some((bit, name.strip_suffix(suffix)?))) {
+            let earlier = names.iter().position(|name| name.strip_prefix(lab) == Some(earlier_suffix));
+            if earlier.is_some_and(|earlier| chunks.contains(earlier)) {
+                chunks.insert(bit);
+            }
+        }
+    }
+    chunks
+}
+
+/// Returns how many gzipped bytes a chunk may load, or `None` if it blocks no first load.
+fn allowance(name: &str, main_size: u64) -> Option<u64> {
+    let code_bytes = match name {
+        _ if chunk_table::is_lab(name) => CORE_CEILING - LAB_RESERVE,
+        _ if CORE_CHUNKS.contains(&name) => CORE_CEILING - PAGE_RESERVE,
+        _ => DEFAULT_CEILING - PAGE_RESERVE,
+    };
+    chunk_table::is_blocking(name).then(|| code_bytes.saturating_sub(main_size))
+}
+
+/// Returns the first grouping in which every chunk is within its allowance, or that of the last round.
+///
+/// Modules that a `precached` chunk needs are never merged with the others, which keeps deferred code out of the
+/// precache.
+fn fit_to_allowances<'a>(
+    modules: &[Module<'a>],
+    allowances: &[Option<u64>],
+    precached: &ChunkSet,
+    compressed_size: impl Fn(&ModuleGroup) -> u64,
+) -> Vec<ModuleGroup<'a>> {
+    let (eager, deferred): (Vec<_>, Vec<_>) =
+        modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
+    let mut weights: Vec<u64> =
+        allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| BLOCKING_WEIGHT)).collect();
+    let mut groups = Vec::new();
+    for _ in 0..MAX_ROUNDS {
+        let table = Weights::new(&weights, CACHE_WEIGHT);
+        groups = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
+        let sizes: Vec<u64> = groups.iter().map(&compressed_size).collect();
+        let bytes_loaded_by = |chunk: usize| -> u64 {
+            let loaded = groups.iter().zip(&sizes).filter(|(group, _)| group.chunks.contains(chunk));
+            loaded.map(|(_, size)| size).sum()
+        };
+        let is_too_large = |chunk: &usize| allowances[*chunk].is_some_and(|bytes| bytes_loaded_by(*chunk) > bytes);
+        let too_large: Vec<usize> = (0..allowances.len()).filter(is_too_large).collect();
+        if too_large.is_empty() {
+            break;
+        }
+        too_large.into_iter().for_each(|chunk| weights[chunk] *= 2);
+    }
+    groups
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(bits: usize) -> ChunkSet {
+        ChunkSet::with_capacity_and_blocks(3, [bits])
+    }
+
+    #[test]
+    fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
+        let names = ["cap", "cap_tabs", "cap_static", "cap_search", "raft_tabs"];
+        assert_eq!(
+            [0b1, 0b10, 0b100].map(|bits| with_dependants(set(bits), &names).as_slice()[0]),
+            [0b1011, 0b1010, 0b100]
+        );
+    }
+
+    #[test]
+    fn a_chunk_at_its_allowance_loads_no_unneeded_bytes() {
+        let modules =
+            [("a", 0b001, 400_000), ("b", 0b010, 50_000), ("c", 0b011, 1_000), ("d", 0b111, 2_500), ("e", 0b100, 900)]
+                .map(|(name, bits, bytes)| Module { name, chunks: set(bits), bytes });
+        let allowances = [Some(403_500), Some(500_000), Some(500_000)];
+        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), |group| group.bytes);
+        let loaded: u64 = merged.iter().filter(|group| group.chunks.contains(0)).map(|group| group.bytes).sum();
+        assert_eq!(loaded, 403_500, "{merged:?}");
+        assert!(merged.len() < modules.len(), "chunks with bytes to spare save requests: {merged:?}");
+    }
+
+    #[test]
+    fn reads_each_modules_chunks_from_the_list() {
+        let (names, groups) = plan("a x.wasm y.wasm\nb y.wasm\n", |_| Ok(vec![0; 1_000_000]), 0).unwrap();
+        assert_eq!(names, ["a", "b"]);
+        assert_eq!(groups.iter().map(|group| group.chunks.as_slice()[0]).collect::<Vec<_>>(), [0b01, 0b11]);
+    }
+
+    #[test]
+    fn the_number_of_chunks_is_not_limited() {
+        let list: String = (0..300).map(|chunk| format!("c{chunk} own{chunk} shared\n")).collect();
+        let (_, groups) = plan(&list, |_| Ok(vec![0; 20_000]), 0).unwrap();
+        for chunk in 0..300 {
+            let loaded = groups.iter().filter(|group| group.chunks.contains(chunk)).flat_map(|group| &group.modules);
+            assert_eq!(loaded.map(|module| module.name).collect::<Vec<_>>(), [&format!("own{chunk}"), "shared"]);
+        }
+    }
+}

@@ -10,7 +10,7 @@ permissions:
   contents: read
 
 jobs:
-  # `.ci/run` runs the same two tiers on one machine.
+  # `.ci/run` runs the same on one machine, except for the development site, which only `quick` builds.
   test:
     strategy:
       fail-fast: false
@@ -30,6 +30,8 @@ jobs:
     env:
       # A browser test that passes only on retry is always reported, and fails the nightly run.
       FAULTLINE_FAIL_ON_FLAKY: ${{ github.event_name == 'schedule' && '1' || '' }}
+      # The nightly run starts the app afresh for every browser test.
+      FAULTLINE_ISOLATED: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
       - uses: actions/checkout@v7
       # The runner has rustup, Python, Chrome, chromedriver and Firefox.

@@ -4,6 +4,7 @@
 // FAULTLINE_SUITE=smoke    runs smoke/ (for the development build) instead of specs/ (for the release build)
 // FAULTLINE_SUITE=compat   runs compat/: the release build in Firefox and WebKit, and behind nginx
 // FAULTLINE_FLAKY_REPORT   names a file that receives the titles of tests that passed only on retry
+// FAULTLINE_ISOLATED       gives every test a new browser context (see support/warm-app.js)
 // FAULTLINE_FAIL_ON_FLAKY  makes such a test fail the run
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "@playwright/test";

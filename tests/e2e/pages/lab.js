@@ -2,6 +2,7 @@
 // Elements are selected by role and name; a class is used only where the page offers neither.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, open, parameter, ROUTES } from "../support/faultline.js";
+import { expectNoProblems } from "../support/layout-probe.js";
 
 /** The ids of all labs in the built site. */
 export const LAB_IDS = ROUTES.filter((route) => /^labs\/./.test(route)).map((route) => route.split("/")[1]);
@@ -339,6 +340,7 @@ function tabs(page) {
      */
     showAll: () =>
       page.evaluate(() => {
+        globalThis.showOneTab?.();
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(".drawer { display: block !important; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
@@ -451,11 +453,22 @@ function embed(page) {
     part: (name) => page.locator(`#main .${name}`).first(),
     /** A setting that is edited inside a sentence. */
     inlineSetting: (key) => page.locator(`.blank [data-key=${key}]`),
-    /** Checks that the setting is marked as locked and that its control is disabled, even in a closed tab. */
-    async expectLocked(label) {
-      const field = page.locator(".field").filter({ has: page.locator("label, span").getByText(label, { exact: true }) });
-      const locked = field.or(page.locator(`[aria-label="${label}"]`)).and(page.locator("[data-locked]"));
-      await expect(locked.locator("input, select, textarea").or(locked.getByRole("button")).first(), label).toBeDisabled();
-    },
+    /** Checks that the settings are marked as locked and that their controls are disabled, even in a closed tab. */
+    expectLocked: (...labels) => expectNoProblems(page, unlockedSettings, labels),
   };
+}
+
+/** In the page: lists the labels that belong to no locked setting with a disabled control. */
+function unlockedSettings({ all, isShown }, labels) {
+  const words = (text) => text.trim().replace(/\s+/g, " ");
+  const hasLabel = (element, label) => {
+    const texts = element.matches(".field") ? [...element.querySelectorAll("label, span")] : [];
+    return element.ariaLabel === label || texts.some((text) => words(text.textContent) === words(label));
+  };
+  return labels.filter((label) => {
+    const locked = all("[data-locked]").filter((element) => hasLabel(element, label));
+    const controls = locked.flatMap((element) => [...element.querySelectorAll("input, select, textarea, button, [role=button]")]);
+    const first = controls.find((control) => control.matches("input, select, textarea") || isShown(control));
+    return !first?.matches(":disabled, [aria-disabled=true], [aria-disabled=true] *");
+  });
 }

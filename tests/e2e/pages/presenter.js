@@ -1,4 +1,5 @@
 // Page object for a lab in presenter mode.
+import { expectNoProblems } from "../support/layout-probe.js";
 
 /** Returns the locators and actions of presenter mode for a lab's page object. */
 export function presenter({ page }) {
@@ -8,7 +9,8 @@ export function presenter({ page }) {
     pollOptions: page.locator(".ballot .text"),
     correctOption: page.locator(".ballot .right .text"),
     challengeConditions: page.locator(".checks > li:is(:not([data-kept]), .broken)"),
-    layoutProblems: (minFontSize) => layoutProblems(page, minFontSize),
+    /** Checks the layout of the slide with this `name`, whose text must have `minFontSize` pixels. */
+    expectSlideToFit: (slide) => expectNoProblems(page, slideProblems, slide),
 
     /** Starts watching the poll. The returned function tells whether the answer has been shown since, however briefly. */
     async watchForAnswer() {
@@ -22,39 +24,34 @@ export function presenter({ page }) {
   };
 }
 
-/** Lists what is off screen, covered by the button bar, or set smaller than `minFontSize` pixels. */
-function layoutProblems(page, minFontSize) {
-  return page.evaluate((minFontSize) => {
-    const describe = (element) =>
-      `${element.localName}.${element.getAttribute("class") ?? ""} “${element.textContent.trim().slice(0, 40)}”`;
-    const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
-    const shown = (selector) => [...document.querySelectorAll(selector)].filter(isShown);
-    const found = [];
-    const content = ".say > *, .ballot li, .tally, .stage svg, .working, .beside .setting > *";
-    const needed = shown(`${content}, .beside .marked, .hall-bar button`);
-    for (const element of needed) {
-      const { left, top, right, bottom, width } = element.getBoundingClientRect();
-      if (width === 0) continue;
-      if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1) {
-        found.push(`cut off: ${describe(element)}`);
-      }
+/** In the page: lists what is off screen, covered by the button bar, or set smaller than `minFontSize` pixels. */
+async function slideProblems({ all, describe, outOfView, unsettled }, { name, minFontSize }) {
+  const found = [...unsettled(name), ...(await outOfView([["#picture svg", 0.9]]))];
+  const shown = (selector) => all(selector).filter((element) => element.checkVisibility({ visibilityProperty: true }));
+  const content = ".say > *, .ballot li, .tally, .stage svg, .working, .beside .setting > *";
+  const needed = shown(`${content}, .beside .marked, .hall-bar button`);
+  for (const element of needed) {
+    const { left, top, right, bottom, width } = element.getBoundingClientRect();
+    if (width === 0) continue;
+    if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1) {
+      found.push(`cut off: ${describe(element)}`);
     }
-    const bar = document.querySelector(".hall-bar").getBoundingClientRect();
-    for (const element of shown(content)) {
-      const { bottom, height } = element.getBoundingClientRect();
-      if (height > 0 && bottom > bar.top + 1) found.push(`behind the buttons: ${describe(element)}`);
-    }
-    for (const element of shown(".say > *, .ballot .text, .beside .marked :is(label, output, span)")) {
-      const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
-      if (element.textContent.trim() && size < minFontSize) found.push(`${size} px: ${describe(element)}`);
-    }
-    const stage = document.querySelector(".stage").getBoundingClientRect();
-    for (const element of shown(".ballot li")) {
-      const { left, top, right, bottom } = element.getBoundingClientRect();
-      const overlaps = left < stage.right - 1 && right > stage.left + 1 && top < stage.bottom - 1 && bottom > stage.top + 1;
-      if (overlaps) found.push(`behind the stage: ${describe(element)}`);
-    }
-    if (document.documentElement.scrollHeight > innerHeight + 1) found.push("the page scrolls");
-    return [...new Set(found)];
-  }, minFontSize);
+  }
+  const bar = document.querySelector(".hall-bar").getBoundingClientRect();
+  for (const element of shown(content)) {
+    const { bottom, height } = element.getBoundingClientRect();
+    if (height > 0 && bottom > bar.top + 1) found.push(`behind the buttons: ${describe(element)}`);
+  }
+  for (const element of shown(".say > *, .ballot .text, .beside .marked :is(label, output, span)")) {
+    const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
+    if (element.textContent.trim() && size < minFontSize) found.push(`${size} px: ${describe(element)}`);
+  }
+  const stage = document.querySelector(".stage").getBoundingClientRect();
+  for (const element of shown(".ballot li")) {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    const overlaps = left < stage.right - 1 && right > stage.left + 1 && top < stage.bottom - 1 && bottom > stage.top + 1;
+    if (overlaps) found.push(`behind the stage: ${describe(element)}`);
+  }
+  if (document.documentElement.scrollHeight > innerHeight + 1) found.push("the page scrolls");
+  return [...new Set(found)];
 }

@@ -2,7 +2,9 @@
 // offline cache. Any console error, uncaught exception or failed request fails a test.
 import { openAvailabilityLab } from "../pages/availability.js";
 import { LAB_IDS, openLab, openLabWithAllTabs, storyAnswers } from "../pages/lab.js";
-import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 /** A story step plays for as long as its sentence takes to read. */
 const STEP = { timeout: 20_000 };

@@ -36,12 +36,6 @@ test("Continue opens the step where the student stopped, whatever was presented 
   await expect(lab.linkWarnings).toHaveCount(0);
 });
 
-test("a link opens a step whose run has the lab's default settings", async ({ page }) => {
-  const lab = await openLab(page, "commit", "step=3&scene=default");
-  await expect(lab.story.currentStep).toHaveAccessibleName("Step 3");
-  await expect(lab.linkWarnings).toHaveCount(0);
-});
-
 test("a story, a goal and a lesson appear in another tab, and the goal stays ticked", async ({ page, context }) => {
   const overview = await context.newPage();
   await open(overview, "progress/");

@@ -1,9 +1,9 @@
 // The alerting lab: its story, false alarms and the Prometheus export.
 import { readFile } from "node:fs/promises";
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story drives the picture, the settings and the verdicts", async ({ page }) => {
   const lab = await openLab(page, "alarm");

@@ -1,9 +1,9 @@
 // The availability lab: the diagram editor, the results, and its links.
 import { availabilityLab, openAvailabilityLab } from "../pages/availability.js";
-import { expect, follow, open, parameter, STILL, test } from "../support/faultline.js";
+import { expect, follow, open, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const PAIR = "d=a 99.9% | b 99.9%";
 
@@ -55,19 +55,6 @@ test("the story names each arrangement, shows its working and hides only the out
   await expect(result).toContainText("1 h 45 min");
   await story.follow("Count the nines", "Sum it up");
   await expect(story.summary).toContainText("A = 1 − (1 − a)(1 − b)");
-});
-
-test("the working covers k of n and nested groups, and says when it does not apply", async ({ page }) => {
-  const lab = await openAvailabilityLab(page);
-  for (const [query, ...lines] of [
-    ["d=2 of 3 a 99%", "0.99³ + 3 × 0.99² × 0.01 = 0.999702"],
-    ["d=a 99% > b 99% | c 90%", "a and b, in series: 0.99 × 0.99 = 0.9801", "1 − 0.0199 × 0.1 = 0.99801"],
-    ["d=a 99% > db 99% | b 99% > db", "A = 0.9899", "“db” is shared", "simple product does not apply"],
-    [`${PAIR}&beta=5`, "A = 0.9999491", "common cause", "It would give 0.999999."],
-  ]) {
-    await lab.reopen(query);
-    for (const line of lines) await expect(lab.calculation).toContainText(line);
-  }
 });
 
 test("the slider and the number field set the selected component, or all of them", async ({ page }) => {

@@ -1,9 +1,9 @@
 // The availability lab's Play mode: entering a reliability problem through the controls, and reading its working.
 import { availabilityLab } from "../pages/availability.js";
-import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations, expectToFit } from "../support/look.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 async function play(page, query) {
   const lab = availabilityLab(page);

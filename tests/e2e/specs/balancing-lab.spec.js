@@ -1,8 +1,8 @@
 // The load balancing lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story and the settings drive the picture and the tables", async ({ page }) => {
   const lab = await openLab(page, "balancing");

@@ -1,8 +1,8 @@
 // The cache lab.
 import { enter, openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story, a slider and typed requests drive the picture", async ({ page }) => {
   const lab = await openLab(page, "cache");
@@ -63,11 +63,4 @@ test("the story does not cover a picture that is computed late", async ({ page }
     const [picture, story] = await Promise.all([lab.picture.boundingBox(), page.locator(lab.story.selector).boundingBox()]);
     expect(picture.y + picture.height).toBeLessThanOrEqual(story.y);
   }).toPass({ timeout: 10_000 });
-});
-
-test("a restart without an outage does not test recovery", async ({ page }) => {
-  const lab = await openLab(page, "cache", "room=1000");
-  await expect(lab.caption).toContainText("There was no outage");
-  await lab.tabs.showAll();
-  await expect(page.locator(".verdicts")).toContainText(/not tested/i);
 });

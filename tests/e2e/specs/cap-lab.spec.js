@@ -1,8 +1,8 @@
 // The CAP lab: the same requests and the same partition under CP and AP.
 import { openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the tables, the verdicts and the experiments follow the run", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "cap");

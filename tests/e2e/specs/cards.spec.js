@@ -1,7 +1,9 @@
 // Cards: choose or reveal, be told why, go on; what was answered is kept.
 import { availabilityLab as lab } from "../pages/availability.js";
 import { CHOICE_CARD, cardPage, RECALL_CARD } from "../pages/cards.js";
-import { expect, follow, open, parameter, ready, test } from "../support/faultline.js";
+import { expect, follow, open, parameter, ready, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 const { path: CHOICES, right: RIGHT, wrong: WRONG } = CHOICE_CARD;
 const REVEAL = RECALL_CARD.path;

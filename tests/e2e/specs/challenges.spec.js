@@ -1,8 +1,8 @@
 // What an open challenge does with the keyboard and with the tabs.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("Theory's buttons work on the open goal", async ({ page }) => {
   const lab = await openLab(page, "availability", "challenge=four-nines-from-three");

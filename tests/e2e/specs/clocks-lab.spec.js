@@ -1,8 +1,8 @@
 // The logical clocks lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("a dragged message orders two events, and the keys move a cut", async ({ page }) => {
   const lab = await openLab(page, "clocks", "stamp=vector&pick=a1&d=A: local@2;B: local@12");

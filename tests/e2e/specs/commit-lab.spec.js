@@ -1,8 +1,8 @@
 // The two-phase commit lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** Drags the crash along the coordinator's line until it is level with the verdict that has this name. */
 async function dragCrash(lab, verdict) {

@@ -1,9 +1,9 @@
 // The stories of the quorum, CAP and availability labs, played as a student would: without "Show me", and with mistakes.
 import { availabilityLab } from "../pages/availability.js";
 import { labPage, storyAnswers } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** What is left of a phone's screen between the browser's bars. */
 const SMALL_PHONE = { width: 390, height: 664 };

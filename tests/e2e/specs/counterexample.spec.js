@@ -1,8 +1,8 @@
 // The search for the shortest run that violates a guarantee. workers.spec.js covers a search that finds nothing.
 import { openLab } from "../pages/lab.js";
-import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const SEARCH = { timeout: 60_000 };
 

@@ -1,9 +1,9 @@
 // From a lesson or a story to the next step: the first screen, the round of five cards and Continue.
 import { cardPage } from "../pages/cards.js";
 import { openLab } from "../pages/lab.js";
-import { expect, follow, open, STILL, seedStorage, test } from "../support/faultline.js";
+import { expect, follow, open, STILL, seedStorage, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 for (const topic of ["quorums", "cap", "reliability"]) {
   test(`the ${topic} lesson starts with its text and marks its advanced part`, async ({ page }) => {

@@ -5,6 +5,7 @@ import { LAB_IDS, labField, labPage, labPath, openLab, storyAnswers } from "../p
 import { presenter } from "../pages/presenter.js";
 import { expect, knobsOf, STILL, test } from "../support/faultline.js";
 import { labChecks } from "../support/lab-checks.js";
+import { expectNoProblems, pressInPage } from "../support/layout-probe.js";
 import { expectNoViolations, expectToFit, smallLetters, violations } from "../support/look.js";
 import {
   asPhone,
@@ -52,7 +53,7 @@ for (const id of LAB_IDS) {
       asPhone(page, async () => {
         await lab.reopen();
         await expectPhoneLayout(page);
-        await walkStory(lab, (button) => button.click());
+        await walkStory(lab, (_, nth) => pressInPage(page, ".story .moves > *", nth));
       }));
     await test.step("presenter mode", () => atSize(page, PROJECTORS[0].size, () => checkPresenterMode(lab)));
     await test.step("all tabs fit small screens", () => checkAllTabsFit(lab));
@@ -85,16 +86,7 @@ async function walkStory(lab, press, check = () => {}) {
   await expect(story.steps).toHaveCount(answers.length);
   const texts = [];
   const checkStep = async (step) => {
-    await expect(story.currentStep).toHaveText(String(step));
-    await Promise.all([
-      expect(story.caption).toBeInViewport({ ratio: 1 }),
-      expect(story.next).toBeInViewport({ ratio: 1 }),
-      expect(lab.stage).toBeInViewport({ ratio: 0.3 }),
-    ]);
-    // A step without controls does not offer the next step's either.
-    const hasControls = (await page.locator('[data-view~="no-controls"]').count()) === 0;
-    for (const setting of hasControls ? await lab.controls.locator(".marked").all() : []) await expect(setting).toBeVisible();
-    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
+    await expectNoProblems(page, stepProblems, `Step ${step}`);
     texts.push(await story.text());
     expect(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT), `step ${step}`).toEqual([]);
     await check(step);
@@ -113,6 +105,16 @@ async function walkStory(lab, press, check = () => {}) {
   await expect(story.next).toBeInViewport();
   const told = [...texts, await story.text()].join(" ").replaceAll("\u00a0", " ").toLowerCase();
   expect(labField(lab.id, "terms").filter((term) => !told.includes(term.toLowerCase())), "missing terms").toEqual([]);
+}
+
+/** In the page: lists what a step fails to show of its sentence, main button, picture and highlighted controls. */
+async function stepProblems({ all, describe, isShown, outOfView, unsettled }, name) {
+  const pending = unsettled(name);
+  if (pending.length > 0) return pending;
+  // A step without controls does not offer the next step's either.
+  const controls = all('[data-view~="no-controls"]').length > 0 ? [] : all(".beside .controls .marked");
+  const hidden = controls.filter((control) => !isShown(control)).map((control) => `hidden: ${describe(control)}`);
+  return hidden.concat(await outOfView([[".story .say", 1], [".story .moves > *", 1], ["#picture", 0.3]]));
 }
 
 async function checkStoryByKeyboard(lab) {
@@ -135,7 +137,7 @@ async function checkStoryByKeyboard(lab) {
   });
 }
 
-/** Checks that no goal is reached at its start, and that every "Show me" reaches its goal. */
+/** Checks that "Show me" reaches the first goal that offers it. tests/native/page_tests/goals.rs checks every goal. */
 async function checkChallenges(lab) {
   const { page, challenges } = lab;
   await challenges.open();
@@ -149,24 +151,22 @@ async function checkChallenges(lab) {
     // With reduced motion, a live run advances only by hand.
     if (isLive) await lab.playback.stepUntil(async () => expect(await challenges.reached.isVisible(), title).toBe(true));
     await expect(challenges.reached, title).toBeVisible({ timeout: 30_000 });
+    return;
   }
 }
 
 async function checkPresenterMode(lab) {
   const { page, story } = lab;
-  const { next, layoutProblems } = presenter(lab);
+  const { next, expectSlideToFit } = presenter(lab);
   await lab.reopen("present=1");
   await expect(next).toBeVisible();
   const answers = storyAnswers(lab.id);
   await expect(story.steps).toHaveCount(answers.length);
   const projectors = [...PROJECTORS];
-  const checkSlide = async (name, state = "") => {
-    await expect(story.currentStep).toHaveAccessibleName(name);
+  const checkSlide = async (name, isAnswered = false) => {
     for (const { size, minFontSize } of projectors) {
       await page.setViewportSize(size);
-      const message = `${name}${state} at ${size.width} px`;
-      await expect(lab.picture, message).toBeInViewport({ ratio: 0.9 });
-      await expect.poll(() => layoutProblems(minFontSize), { message }).toEqual([]);
+      await expectSlideToFit({ name, isAnswered, size, minFontSize });
     }
     // The next slide starts at the current size, which halves the resizes.
     projectors.reverse();
@@ -177,7 +177,7 @@ async function checkPresenterMode(lab) {
       await expect(next).toHaveText("Show it");
       await page.keyboard.press("PageDown");
       await expect(next).not.toHaveText(/^(Show it|Skip|Resume)$/);
-      await checkSlide(`Step ${index + 1}`, ", answered,");
+      await checkSlide(`Step ${index + 1}`, true);
     }
     await page.keyboard.press("PageDown");
   }
@@ -267,10 +267,8 @@ async function checkEmbed(lab) {
   const settings = knobsOf(id, "key").map(([, key, label]) => ({ key, label }));
   const inline = [...new URLSearchParams(labChecks(id).inlineSettings).keys()];
   await lab.open(`embed=1&lock=${settings.map(({ key }) => key)}`);
-  for (const { key, label } of settings) {
-    if (inline.includes(key) || labChecks(id).withoutControl.includes(key)) continue;
-    await lab.embed.expectLocked(label);
-  }
+  const withControl = settings.filter(({ key }) => !inline.includes(key) && !labChecks(id).withoutControl.includes(key));
+  await lab.embed.expectLocked(...withControl.map(({ label }) => label));
 
   // The locks remove the predictions, and disable the parts that appear on demand: the fault menu and a block's editor.
   await lab.open("embed=1&seed=1");
@@ -293,26 +291,29 @@ async function checkEmbed(lab) {
 
 /** Checks that each step has its picture, sentence, buttons and control in view, and that the buttons stay where they are. */
 async function checkCoursePage(lab) {
-  const { page, story } = lab;
+  const { page } = lab;
   await lab.open("embed=1");
   await lab.waitUntilLoaded();
   const bottoms = new Set();
   for (let step = 1; step <= storyAnswers(lab.id).length; step += 1) {
-    await story.goTo(step);
-    await expect(story.currentStep).toHaveText(String(step));
-    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
-    const buttons = await story.moves.all();
-    const controls = await lab.controls.locator(".marked :is(input, select, button)").filter({ visible: true }).all();
-    for (const part of [lab.picture, story.caption, ...buttons, ...controls.slice(0, 1)]) {
-      await expect(part, `step ${step}`).toBeInViewport({ ratio: 0.99 });
-    }
-    expect((await lab.picture.boundingBox()).height, `step ${step}`).toBeGreaterThan(170);
-    const { y, height } = await buttons.at(-1).boundingBox();
-    bottoms.add(Math.round(y + height));
+    await pressInPage(page, ".story-steps button", step - 1);
+    await expectNoProblems(page, embeddedStepProblems, `Step ${step}`);
+    bottoms.add(await page.evaluate(() => Math.round(document.querySelector(".story .moves > :last-child").getBoundingClientRect().bottom)));
   }
   expect([...bottoms], "the buttons' lower edge").toHaveLength(1);
   await lab.modes.open("Play");
   await expect(lab.picture).toBeInViewport({ ratio: 0.99 });
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(COLUMN.height);
   await expectToFit(page);
+}
+
+/** In the page: lists what is out of view of a step's picture, sentence, buttons and first highlighted control. */
+async function embeddedStepProblems({ all, shown, outOfView, unsettled }, name) {
+  const pending = unsettled(name);
+  if (pending.length > 0) return pending;
+  const controls = shown(".beside .controls .marked :is(input, select, button)");
+  const parts = ["#picture svg", ".story .say", ...all(".story .moves > *"), ...controls.slice(0, 1)];
+  const problems = await outOfView(parts.map((part) => [part, 0.99]));
+  const height = all("#picture svg")[0]?.getBoundingClientRect().height;
+  return height > 170 ? problems : [...problems, `the picture is only ${height} px high`];
 }

@@ -1,10 +1,10 @@
 // Exam problems in several parts, in the three core labs.
 import { openLab } from "../pages/lab.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const guide = (page) => page.getByRole("region", { name: "Your answers" });

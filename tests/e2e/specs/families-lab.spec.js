@@ -1,8 +1,8 @@
 // The lab that compares single-leader, multi-leader and leaderless replication.
 import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the script drives the comparison, and the share of writes drives the throughput", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "families");

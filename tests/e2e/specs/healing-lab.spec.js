@@ -1,8 +1,8 @@
 // The self-healing lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story drives the picture, and the arrow keys step from event to event", async ({ page }) => {
   const lab = await openLab(page, "healing");

@@ -1,9 +1,9 @@
 // The consistency models lab.
 import { readFileSync } from "node:fs";
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("dragging a bar, or moving it with the keys, changes the verdict, and undo restores it", async ({ page }) => {
   const lab = await openLab(page, "history", "h=Ana: W(x)1@1..8;Ben: R(x)0@10..14");

@@ -1,6 +1,8 @@
 // Cards that ask for more than a word: a number, an order, a run to predict; and practice with numbers.
 import { cardPage } from "../pages/cards.js";
-import { expect, open, parameter, ready, test } from "../support/faultline.js";
+import { expect, open, parameter, ready, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 const card = (page) => page.getByRole("article", { name: /^Card/ });
 const field = (page) => card(page).getByLabel("Your answer");

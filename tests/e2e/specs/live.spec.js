@@ -1,7 +1,9 @@
 // Live mode: clients keep reading and writing while the user injects faults.
 import { openLab } from "../pages/lab.js";
-import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { PHONE } from "../support/page-checks.js";
+
+test.use(WARM);
 
 /** For each lab, a released link, a fault and the outcomes that it must cause in the history strip. */
 const FAULTS = {

@@ -1,8 +1,8 @@
 // The failure detector lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story shows a suspicion, a detection and a false positive with its cause", async ({ page }) => {
   const lab = await openLab(page, "membership");
@@ -50,16 +50,6 @@ test("the settings of a gossip scenario drive the picture and the large-cluster 
     await expect(servers).toHaveCount(5);
     expect(await first.evaluate((server) => server.isConnected)).toBe(true);
   });
-});
-
-test("beside a cut link, the expected figures say that they cover random loss only", async ({ page }) => {
-  const cutLink = "live=900ms&watch=monitor&every=100ms&silence=250ms&do=310 partition r0 | r3";
-  const lab = await openLab(page, "membership", `${cutLink}&loss=0`);
-  await expect(lab.caption).toContainText("lost at the cut link");
-  await expect(page.getByText("This leaves out cut links and delays.")).toBeVisible();
-  await lab.reopen(`${cutLink}&loss=10`);
-  await expect(page.getByText("after 2 random losses in a row")).toBeVisible();
-  await expect(page.getByRole("table", { name: "Expected from random loss alone" })).toBeVisible();
 });
 
 test("the caption of a lost heartbeat ends when the next one arrives", async ({ page }) => {

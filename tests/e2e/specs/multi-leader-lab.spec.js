@@ -1,8 +1,8 @@
 // The multi-leader lab.
 import { enter, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the settings drive the picture, the conflicts, the log and a challenge", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "multi_leader");

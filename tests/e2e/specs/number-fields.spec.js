@@ -2,10 +2,10 @@
 import { availabilityLab } from "../pages/availability.js";
 import { LAB_IDS, labPage, openLab } from "../pages/lab.js";
 import { NUMBER_FIELDS, numberField } from "../pages/number-field.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 import { labChecks } from "../support/lab-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** The queries that together show all numeric fields of a lab, where `seed=1` does not. */
 const STATES = {
@@ -76,27 +76,29 @@ async function checkFields(page, seen = new Set()) {
   return seen;
 }
 
-const LABS_PER_TEST = 3;
+/** The labs whose settings are typed here too. Between them, they have each kind of field. */
+const TYPED_LABS = ["quorum", "balancing"];
 
-for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
-  const ids = LAB_IDS.slice(first, first + LABS_PER_TEST);
-  test(`fields take or reject a decimal comma, and reject a value beyond the limit: ${ids.join(", ")}`, async ({ page }) => {
-    test.slow();
-    await openLab(page, "flips");
-    for (const id of ids) {
-      const [lab, seen] = [labPage(page, id), new Set()];
-      for (const query of STATES[id] ?? ["seed=1"]) {
-        await test.step(`${id}?${query}`, async () => {
-          await lab.reopen(query);
-          // While no tab is open, the quorum lab updates its tabs only after a pause.
-          if (id === "quorum") await lab.tabs.open("Settings");
-          await lab.tabs.showAll();
-          await checkFields(page, seen);
-        });
-      }
-      expect(seen.size > 0, `${id} has numeric fields`).toBe(labChecks(id).hasNumberFields);
+for (const id of LAB_IDS) {
+  test(`${id}: fields take or reject a decimal comma, and reject a value beyond the limit`, async ({ page }) => {
+    const [lab, seen] = [labPage(page, id), new Set()];
+    for (const [index, query] of (STATES[id] ?? ["seed=1"]).entries()) {
+      await (index === 0 ? lab.open(query) : lab.reopen(query));
+      await lab.waitUntilLoaded();
+      // While no tab is open, the quorum lab updates its tabs only after a pause.
+      if (id === "quorum") await lab.tabs.open("Settings");
+      await lab.tabs.showAll();
+      if (!TYPED_LABS.includes(id)) for (const key of await fieldsOfSettings(page)) seen.add(key);
+      await checkFields(page, seen);
     }
+    expect(seen.size > 0, `${id} has numeric fields`).toBe(labChecks(id).hasNumberFields);
   });
+}
+
+/** Returns the ids of the fields that the table of settings provides. tests/native/page_tests/number_fields.rs checks them. */
+function fieldsOfSettings(page) {
+  const ids = (inputs) => inputs.filter((input) => input.closest(".setting")?.dataset.setting === input.id).map((input) => input.id);
+  return page.locator(NUMBER_FIELDS).filter({ visible: true }).evaluateAll(ids);
 }
 
 test("so do the fields of the block editor, a vote and the other pages", async ({ page }) => {

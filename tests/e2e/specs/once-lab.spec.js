@@ -1,8 +1,8 @@
 // The exactly-once lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story drives the picture, and its crash and steps work by keyboard", async ({ page }) => {
   const lab = await openLab(page, "once");

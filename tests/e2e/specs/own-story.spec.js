@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { LAB_IDS, labPage } from "../pages/lab.js";
 import { makeAvailabilityStory, makeQuorumStory, playQuorumStory, storyEditor } from "../pages/story-editor.js";
-import { open, STILL } from "../support/faultline.js";
+import { open, STILL, WARM } from "../support/faultline.js";
 import { expect, frameOf, test } from "../support/host.js";
 import { expectToFit, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const packed = (text) => `1.${deflateRawSync(text).toString("base64url")}`;
 const SAMPLE = readFileSync(new URL("../../saved/story-1.toml", import.meta.url), "utf8");

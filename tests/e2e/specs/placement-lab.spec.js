@@ -1,10 +1,10 @@
 // The sharding lab: twelve keys in a picture that can be edited, and large runs under five strategies.
 import { enter, labPage, openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, open, parameter, STILL, test } from "../support/faultline.js";
+import { expect, open, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { sample } from "../support/samples.js";
 import { asPhone } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const strategies = (lab) => lab.region("The same keys under five partitioning strategies");
 const chart = (lab, strategy) => strategies(lab).getByRole("img", { name: new RegExp(`^${strategy}:`) });

@@ -1,6 +1,8 @@
 // A run that somebody's Rust program recorded is opened and played.
 import { readFileSync } from "node:fs";
-import { expect, open, test } from "../support/faultline.js";
+import { expect, open, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 const RUN = readFileSync(new URL("../../../src/pages/play/example.run", import.meta.url), "utf8");
 const file = (text) => ({ name: "mine.run", mimeType: "text/plain", buffer: Buffer.from(text) });

@@ -1,10 +1,10 @@
 // The queueing lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
 import { atSize } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("a prediction hides the queues, and its feedback leads to the tab with the evidence", async ({ page }) => {
   const lab = await openLab(page, "queues", "challenge=queues-more-machines");

@@ -1,10 +1,10 @@
 // The quorum lab, which also stands for the controls that all cluster labs share.
 // `cargo xtask test install` runs this file, selected by its name, against the installed program.
 import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 import { asPhone, FRAME, PHONE } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const STALE_READ = "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;40 restart r2;41 read c1 r2 x";
 

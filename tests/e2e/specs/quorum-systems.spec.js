@@ -1,9 +1,9 @@
 // The quorum lab's Play: votes, sets, the three panels, and its recordings of Riak.
 import { enter, openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("a weighted voting exercise is entered through the controls", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");

@@ -1,8 +1,8 @@
 // The Raft lab.
 import { openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const logOf = (lab, server) => lab.stage.getByRole("img", { name: new RegExp(`^${server}: `) });
 

@@ -1,9 +1,9 @@
 // The tab "On a real system", and the named configurations.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const LOST_WRITE = "lag=0ms&do=0 write c0 r0 x=7;10 partition r0 | r1 r2;11 write c0 r0 x=8;16 crash r0;60 read c1 r1 x";
 

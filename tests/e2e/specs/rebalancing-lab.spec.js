@@ -1,9 +1,9 @@
 // The rebalancing lab: consistent hashing and its alternatives on the same keys.
 import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 import { FRAME, PHONE } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 async function openRebalancingLab(page, query) {
   const lab = await openLabWithAllTabs(page, "rebalancing", query);

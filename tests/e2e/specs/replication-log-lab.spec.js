@@ -1,8 +1,8 @@
 // The replication log lab.
 import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const button = (region, name) => region.getByRole("button", { name, exact: true });
 

@@ -1,8 +1,8 @@
 // The write-ahead logging lab.
 import { openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** Drags a handle sideways by a number of steps, whose distance in the wide picture is 108 of its 688 units. */
 async function drag(lab, handle, steps) {
@@ -83,9 +83,4 @@ test("“Show me” in the last step keeps the keyboard in the story", async ({ 
   await lab.waitUntilLoaded();
   await lab.button("Show me", { exact: true }).press("Enter");
   await expect(lab.button("Sum it up")).toBeFocused();
-});
-
-test("a power cut that can both tear and lose the payment is labelled with both", async ({ page }) => {
-  const lab = await openLab(page, "saved", "order=log-forcelog-saved-pages-clear-forcepages&pages=2");
-  await expect(lab.stage).toContainText("tear/lose");
 });

@@ -1,8 +1,8 @@
 // The capacity calculator: its verdict, its advice, its links to the labs and its Prometheus export.
 import { readFile } from "node:fs/promises";
-import { expect, open, parameter, STILL, test } from "../support/faultline.js";
+import { expect, open, parameter, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const LABS = [
   ["Watch the queue", /labs\/queues\/\?load=300&servers=16&work=40ms&timeout=300ms/, "Utilisation is 75 %."],

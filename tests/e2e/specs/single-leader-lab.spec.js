@@ -1,9 +1,9 @@
 // The single-leader lab.
 import { enter, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { asPhone, FRAME, PHONE } from "../support/page-checks.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 const PARTITIONED_LEADER =
   "lag=0ms&do=1 write c0 r0 x=1;5 partition r0 c0 | r1 r2 c1 c2;60 write c0 r0 x=2;62 write c1 r1 x=3;70 heal";

@@ -1,9 +1,9 @@
 // The store lab: pressing its picture, meeting a brief, entering a textbook's ring, and its links to other labs.
 import { labPage, openLab } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** Opens the lab at `query`. Without one, a link has opened it. */
 async function openStore(page, query) {

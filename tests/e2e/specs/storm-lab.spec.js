@@ -1,8 +1,8 @@
 // The retry storm lab.
 import { openLab } from "../pages/lab.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 test("the story drives the picture and the verdicts, and a mitigation can be tried and undone", async ({ page }) => {
   test.slow();

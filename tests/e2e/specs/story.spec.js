@@ -1,6 +1,8 @@
 // The story, the modes, the definitions and the tabs that all labs share. every-lab.spec.js walks through each story.
 import { openLab } from "../pages/lab.js";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { expect, open, STILL, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 /** A story step plays for several seconds. */
 const STEP = { timeout: 15_000 };

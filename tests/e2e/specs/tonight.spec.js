@@ -1,6 +1,8 @@
 // The interview questions: twelve cards, each with an answer to say aloud, and those answers on one page.
 import { cardPage } from "../pages/cards.js";
-import { expect, open, test } from "../support/faultline.js";
+import { expect, open, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 test("a question is predicted, watched and said aloud @phone-only", async ({ page }) => {
   await open(page, "tonight/?card=interview-quorum");

@@ -1,7 +1,9 @@
 // What others show beside a link: every page of the built site says what it is, and its picture is there.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, ROUTES, test } from "../support/faultline.js";
+import { expect, ROUTES, test, WARM } from "../support/faultline.js";
+
+test.use(WARM);
 
 const { FAULTLINE_NESTED, FAULTLINE_SERVER_ROOT } = process.env;
 const SITE = join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED);

@@ -1,8 +1,8 @@
 // A lab writes its URL after a debounce. On a busy machine, that timer can fire in the middle of a navigation.
 import { openLab } from "../pages/lab.js";
-import { expect, parameter, STILL, test } from "../support/faultline.js";
+import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 
-test.use(STILL);
+test.use({ ...STILL, ...WARM });
 
 /** `URL_DEBOUNCE_MS` in src/lab_kit/address_bar.rs. */
 const DEBOUNCE_MS = 300;

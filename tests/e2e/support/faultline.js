@@ -2,10 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test as base } from "@playwright/test";
+import { openInRunningApp, WarmApp } from "./warm-app.js";
 
 export { expect } from "@playwright/test";
 
-const { FAULTLINE_NESTED, FAULTLINE_SERVER_ROOT } = process.env;
+const { FAULTLINE_ISOLATED, FAULTLINE_NESTED, FAULTLINE_SERVER_ROOT } = process.env;
 
 /** Every page that has a file, as a path below the site's root: "", "cards/", … */
 export const ROUTES = readdirSync(join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED), { recursive: true })
@@ -27,6 +28,9 @@ export function knobsOf(lab, kind) {
  */
 export const STILL = { contextOptions: { reducedMotion: "reduce" } };
 
+/** For `test.use`, where a test is not about loading: its first `open` navigates within the app of the test before. */
+export const WARM = { reusesApp: !FAULTLINE_ISOLATED };
+
 export const LAB = "labs/availability/";
 
 /**
@@ -36,19 +40,34 @@ export const LAB = "labs/availability/";
 export const test = base.extend({
   // A page fetches in advance what the next one needs, some hundred files. Only the tests of that wait for them.
   savesData: [true, { option: true }],
-  context: async ({ context, savesData }, use) => {
-    if (savesData) await context.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
-    await use(context);
-  },
-  complaints: [
-    async ({ context }, use) => {
-      const seen = [];
-      const allowed = [];
+  reusesApp: [false, { option: true }],
+  warmApp: [
+    async ({ browser }, use) => {
+      const app = new WarmApp(browser);
+      await use(app);
+      await app.close();
+    },
+    { scope: "worker" },
+  ],
+  context: async ({ context, savesData, reusesApp, warmApp, baseURL, contextOptions, viewport, timezoneId, javaScriptEnabled }, use) => {
+    const prepare = async (context) => {
+      if (savesData) await context.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
       await context.addInitScript(() => {
         addEventListener("securitypolicyviolation", (event) => {
           console.error(`CSP: ${event.violatedDirective} blocked ${event.blockedURI || "inline"} ${event.sample}`);
         });
       });
+      return context;
+    };
+    if (!reusesApp) return use(await prepare(context));
+    const screen = { viewport, reducedMotion: contextOptions.reducedMotion ?? "no-preference" };
+    await use(await warmApp.acquire({ savesData, timezoneId, javaScriptEnabled }, screen, prepare));
+    await warmApp.release(baseURL);
+  },
+  complaints: [
+    async ({ context }, use) => {
+      const seen = [];
+      const allowed = [];
       context.on("console", (message) => {
         if (message.type() === "error") seen.push(`console: ${message.text()} (${message.location().url})`);
       });
@@ -62,13 +81,16 @@ export const test = base.extend({
         if (response.status() >= 400) seen.push(`request: ${response.url()} ${response.status()}`);
       });
       await use({ allow: (pattern) => allowed.push(pattern) });
+      for (const event of ["console", "weberror", "requestfailed", "response"]) context.removeAllListeners(event);
       const rest = seen.filter((complaint) => !allowed.some((pattern) => pattern.test(complaint)));
       base.expect(rest, "what the browser complained about").toEqual([]);
     },
     { auto: true },
   ],
   // A page fetches in advance what the next one needs; some of that may still be on its way when a test ends.
-  page: async ({ page }, use) => {
+  page: async ({ context, reusesApp }, use) => {
+    if (reusesApp) return use(context.pages()[0]);
+    const page = await context.newPage();
     await use(page);
     if (!page.isClosed()) await page.goto("about:blank");
     await page.unrouteAll({ behavior: "ignoreErrors" });
@@ -82,6 +104,7 @@ export async function ready(page) {
 
 /** Opens a page by its address and waits until the app has taken over. */
 export async function open(page, path) {
+  if (await openInRunningApp(page, path)) return;
   await page.goto(path);
   await ready(page);
 }

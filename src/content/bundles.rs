@@ -5,7 +5,7 @@
 
 use std::sync::{Mutex, MutexGuard};
 
-use super::files::{ARE_FETCHED, local_file};
+use super::files::local_file;
 use super::{Card, Distractor, Inline, ListEntry, Misconception, Term, Texts, Topic, lock, published_topics, quoted};
 
 /// Identifies a text bundle: one file with all the text for one kind of page.
@@ -64,7 +64,8 @@ impl TextBundle {
 
     /// Returns whether [`Self::texts`] would find the bundle.
     pub fn is_loaded(self) -> bool {
-        !ARE_FETCHED || self.texts().is_some()
+        // In a browser, this also decodes an embedded bundle, so that `card` and `term` find its contents.
+        !cfg!(target_arch = "wasm32") || self.texts().is_some()
     }
 
     /// Registers the bundle as loaded.

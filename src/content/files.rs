@@ -7,7 +7,7 @@
 pub type TextFile = (&'static str, &'static [u8]);
 
 /// Whether pages have to fetch the files.
-pub const ARE_FETCHED: bool = cfg!(all(target_arch = "wasm32", not(feature = "texts")));
+const ARE_FETCHED: bool = cfg!(all(target_arch = "wasm32", not(feature = "texts")));
 
 /// Returns the contents of a file, unless it has to be fetched.
 pub fn local_file(name: &str) -> Option<&'static [u8]> {

@@ -49,7 +49,7 @@ export const test = base.extend({
     },
     { scope: "worker" },
   ],
-  context: async ({ context, savesData, reusesApp, warmApp, baseURL, contextOptions, viewport, timezoneId, javaScriptEnabled }, use) => {
+  context: async ({ context, savesData, reusesApp, warmApp, contextOptions, viewport, timezoneId, javaScriptEnabled }, use) => {
     const prepare = async (context) => {
       if (savesData) await context.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
       await context.addInitScript(() => {
@@ -62,10 +62,9 @@ export const test = base.extend({
     if (!reusesApp) return use(await prepare(context));
     const screen = { viewport, reducedMotion: contextOptions.reducedMotion ?? "no-preference" };
     await use(await warmApp.acquire({ savesData, timezoneId, javaScriptEnabled }, screen, prepare));
-    await warmApp.release(baseURL);
   },
   complaints: [
-    async ({ context }, use) => {
+    async ({ context, reusesApp, warmApp, baseURL }, use) => {
       const seen = [];
       const allowed = [];
       context.on("console", (message) => {
@@ -81,7 +80,10 @@ export const test = base.extend({
         if (response.status() >= 400) seen.push(`request: ${response.url()} ${response.status()}`);
       });
       await use({ allow: (pattern) => allowed.push(pattern) });
-      for (const event of ["console", "weberror", "requestfailed", "response"]) context.removeAllListeners(event);
+      for (const event of ["requestfailed", "response"]) context.removeAllListeners(event);
+      // This unmounts the page, which may panic.
+      if (reusesApp) await warmApp.release(baseURL);
+      for (const event of ["console", "weberror"]) context.removeAllListeners(event);
       const rest = seen.filter((complaint) => !allowed.some((pattern) => pattern.test(complaint)));
       base.expect(rest, "what the browser complained about").toEqual([]);
     },

@@ -62,9 +62,13 @@ function createProbe() {
 
 /** In the page: repeats a check until it finds no problem or its time is up, and returns its last result. */
 async function retry(check) {
-  const deadline = performance.now() + 30_000;
+  const limit = performance.now() + 30_000;
+  let deadline = performance.now() + 5_000;
   for (;;) {
     const problems = await check();
+    // A layout gets five seconds, counted from the end of any computation.
+    const isComputing = [...document.querySelectorAll("progress")].some((bar) => bar.checkVisibility());
+    if (isComputing) deadline = Math.min(limit, performance.now() + 5_000);
     if (problems.length === 0 || performance.now() > deadline) return problems;
     await new Promise((resolve) => setTimeout(resolve, 30));
   }

@@ -79,8 +79,10 @@ async function park(baseURL) {
   if (document.getElementById("panic")) return false;
   history.pushState(null, "", `${baseURL}labs/none/`);
   dispatchEvent(new PopStateEvent("popstate"));
-  do await new Promise(requestAnimationFrame);
-  while (document.querySelector("h1")?.textContent !== "There is no page at this address");
+  do {
+    await new Promise(requestAnimationFrame);
+    if (document.getElementById("panic")) return false;
+  } while (document.querySelector("h1")?.textContent !== "There is no page at this address");
   globalThis.showOneTab?.();
   document.adoptedStyleSheets = [];
   document.activeElement.blur();

@@ -48,6 +48,7 @@ pub fn check_docs() -> Result<()> {
         "doc",
         "--workspace",
         "--no-deps",
+        "--document-private-items",
         "--lib",
         "--bin",
         "faultline-release",

@@ -85,7 +85,7 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
     chunk_table::is_blocking(name).then(|| code_bytes.saturating_sub(main_size))
 }
 
-/// Returns the first grouping in which every chunk is within its allowance, or that of the last round.
+/// Returns the first grouping in which every chunk is within its allowance, or else the one that exceeds them least.
 ///
 /// Modules that a `precached` chunk needs are never merged with the others, which keeps deferred code out of the
 /// precache.
@@ -99,23 +99,30 @@ fn fit_to_allowances<'a>(
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| BLOCKING_WEIGHT)).collect();
-    let mut groups = Vec::new();
+    let mut best = Vec::new();
+    let mut least_excess = u64::MAX;
     for _ in 0..MAX_ROUNDS {
         let table = Weights::new(&weights, CACHE_WEIGHT);
-        groups = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
+        let groups = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
         let sizes: Vec<u64> = groups.iter().map(&compressed_size).collect();
         let bytes_loaded_by = |chunk: usize| -> u64 {
             let loaded = groups.iter().zip(&sizes).filter(|(group, _)| group.chunks.contains(chunk));
             loaded.map(|(_, size)| size).sum()
         };
-        let is_too_large = |chunk: &usize| allowances[*chunk].is_some_and(|bytes| bytes_loaded_by(*chunk) > bytes);
-        let too_large: Vec<usize> = (0..allowances.len()).filter(is_too_large).collect();
+        let excess_of =
+            |chunk: usize| allowances[chunk].map_or(0, |bytes| bytes_loaded_by(chunk).saturating_sub(bytes));
+        let too_large: Vec<usize> = (0..allowances.len()).filter(|chunk| excess_of(*chunk) > 0).collect();
+        let excess = (0..allowances.len()).map(excess_of).max().unwrap_or_default();
+        if excess < least_excess {
+            least_excess = excess;
+            best = groups;
+        }
         if too_large.is_empty() {
             break;
         }
         too_large.into_iter().for_each(|chunk| weights[chunk] *= 2);
     }
-    groups
+    best
 }
 
 #[cfg(test)]

@@ -301,6 +301,11 @@ pub fn pluralise_large(n: u64, noun: &str) -> String {
     format!("{} {noun}{}", format_thousands(n), if n == 1 { "" } else { "s" })
 }
 
+/// Formats a count with thousands separators and the words that agree with it: `1 pod is`, `2,000 pods are`.
+pub fn counted(n: u64, one: &str, many: &str) -> String {
+    format!("{} {}", format_thousands(n), if n == 1 { one } else { many })
+}
+
 /// Formats a positive number to four significant digits, without trailing zeros: `0.001999`, `2.5 × 10^-9`.
 pub fn significant(number: f64) -> String {
     if number <= 0.0 {

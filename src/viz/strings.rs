@@ -12,6 +12,7 @@ use super::names::Names;
 use super::narrated::outcome_text;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
+use crate::ui::format::pluralise;
 
 pub const TIMELINE: &str = "Timeline";
 pub const STEP_BACK: &str = "Previous event";
@@ -396,14 +397,14 @@ pub fn space_time(index: &TraceIndex, layout: &SpaceTimeLayout) -> String {
     let (window, recording) = (layout.window, index.recording());
     let n_lost = layout.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
     format!(
-        "From {} to {}: {} clients, {} replicas, {} operations, {} messages, {n_lost} of them lost. The event log \
+        "From {} to {}: {}, {}, {}, {}, {n_lost} of them lost. The event log \
          says the same in words.",
         format_time(window.from),
         format_time(window.to),
-        recording.n_clients(),
-        recording.n_replicas(),
-        layout.bars.len(),
-        layout.arrows.len(),
+        pluralise(recording.n_clients().into(), "client"),
+        pluralise(recording.n_replicas().into(), "replica"),
+        pluralise(layout.bars.len(), "operation"),
+        pluralise(layout.arrows.len(), "message"),
     )
 }
 

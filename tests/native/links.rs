@@ -14,7 +14,7 @@ use crate::project;
 use crate::reports;
 
 #[path = "../links/mod.rs"]
-mod corpus;
+pub mod corpus;
 
 /// Returns a lab's known good queries: the default, challenges and pinned links.
 pub fn good_links(descriptor: &LabDescriptor) -> Vec<String> {
@@ -30,7 +30,9 @@ fn the_canonical_form_is_equivalent_and_idempotent() {
         for query in good_links(descriptor) {
             let canonical = (descriptor.canonical)(&query);
             assert_eq!((descriptor.canonical)(&canonical), canonical, "{}?{query}", descriptor.lab.id);
-            let (before, after) = (reports::report(descriptor, &query), reports::report(descriptor, &canonical));
+            // The cache would answer both queries from one run.
+            let before = (descriptor.report)(&query);
+            let after = reports::report(descriptor, &canonical);
             assert_eq!(after.text, before.text, "{}?{query}", descriptor.lab.id);
             assert_eq!(after.fingerprint, before.fingerprint, "{}?{query}", descriptor.lab.id);
             assert_eq!(after.warnings, Vec::new(), "{}?{canonical}", descriptor.lab.id);
@@ -95,6 +97,7 @@ fn a_new_version_changes_only_the_intended_runs() {
         2: families?
         2: families?writes=10
         2: families?writes=50
+        3: storm?load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s
     "#]]
     .assert_eq(&changed);
 }
@@ -134,7 +137,8 @@ fn hostile_links_warn_and_fall_back_to_a_valid_config() {
     for line in hostile.map(str::to_owned).chain(long) {
         let (lab, query) = line.split_once('?').expect("a lab and a query");
         for descriptor in DESCRIPTORS.iter().filter(|descriptor| lab == "*" || lab == descriptor.lab.id) {
-            let (opened, canonical) = (reports::report(descriptor, query), (descriptor.canonical)(query));
+            let opened = (descriptor.report)(query);
+            let canonical = (descriptor.canonical)(query);
             assert!(!opened.warnings.is_empty(), "{}?{query} gave no warning: {canonical}", descriptor.lab.id);
             let again = reports::report(descriptor, &canonical);
             assert_eq!(

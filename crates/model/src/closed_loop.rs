@@ -111,7 +111,7 @@ pub fn play<P: Protocol>(
     until: Tick,
     watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
 ) -> Run<P> {
-    play_renumbered(setup, phases, until, std::convert::identity, watch)
+    play_timed(setup, phases, until, Timing::default(), watch)
 }
 
 /// Like [`play`], but each replica's links draw the latencies and losses of replica `stream_id(replica)`.
@@ -128,14 +128,44 @@ pub fn play_renumbered<P: Protocol>(
     stream_id: fn(u8) -> u8,
     watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
 ) -> Run<P> {
+    play_timed(setup, phases, until, Timing { stream_id, ..Timing::default() }, watch)
+}
+
+/// Adjustments to the timing of a closed-loop run.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Timing {
+    /// See [`play_renumbered`].
+    pub stream_id: fn(u8) -> u8,
+    /// The longest delay that [`Round::work`] adds to a message, however many the replica has handled.
+    pub work_max: Tick,
+}
+
+impl Default for Timing {
+    fn default() -> Timing {
+        Timing { stream_id: std::convert::identity, work_max: Tick(u64::MAX) }
+    }
+}
+
+/// Like [`play`], with another [`Timing`].
+///
+/// # Panics
+/// If there is no phase.
+pub fn play_timed<P: Protocol>(
+    setup: &Setup,
+    phases: &[Phase<P>],
+    until: Tick,
+    timing: Timing,
+    watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
+) -> Run<P> {
     let [first, later @ ..] = phases else { panic!("a run needs at least one phase") };
     let mut world = World::new(&first.protocol, setup);
-    world.network.stream_id = stream_id;
-    world.set_closed_loop(&first.protocol, &first.round);
+    world.network.stream_id = timing.stream_id;
+    world.start_closed_loop(ClosedLoop::new(&first.protocol, &first.round, setup.n_replicas, timing.work_max));
     for phase in later.iter().filter(|phase| phase.from <= until) {
         // Events due at the same instant happen before the change.
         world.advance_watched(phase.from, watch);
-        world.set_closed_loop(&phase.protocol, &phase.round);
+        world.change_closed_loop(&phase.protocol, &phase.round);
     }
     world.advance_watched(until, watch);
     world.finish()
@@ -153,6 +183,7 @@ pub(crate) struct ClosedLoop<'a, P: Protocol> {
     requests: Vec<Progress>,
     /// Messages handled by each replica in this round.
     handled: Vec<u32>,
+    work_max: Tick,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -163,7 +194,7 @@ enum Progress {
 }
 
 impl<'a, P: Protocol> ClosedLoop<'a, P> {
-    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8) -> ClosedLoop<'a, P> {
+    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8, work_max: Tick) -> ClosedLoop<'a, P> {
         ClosedLoop {
             round,
             next: (protocol, round),
@@ -172,6 +203,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
             n_counted: 0,
             requests: Vec::new(),
             handled: vec![0; usize::from(n_replicas)],
+            work_max,
         }
     }
 
@@ -231,6 +263,6 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
 
     /// Returns the delay that the replica's work in this round adds to its sends.
     pub fn delay(&self, replica: u8) -> Tick {
-        Tick(self.round.work.0 * u64::from(self.handled[usize::from(replica)]))
+        Tick(self.round.work.0 * u64::from(self.handled[usize::from(replica)])).min(self.work_max)
     }
 }

@@ -35,15 +35,23 @@ use crate::world::{Setup, run};
 
 /// Model version. It increases if and only if a change alters the run of some scenario. URLs carry it, and
 /// `tests/links/` records URLs of each version with their results.
-pub const VERSION: u32 = 2;
+pub const VERSION: u32 = 3;
 
 /// User-facing description of how each version's runs differ from the previous version's, oldest first. Each text
 /// completes a sentence such as "since version 2 …": "a crash also loses what was not yet synced".
-pub const CHANGES: &[(u32, &str)] = &[(
-    2,
-    "a client that gives up on its replica no longer goes to one that it cannot reach, where it waited in vain; and a \
+pub const CHANGES: &[(u32, &str)] = &[
+    (
+        2,
+        "a client that gives up on its replica no longer goes to one that it cannot reach, where it waited in vain; and a \
      confirmed write counts as lost if the others go on without it and without a later write that had seen it",
-)];
+    ),
+    (
+        3,
+        "a live quorum run never counts a client as a replica, keeps siblings only of concurrent writes, and is not slowed \
+     into timeouts by repairs; a live run changes midway only the settings beside its picture; and a retry storm is \
+     over only once requests are answered again",
+    ),
+];
 
 /// Golden outage simulations: diagram, seed, and the fingerprint of its simulation with [`Settings::new`].
 pub const SCENARIOS: &[(&str, u64, &str)] = &[

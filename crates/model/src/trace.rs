@@ -119,6 +119,18 @@ pub struct Trace<P: Protocol> {
     pub is_cut_short: bool,
 }
 
+impl<P: Protocol> Trace<P> {
+    /// Returns every message's record and content. A duplicate has the content of its original.
+    pub fn messages(&self) -> impl Iterator<Item = (&MessageRecord, &Payload<P::Message>)> {
+        self.journeys.iter().zip(&self.parcels).map(|(record, mut payload)| {
+            while let Payload::Copy(original) = payload {
+                payload = &self.parcels[original.0 as usize];
+            }
+            (record, payload)
+        })
+    }
+}
+
 /// A trace with the protocol's types erased.
 pub trait Recording {
     fn events(&self) -> &[Event];

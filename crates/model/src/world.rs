@@ -665,19 +665,17 @@ impl<P: Protocol> World<'_, P> {
 
 // Closed-loop clients.
 impl<'a, P: Protocol> World<'a, P> {
-    /// Starts closed-loop clients. If they are already running, switches to these settings once no operation is
-    /// pending.
-    pub(crate) fn set_closed_loop(&mut self, protocol: &'a P, round: &'a Round) {
-        match &mut self.closed_loop {
-            Some(closed_loop) => {
-                closed_loop.next = (protocol, round);
-                self.apply_next_settings();
-            }
-            None => {
-                self.closed_loop = Some(ClosedLoop::new(protocol, round, self.setup.n_replicas));
-                self.queue.push(self.now, Scheduled::Round);
-            }
+    pub(crate) fn start_closed_loop(&mut self, clients: ClosedLoop<'a, P>) {
+        self.closed_loop = Some(clients);
+        self.queue.push(self.now, Scheduled::Round);
+    }
+
+    /// Switches to these settings once no operation is pending.
+    pub(crate) fn change_closed_loop(&mut self, protocol: &'a P, round: &'a Round) {
+        if let Some(closed_loop) = &mut self.closed_loop {
+            closed_loop.next = (protocol, round);
         }
+        self.apply_next_settings();
     }
 
     fn begin_round(&mut self) {

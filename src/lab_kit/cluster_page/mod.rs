@@ -107,7 +107,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let live_fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
     let Page { session, layout, playhead, rewind, selection, .. } = &page;
     let current = match live {
-        Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::SETTING_KEYS, on_set),
+        Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::TIMED_KEYS, on_set),
         None => session.clone(),
     };
     let run = live.as_ref().or(finite.as_ref().ok().map(|finite| &finite.run));
@@ -424,7 +424,7 @@ impl<C: LiveLab> Page<C> {
     }
 }
 
-/// Renders a control for each of the lab's [`LiveLab::SETTING_KEYS`], and what their values imply.
+/// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply.
 pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Html {
     let control = |key: &&'static str| {
         let (key, setting) = (*key, C::SETTINGS.iter().find(|setting| setting.key == *key)?);
@@ -441,7 +441,7 @@ pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Html {
     };
     html! {
         <>
-            <div class="fields">{ for C::SETTING_KEYS.iter().filter_map(control) }</div>
+            <div class="fields">{ for C::TIMED_KEYS.iter().filter_map(control) }</div>
             <div class="working">{ hint(session.config.explain_settings()) }</div>
         </>
     }

@@ -55,8 +55,6 @@ pub type Simulate<C> = fn(&[(Tick, C)], Tick) -> LiveViewModel;
 /// A lab with a live mode. The initial configuration is [`SimConfig::LIVE_QUERY`].
 pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
-    /// Keys of the settings whose change applies from the playhead on. Changing any other one restarts the simulation.
-    const SETTING_KEYS: &'static [&'static str];
     /// What the lab's goals can count.
     const COUNTERS: &'static [Counter];
     /// The goal conditions that depend on the settings alone, and so can be judged in a live run too.
@@ -93,7 +91,7 @@ pub trait LiveLab: SimConfig {
         None
     }
 
-    /// Describes a setting change as a sentence and as a short label for the history chart.
+    /// Describes a change to one of the [`SimConfig::TIMED_KEYS`] as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);
 
     /// Renders a sentence under the controls about what the picture shows at a time.

@@ -85,6 +85,14 @@ impl<C: SimConfig> SettingValue<C> for Changes {
         Ok(())
     }
 
+    /// Warns about each invalid change and keeps the rest.
+    fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
+        let mut ignore = |error: String| warn(format!("{error}; ignored"));
+        let changes = text.split(';').filter(|change| !change.trim().is_empty());
+        let valid: Vec<&str> = changes.filter(|change| parse::<C>(change).map_err(&mut ignore).is_ok()).collect();
+        self.read(config, &valid.join(";")).unwrap_or_else(ignore);
+    }
+
     fn write(&self, config: &C) -> String {
         let write = |SettingChange { at, key, value }: &SettingChange| format!("{} {key}={value}", at.compact());
         config.scenario().live.changes.iter().map(write).collect::<Vec<_>>().join(";")
@@ -98,13 +106,19 @@ impl<C: SimConfig> SettingValue<C> for Changes {
 fn parse<C: SimConfig>(text: &str) -> Result<SettingChange, String> {
     let change = || {
         let (at, change) = text.trim().split_once([' ', '+'])?;
-        let (key, value) = change.split_once('=')?;
+        let (key, value) = change.split_once('=').filter(|(_, value)| !value.is_empty())?;
         Some((parse_duration_in(at, Tick::ZERO, END).ok()?, key, value))
     };
     let (at, key, value) = change()
         .ok_or_else(|| format!("expected a time and a setting such as `450ms r=2`, not `{}`", truncate(text)))?;
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key && !setting.label.is_empty());
     let setting = setting.ok_or_else(|| format!("there is no setting `{}` that can move", truncate(key)))?;
+    if !C::TIMED_KEYS.contains(&key) {
+        return Err(format!(
+            "`{key}` cannot change during a run, so give it for the whole run, as `{key}={}`",
+            truncate(value)
+        ));
+    }
     let mut config = C::default();
     // Limits may depend on other settings, so they are enforced when the change is applied.
     let value = match setting.value.read(&mut config, value) {

@@ -22,6 +22,8 @@ pub struct Scenario {
 
 /// The configuration of a simulator lab.
 pub trait SimConfig: Config + Default {
+    /// The settings whose change applies from the playhead on. Changing any other one reruns a live run from its start.
+    const TIMED_KEYS: &'static [&'static str];
     /// The unencoded query string of the initial live run ([`crate::lab_kit::live`]).
     const LIVE_QUERY: &'static str;
 

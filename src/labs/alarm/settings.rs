@@ -83,7 +83,7 @@ const SERVICE_INPUTS: ServiceInputs<AlarmConfig> = ServiceInputs {
             get: AlarmConfig::per_s,
             set: AlarmConfig::set_per_s,
         }),
-        SentencePart::Text(" requests a second reach the service."),
+        SentencePart::Noun(" request a second reaches the service.", " requests a second reach the service."),
     ],
     is_active: |of| of.is_per_second,
     activate: |of| of.set_per_s(of.per_s()),

@@ -231,7 +231,10 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
             get: |config| config.per_s.unwrap_or_default(),
             set: |config, load| (PER_S.set)(config, Some(load)),
         }),
-        SentencePart::Text(" requests a second reach a cache with a hit ratio of "),
+        SentencePart::Noun(
+            " request a second reaches a cache with a hit ratio of ",
+            " requests a second reach a cache with a hit ratio of ",
+        ),
         SentencePart::Input(NumberInput {
             key: "hits",
             range: [0, HITS_MAX as u32],
@@ -245,7 +248,7 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
             get: |config| config.capacity,
             set: |config, capacity| config.capacity = capacity,
         }),
-        SentencePart::Text(" queries a second."),
+        SentencePart::Noun(" query a second.", " queries a second."),
     ],
     is_active: |config| config.view == View::ColdStart && config.per_s.is_some(),
     activate: |config| {

@@ -11,7 +11,9 @@ use faultline_model::tick::Tick;
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{self, fixed_against, format_thousands, percent_number, percent_rounded_down};
+use crate::ui::format::{
+    self, counted, fixed_against, format_thousands, percent_number, percent_rounded_down, pluralise_large,
+};
 
 // --- Settings
 
@@ -167,7 +169,7 @@ pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
 pub fn derived_metrics(config: &CacheConfig) -> DerivedMetrics {
     let load = config.per_s.unwrap_or_default();
     let misses = (load * u32::from(100 - config.hits_percent())).div_ceil(100);
-    let headline = format!("The database gets {} queries a second.", format_thousands(misses.into()));
+    let headline = format!("The database gets {} a second.", counted(misses.into(), "query", "queries"));
     let detail = match config.capacity {
         capacity if capacity < misses => "That exceeds its capacity, even with a warm cache.".to_owned(),
         capacity if capacity < load => {
@@ -187,9 +189,9 @@ pub const RECOVERS: &str = "The site recovers by itself";
 /// Describes the database load with a warm cache.
 pub fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     format!(
-        "Of {} requests a second, {} miss and go to the database, which can handle {}.",
-        format_thousands(run.rate.into()),
-        format_thousands(warm_misses(run).into()),
+        "Of {} a second, {} to the database, which can handle {}.",
+        pluralise_large(run.rate.into(), "request"),
+        counted(warm_misses(run).into(), "misses and goes", "miss and go"),
         format_thousands(config.capacity.into())
     )
 }
@@ -212,7 +214,7 @@ pub fn answered(run: &ColdStartOutcome) -> String {
     let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
     match outage(run) {
         None => "The database absorbs the extra misses.".to_owned(),
-        Some(_) => format!("{} requests time out or are rejected.", format_thousands(n_failed)),
+        Some(_) => counted(n_failed, "request times out or is rejected.", "requests time out or are rejected."),
     }
 }
 
@@ -325,12 +327,13 @@ pub fn queue_description(config: &CacheConfig, run: &ColdStartOutcome) -> String
 
 /// States the rule of thumb that a cold cache is safe if the database can carry the entire load.
 pub fn cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
-    let (all, capacity) = (format_thousands(run.rate.into()), format_thousands(config.capacity.into()));
+    let all = counted(run.rate.into(), "query", "queries");
+    let capacity = format_thousands(config.capacity.into());
     let verdict = match run.rate <= config.capacity {
         true => "So a restart is safe.",
         false => "So the site survives a restart only if the cache warms up before requests start to time out.",
     };
-    format!("A cold cache sends up to {all} queries a second to the database, which can handle {capacity}. {verdict}")
+    format!("A cold cache sends up to {all} a second to the database, which can handle {capacity}. {verdict}")
 }
 
 pub const EXPIRY_HINT: &str = "Each miss is followed by hits until the entry expires. With λ reads per \
@@ -462,9 +465,9 @@ fn report_describe(run: &ColdStartOutcome, at: Tick) -> String {
 fn report_warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let n_misses = u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000;
     format!(
-        "{} readers a second ask, and {} of them reach the database. It can answer {}.",
-        format_thousands(run.rate.into()),
-        format_thousands(n_misses),
+        "{}, and {} the database. It can answer {}.",
+        counted(run.rate.into(), "reader a second asks", "readers a second ask"),
+        counted(n_misses, "of them reaches", "of them reach"),
         format_thousands(config.capacity.into())
     )
 }
@@ -473,7 +476,7 @@ fn report_answered(run: &ColdStartOutcome) -> String {
     let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
     match outage(run) {
         None => "The database can take it that the cache is empty.".to_owned(),
-        Some(_) => format!("{} readers get no answer in time.", format_thousands(n_failed)),
+        Some(_) => format!("{} no answer in time.", counted(n_failed, "reader gets", "readers get")),
     }
 }
 
@@ -492,6 +495,9 @@ fn report_recovers(run: &ColdStartOutcome) -> String {
 fn report_cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let (all, capacity) = (format_thousands(run.rate.into()), format_thousands(config.capacity.into()));
     match run.rate <= config.capacity {
+        true if run.rate == 1 => {
+            "The database can answer one reader a second. So an empty cache is harmless.".to_owned()
+        }
         true => format!(
             "All {all} readers a second could ask the database, which can answer {capacity}. So an empty cache is harmless."
         ),

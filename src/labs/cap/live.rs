@@ -56,7 +56,6 @@ fn simulate_register(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel
 impl LiveLab for CapConfig {
     const STRINGS: &'static LiveStrings = &REGISTER;
     const RULE: Option<fn(&Canvas, Tick) -> Html> = Some(rule::rule_box);
-    const SETTING_KEYS: &'static [&'static str] = &["each"];
     const COUNTERS: &'static [Counter] = &[
         ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
         ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),

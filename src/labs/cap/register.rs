@@ -48,7 +48,7 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let mut systems: Vec<SystemRun> = config.show.live_sides().iter().map(run).collect();
     systems[0].panel.narration = narration(&systems);
     let (actions, n_systems) = (user_actions(config), systems.len());
-    let mut marks: Vec<(ClientResult, CompletedOp, String)> = Vec::new();
+    let mut marks: Vec<(ClientResult, CompletedOp, String, usize)> = Vec::new();
     for (nth, system) in systems.iter().enumerate() {
         for (index, (op, result)) in system.ops.iter().enumerate() {
             // Ana's row shows each write once. Side by side, a failure belongs to the system in which it happened.
@@ -59,18 +59,19 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
             };
             let subject = if n_systems == 1 { server_name(op) } else { strings::side(system.side) };
             let caption = format!("{subject} {}", outcome(op, result));
-            marks.push((ClientResult { row, caption, ..result.clone() }, *op, leftover(&system.ops[..=index])));
+            marks.push((ClientResult { row, caption, ..result.clone() }, *op, leftover(&system.ops[..=index]), nth));
         }
     }
     sort_by_time(&mut marks, |(result, ..)| result.returned);
     let results = marks.iter().map(|(result, ..)| result.clone()).collect();
-    let nacks = systems.iter().flat_map(|system| &system.panel.hops).filter(|hop| hop.glyph == MessageGlyph::Nack);
-    let nacks: Vec<MessageHop> = nacks.cloned().collect();
+    let nacks =
+        |system: &SystemRun| system.panel.hops.iter().filter(|hop| hop.glyph == MessageGlyph::Nack).cloned().collect();
+    let nacks: Vec<Vec<MessageHop>> = systems.iter().map(nacks).collect();
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     let explain = move |nth: usize| {
-        let (result, op, leftover) = &marks[nth];
+        let (result, op, leftover, system) = &marks[nth];
         let server = if n_systems == 1 { "it" } else { server_name(op) };
-        format!("{}{}.{leftover}", result.caption, cause(op, result, server, &actions, &nacks))
+        format!("{}{}.{leftover}", result.caption, cause(op, result, server, &actions, &nacks[*system]))
     };
     LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
@@ -187,6 +188,7 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
         OpStatus::Failed => format!("did not confirm {who}’s write"),
         OpStatus::Anomaly if value == 0 => format!("gave {who} no value instead of {}", op.newest),
         OpStatus::Anomaly => format!("gave {who} the old {value} instead of {}", op.newest),
+        OpStatus::Ok if op.is_read && value < op.newest => format!("gave {who} the {value}"),
         OpStatus::Ok if op.is_read => format!("gave {who} the latest value, {value}"),
         OpStatus::Ok => format!("saved {who}’s {value}"),
     }
@@ -223,8 +225,15 @@ fn cause(
     let is_preempting = |nack: &MessageHop| {
         nack.to == Participant::Server(home) && (result.invoked..result.returned).contains(&nack.sent)
     };
+    let was_down = [result.invoked, result.returned].iter().any(|at| !is_up(actions, *at, home));
+    let is_cut_off = is_link_down(actions, result.invoked, Participant::Client(op.client), Participant::Server(home));
     match op.status {
-        OpStatus::Ok => String::new(),
+        OpStatus::Ok => {
+            op.explain_older_value().map_or_else(String::new, |why| format!(". {}", why.trim_end_matches('.')))
+        }
+        OpStatus::Failed if !result.has_refusal && is_cut_off && !was_down => {
+            format!(", because the link to {server} was cut")
+        }
         OpStatus::Failed if nacks.iter().any(is_preempting) => {
             let doubt = if result.has_refusal || op.is_read { "" } else { ". The write may still take effect" };
             format!(", because {server} had fallen behind, had to ask the others again and ran out of time{doubt}")
@@ -232,13 +241,8 @@ fn cause(
         OpStatus::Failed if result.has_refusal => {
             format!(", because {server} could not reach a [majority](term:majority) in time")
         }
-        OpStatus::Failed if [result.invoked, result.returned].iter().any(|at| !is_up(actions, *at, home)) => {
+        OpStatus::Failed if was_down => {
             format!(", because {server} was down. CAP is only about running servers")
-        }
-        OpStatus::Failed
-            if is_link_down(actions, result.invoked, Participant::Client(op.client), Participant::Server(home)) =>
-        {
-            format!(", because the link to {server} was cut")
         }
         OpStatus::Failed if op.is_read => ": no reply arrived in time".to_owned(),
         OpStatus::Failed => ". It timed out, but may still take effect".to_owned(),

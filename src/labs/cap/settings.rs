@@ -274,6 +274,7 @@ impl CapConfig {
 }
 
 impl SimConfig for CapConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["each"];
     const LIVE_QUERY: &'static str = "live=48ms&workload=value&lat=3ms&timeout=14ms&do=";
 
     scenario_field!(scenario);

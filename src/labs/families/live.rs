@@ -19,9 +19,6 @@ use crate::lab_kit::live::{UserActionKind, combined_fingerprint, user_actions};
 use crate::lab_kit::sim::live_params::config_at;
 use crate::viz::cluster::actions::describe_action;
 
-/// The keys of the settings whose change applies from the playhead on. Changing any other one recomputes the past.
-pub const TIMED_KEYS: &[&str] = &["acks", "w", "r"];
-
 /// Plays one design up to `until`, calling `watch` after each event at a server.
 pub fn play_design<P: Protocol>(
     config: &FamiliesConfig,

@@ -157,6 +157,7 @@ impl FamiliesConfig {
 }
 
 impl SimConfig for FamiliesConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["acks", "w", "r"];
     const LIVE_QUERY: &'static str = "live=190ms&between=20ms&acks=0&clients=turns&do=";
 
     scenario_field!(scenario);

@@ -10,7 +10,6 @@ use super::actions::Actions;
 use super::caption::{ASKING, caption};
 use super::cases::{CASES, Case};
 use super::comparison::Comparison;
-use super::live::TIMED_KEYS;
 use super::playback::use_playback;
 use super::score::scores;
 use super::scorecard::Scorecard;
@@ -25,6 +24,7 @@ use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::sim::live_params::config_at;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::memo;
@@ -49,9 +49,11 @@ pub fn FamiliesLab() -> Html {
     let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
     let current = match playhead.is_open_ended() {
-        true => {
-            session.at_playhead(config_at(&session.config, playhead.at), TIMED_KEYS, actions.handler(Actions::set_live))
-        }
+        true => session.at_playhead(
+            config_at(&session.config, playhead.at),
+            FamiliesConfig::TIMED_KEYS,
+            actions.handler(Actions::set_live),
+        ),
         false => session.clone(),
     };
     let scorecard = use_scorecard(&current, &actions);

@@ -10,7 +10,9 @@ use super::run::fails_empty_node;
 use super::settings::seconds;
 use super::view_model::Activity;
 use crate::lab_kit::service_inputs::from_ms;
-use crate::ui::format::{duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign};
+use crate::ui::format::{
+    counted, duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign,
+};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const BUSY: &str = "Utilisation of each pod (%)";
@@ -154,22 +156,25 @@ pub fn unfinished_labels(activity: Activity, n_nodes: u8) -> Option<[String; 3]>
 /// Describes a snapshot for screen readers.
 pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
     let count = |phase: PodPhase| snapshot.pods.iter().filter(|pod| pod.stage == phase).count();
-    let mut description = format!("{} pods on {} nodes.", snapshot.pods.len(), settings.n_nodes);
+    let mut description =
+        format!("{} on {}.", pluralise(snapshot.pods.len(), "pod"), pluralise(settings.n_nodes.into(), "node"));
     let unreachable = snapshot.pods.iter().find(|pod| pod.stage == PodPhase::Unreachable);
     if let Some(pod) = unreachable {
-        let requests = if pod.is_asked { "still get requests" } else { "get no more requests" };
-        description += &format!(" One node is down, and its {} pods {requests}.", count(PodPhase::Unreachable));
+        let requests = if pod.is_asked { "requests still go" } else { "no more requests go" };
+        description +=
+            &format!(" One node is down, and {requests} to its {}.", pluralise(count(PodPhase::Unreachable), "pod"));
     }
-    for (phase, activity) in [(PodPhase::Starting, "are starting"), (PodPhase::Paused, "are in restart back-off")] {
+    for (phase, activity) in [(PodPhase::Starting, "starting"), (PodPhase::Paused, "in restart back-off")] {
         let n = count(phase);
         if n > 0 {
-            description += &format!(" {n} {activity}.");
+            description += &format!(" {} {activity}.", counted(n as u64, "is", "are"));
         }
     }
     let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
     match working.map(|pod| pod.load_percent).max() {
         Some(load) => {
-            description += &format!(" {} are working, at {load} % of their capacity.", count(PodPhase::Working))
+            description +=
+                &format!(" {} working, at {load} % of capacity.", counted(count(PodPhase::Working) as u64, "is", "are"))
         }
         None => description += " No pod is working.",
     }
@@ -195,7 +200,7 @@ fn after(after_s: Option<u32>) -> String {
 fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static str {
     let is_healed = outcome.errors_end_after_s().is_some() && outcome.converged_after_s().is_some();
     match settings.trouble {
-        _ if !is_healed => "nobody: it does not recover",
+        _ if !is_healed => "nobody: not within the run",
         Incident::Silent if fails_empty_node(settings, outcome) => "nobody had to: no pod was lost",
         Incident::Silent => "the Deployment, which made new pods",
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
@@ -271,7 +276,10 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     let (answered, restored) = match settings.trouble {
         _ if fails_empty_node(settings, outcome) => Default::default(),
         Incident::Silent if settings.target_percent.is_none() && settings.n_nodes > 1 => {
-            (range(recovery_s(settings)), range(replaced_s(settings)))
+            // A missing readiness probe matters only once there are replacements.
+            let is_replaced = outcome.events.iter().any(|event| matches!(event.what, EventKind::Deleted { .. }));
+            let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
+            (range(recovery_s(&within_run)), range(replaced_s(settings)))
         }
         Incident::Load => match scale_up_s(settings) {
             None => ("never".to_owned(), String::new()),

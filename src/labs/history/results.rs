@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::strings;
 use super::view_model::{SPAN_RANGE, Window, last_tick};
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
-use crate::ui::format::{format_thousands, join_words, pluralise};
+use crate::ui::format::{join_words, pluralise, pluralise_large};
 use crate::ui::widgets::{dynamic_text, hint};
 
 /// The width of the overview, and of one of its columns.
@@ -156,8 +156,8 @@ pub fn overview(
         Some(Window { from: event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32, ..window })
     });
     let summary = format!(
-        "{} operations, {}",
-        format_thousands(history.ops.len() as u64),
+        "{}, {}",
+        pluralise_large(history.ops.len() as u64, "operation"),
         pluralise(history.clients.len(), "client")
     );
     html! {

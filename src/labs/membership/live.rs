@@ -44,7 +44,6 @@ impl LiveLab for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
     const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] =
         &[(ONE_MONITOR.rows[1], "Found (ms)"), (ONE_MONITOR.rows[2], "False positive")];
-    const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const COUNTERS: &'static [Counter] = &[
         ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),
         ("false_positives", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),

@@ -153,6 +153,7 @@ impl MembershipConfig {
 }
 
 impl SimConfig for MembershipConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["silence"];
     const LIVE_QUERY: &'static str =
         "live=300ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=";
 

@@ -199,7 +199,10 @@ pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
     let wrong: Vec<String> = views.alarms.iter().map(|false_positive| format!("r{}", false_positive.about)).collect();
     let names = if wrong.is_empty() { String::new() } else { format!(" ({})", wrong.join(", ")) };
     lines.push(format!("Living servers taken for dead: {}{names}", wrong.len()));
-    lines.push(format!("Living servers suspected: {} times", views.n_false_suspicions));
+    lines.push(format!(
+        "Living servers suspected: {}",
+        format::pluralise_large(views.n_false_suspicions as u64, "time")
+    ));
     let (probes, sent) = (run.per_second(*n_probes), run.per_second(*n_sent));
     lines.push(format!("Questions and heartbeats: {probes} a second; messages in all: {sent} a second"));
     lines.extend(sample_means(config).map(|means| large_cluster(config.large_cluster_size, &means)));

@@ -48,7 +48,6 @@ impl LiveLab for MultiConfig {
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const COUNTERS: &'static [Counter] = &[
         ("lost_writes_without_faults", |attempt| {
             let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
@@ -176,13 +175,21 @@ impl MultiConfig {
     }
 }
 
-/// Cause of a lost write.
 #[derive(Clone, Copy)]
 struct LostWrite {
     /// Value of the write that won.
     by: i64,
-    /// Whether the data centres were partitioned when the write was made.
-    was_partitioned: bool,
+    cause: LossCause,
+}
+
+#[derive(Clone, Copy)]
+enum LossCause {
+    /// The winner reached its leader first, so only the clocks can have put it last.
+    Skew,
+    /// The winner was sent first, but reached its leader last.
+    Delay,
+    Partition,
+    Concurrency,
 }
 
 /// Builds the view model of a live run.
@@ -209,7 +216,14 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, s
         let loss = loss(trace.operations[response.op].id)?;
         let was_partitioned = first_blocked.is_some_and(|it| it.due <= loss.at)
             && trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
-        Some(LostWrite { by: written(loss.kept), was_partitioned })
+        let [kept, lost] = [loss.kept, loss.lost].map(|op| &trace.operations[op.0 as usize]);
+        let cause = match () {
+            () if kept.received < lost.received => LossCause::Skew,
+            () if kept.invoked < lost.invoked => LossCause::Delay,
+            () if was_partitioned => LossCause::Partition,
+            () => LossCause::Concurrency,
+        };
+        Some(LostWrite { by: written(loss.kept), cause })
     };
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
         ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
@@ -226,18 +240,24 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
     let (value, here) = (response.value(), participant_name(Participant::Server(*server)));
     let there = participant_name(Participant::Server(1 - server));
     let (writer, other_writer) = if response.client == ANA { ("Ana", "Cleo") } else { ("Cleo", "Ana") };
-    if let Some(LostWrite { by, was_partitioned }) = lost {
-        return match (*by < value, was_partitioned) {
-            (true, _) => format!(
+    if let Some(LostWrite { by, cause }) = lost {
+        return match cause {
+            LossCause::Delay => format!(
+                "{other_writer} sent the {by} first, but it was delayed. It arrived later and got the later timestamp, so the {value} is lost."
+            ),
+            LossCause::Skew => format!(
                 "{other_writer}’s {by} is older than {writer}’s {value}. Clock skew gave it the later timestamp, so the {value} is lost."
             ),
-            (_, true) => format!(
+            LossCause::Partition => format!(
                 "Both leaders accepted writes while they were out of contact. The last write wins, so {writer}’s {value} is lost."
             ),
-            _ => format!(
+            LossCause::Concurrency => format!(
                 "{writer} and {other_writer} wrote concurrently. The last write wins, so {writer}’s {value} is lost."
             ),
         };
+    }
+    if let Some(explanation) = response.explain_older_value() {
+        return explanation;
     }
     match (response.is_read, response.status) {
         (false, OpStatus::Failed) => {

@@ -232,6 +232,7 @@ impl MultiConfig {
 }
 
 impl SimConfig for MultiConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const LIVE_QUERY: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
 
     scenario_field!(scenario);

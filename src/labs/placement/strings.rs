@@ -256,7 +256,7 @@ pub fn load_description(which: Measure, thousandths: &[u32]) -> String {
 pub fn keys_in_order(run: &PlacementRun) -> String {
     let (n_displayed, n) = (run.placed.displayed.len(), run.placed.n_keys);
     match n_displayed == n {
-        true => format!("{} keys in order", format_thousands(n as u64)),
+        true => format!("{} in order", pluralise_large(n as u64, "key")),
         false => format!("{n_displayed} of {} keys, in order", format_thousands(n as u64)),
     }
 }
@@ -662,7 +662,7 @@ pub mod routing {
     use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route, Routing};
 
     use super::super::routing::RoutingRun;
-    use crate::ui::format::{fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
+    use crate::ui::format::{counted, fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
 
     pub const TITLE: &str = "Request routing";
     pub const MOVES: &str = "Shard moves per minute";
@@ -691,10 +691,10 @@ pub mod routing {
         format!(
             "A routing table says which server owns each shard. It can live on every server, in a routing tier of two \
              routers, or on every client. In this five-minute run, shards move for two minutes. Until a table is \
-             refreshed, some requests reach a former owner, which knows the new one. The run has {} on {} servers, \
+             refreshed, some requests reach a former owner, which knows the new one. The run has {} on {}, \
              and 100 requests a second.",
             pluralise_large(settings.n_shards.into(), "shard"),
-            settings.n_nodes
+            pluralise_large(settings.n_nodes.into(), "server")
         )
     }
 
@@ -740,8 +740,8 @@ pub mod routing {
     pub fn description(all: &[RoutingRun; 3]) -> String {
         let [any, tier, client] = all;
         format!(
-            "{} shards move. Requests misrouted meanwhile: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
-            format_thousands(client.outcome.n_moves.into()),
+            "{}. Requests misrouted meanwhile: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
+            counted(client.outcome.n_moves.into(), "shard moves", "shards move"),
             percent_from_ppm(10 * client.during_moves().wrong_milli_percent(), 1),
             percent_from_ppm(10 * tier.during_moves().wrong_milli_percent(), 1),
             percent_from_ppm(10 * any.during_moves().wrong_milli_percent(), 1)
@@ -755,7 +755,7 @@ pub mod routing {
         let total = run.outcome.total;
         format!(
             "Routing, {}: {} hops at rest in the first {MOVES_FROM_S} s (formula {}), {} while shards move; {} wrong \
-             at first then{predicted}; {} of {} requests failed; {} tables, read or told {} times",
+             at first then{predicted}; {} of {} requests failed; {}, read or told {}",
             route(run.route).to_lowercase(),
             hops(before.hops_milli()),
             fixed(run.predicted_hops(), 2),
@@ -763,8 +763,8 @@ pub mod routing {
             percent_from_ppm(10 * moving.wrong_milli_percent(), 1),
             format_thousands(total.n_failed.into()),
             format_thousands(total.n_requests.into()),
-            run.settings.n_tables(),
-            format_thousands(run.outcome.n_table_reads.into())
+            pluralise_large(run.settings.n_tables().into(), "table"),
+            pluralise_large(run.outcome.n_table_reads.into(), "time")
         )
     }
 }

@@ -8,6 +8,7 @@ use faultline_model::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, 
 
 use super::run::node_availability;
 use super::settings::QuorumConfig;
+use super::strings::{SLOPPY_NO_OVERLAP, strict};
 use crate::lab_kit::last_result::LastResult;
 
 /// Maximum number of minimal quorums on a line of the report.
@@ -82,6 +83,7 @@ pub fn lines(config: &QuorumConfig) -> Vec<(&'static str, String)> {
     };
     let overlap = |other: &Family| match writes.first_disjoint(other) {
         Some((write, other)) => format!("no, {} and {}", letters(write), letters(other)),
+        None if config.is_sloppy() => SLOPPY_NO_OVERLAP.to_owned(),
         None => "yes".to_owned(),
     };
     let working = |family| summands(config, family).into_iter().map(|it| it.formula).collect::<Vec<_>>().join(" + ");
@@ -92,8 +94,8 @@ pub fn lines(config: &QuorumConfig) -> Vec<(&'static str, String)> {
         lines.push(("Votes", format!("{}; total {total}", each.join(", "))));
     }
     lines.extend([
-        ("Minimal read quorums", minimal(reads)),
-        ("Minimal write quorums", minimal(writes)),
+        ("Minimal read quorums", strict(config, minimal(reads))),
+        ("Minimal write quorums", strict(config, minimal(writes))),
         ("Read-write overlap", overlap(reads)),
         ("Write-write overlap", overlap(writes)),
     ]);

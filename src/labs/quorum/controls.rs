@@ -73,7 +73,7 @@ fn rule(config: &QuorumConfig, hidden: bool) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let sign = if r + w > n { ">" } else { "≤" };
     html! {
-        <p class={classes!("working", (r + w > n).then_some("lit"))} {hidden}>
+        <p class={classes!("working", (r + w > n && !config.is_sloppy()).then_some("lit"))} {hidden}>
             <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
             <span>{ with_terms(&config.explain_settings()) }</span>
         </p>
@@ -110,7 +110,8 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
 pub fn replication(session: &QuorumSession) -> Html {
     let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect", "ben"];
     let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
-    panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), limit])
+    let stand_ins = strings::stand_in_rule(&session.config).map_or_else(placeholder, hint);
+    panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), stand_ins, limit])
 }
 
 /// Renders the network settings and the seed.

@@ -1,33 +1,28 @@
 //! Live mode of the quorum lab: Ana writes 1, 2, 3 and so on, and Ben reads after each write.
-//!
-//! Every request goes to all servers, and the first R or W replies count. The protocol needs a coordinator for that, so
-//! each client has its own, a replica that stores no data. A client's links in the view are therefore real links of the
-//! run: those of its coordinator.
-//!
-//! A server that missed a write has less to do and replies first, as an idle server would.
 
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play_renumbered};
-use faultline_model::history::{Command, Value};
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing, play_timed};
+use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
-use faultline_model::scenario::{Action, Links, Step};
+use faultline_model::maths::latency::Latency;
+use faultline_model::protocols::leaderless::{Conflicts, Message, Repair, Version, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::Setup;
 use yew::Html;
 
+use super::coordinators::{Coordinators, SERVERS_MAX};
 use super::goals::COUNTERS;
 use super::live_layout::cluster_layout;
-use super::live_overlay::{self, Votes};
+use super::live_overlay::{self, Badges};
 use super::run::ClosedForm;
-use super::settings::{N_MAX, QuorumConfig};
+use super::settings::QuorumConfig;
 use super::{refusals, strings};
 use crate::lab_kit::live::{
     ClientHistory, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop,
-    OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history,
-    lost_at, trace_fingerprint, with_clients,
+    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, lost_at,
+    server_list, trace_fingerprint, with_clients,
 };
 use crate::lab_kit::sim::live_params::config_at;
 use crate::lab_kit::sim::quorums::{Coordinator, QuorumTrace, marks};
@@ -46,33 +41,8 @@ const TWO_WRITERS: &LiveStrings = &LiveStrings {
     ..*<QuorumConfig as LiveLab>::STRINGS
 };
 
-/// The replica that coordinates for Ana. Ben's is the next, and those before are servers.
-#[derive(Clone, Copy)]
-struct Coordinators(u8);
-
-impl Coordinators {
-    /// Released links have `r9` and `r10`, so the coordinators move only in a run that needs those as servers.
-    fn new(phases: &[(Tick, QuorumConfig)]) -> Coordinators {
-        Coordinators(if phases.iter().all(|(_, config)| config.n <= 9) { 9 } else { N_MAX })
-    }
-
-    /// Returns the ids for the links' random numbers. If only a later N moves the coordinators, they take their links'
-    /// streams along, so that raising N does not change the past.
-    fn stream_ids(self, first_n: u8) -> fn(u8) -> u8 {
-        match self.0 == N_MAX && first_n <= 9 {
-            true => |replica| match replica {
-                0..9 => replica,
-                9..N_MAX => replica + 2,
-                _ => replica - N_MAX + 9,
-            },
-            false => std::convert::identity,
-        }
-    }
-
-    fn n_replicas(self) -> u8 {
-        self.0 + 2
-    }
-}
+/// The time that a server spends on a message. One that missed a write has less to do, so it replies first.
+const WORK: Tick = Tick(1_200);
 
 impl LiveLab for QuorumConfig {
     const SETTING_CONDITIONS: &'static [&'static str] = &["reads_survive", "writes_survive", "n_max"];
@@ -85,13 +55,14 @@ impl LiveLab for QuorumConfig {
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = &["n", "w", "r"];
     const COUNTERS: &'static [Counter] = COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let (config, coordinators) = (&phases[0].1, Coordinators::new(phases));
-        let mut votes = TimeSeries::default();
-        phases.iter().for_each(|(from, config)| votes.push(*from, config.votes().to_vec()));
+        let mut badges = TimeSeries::default();
+        phases
+            .iter()
+            .for_each(|(from, config)| badges.push(*from, Badges { votes: config.votes().to_vec(), n: config.n }));
         let phase = |(from, config): &(Tick, Self)| Phase {
             from: *from,
             protocol: config.live_protocol(coordinators),
@@ -99,18 +70,24 @@ impl LiveLab for QuorumConfig {
         };
         let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
         let key = parse_builtin("x");
-        let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); N_MAX.into()];
+        let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); SERVERS_MAX.into()];
         servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(0, true)));
-        let (setup, stream_ids) = (config.live_setup(coordinators), coordinators.stream_ids(config.n));
-        let run = play_renumbered(&setup, &phases, until, stream_ids, &mut |snapshot| {
-            if let Some(server) = servers[..coordinators.0.into()].get_mut(usize::from(snapshot.replica)) {
-                let value = snapshot.state.newest(key).map_or(0, |version| Value::number(Some(&version.value)));
-                server.push(snapshot.at, server_view(value, snapshot.is_up));
-            }
+        let mut timing = Timing::default();
+        timing.stream_id = coordinators.stream_ids(config.n);
+        timing.work_max = config.work_max();
+        let run = play_timed(&config.live_setup(coordinators), &phases, until, timing, &mut |snapshot| {
+            let Some(server) = servers[..coordinators.0.into()].get_mut(usize::from(snapshot.replica)) else { return };
+            let protocol = &phases.iter().rfind(|phase| phase.from <= snapshot.at).unwrap_or(&phases[0]).protocol;
+            let is_spare = (protocol.inner.n..protocol.inner.n_replicas()).contains(&snapshot.replica);
+            let value = match is_spare {
+                true => snapshot.state.newest_hint(key),
+                false => snapshot.state.newest(key),
+            };
+            server.push(snapshot.at, server_view(Value::number(value.map(|version| &version.value)), snapshot.is_up));
         });
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         let mut model = view_model(run.trace, servers, &quorums, coordinators);
-        model.panels[0].lab_data = LabData::new(Votes(votes));
+        model.panels[0].lab_data = LabData::new(badges);
         model
     }
 
@@ -132,7 +109,7 @@ impl LiveLab for QuorumConfig {
     }
 
     fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
-        cluster_layout(self.n, is_narrow)
+        cluster_layout(self.n + self.n_active_spares(), is_narrow)
     }
 
     fn explain_settings(&self) -> String {
@@ -181,46 +158,48 @@ fn workload(coordinators: Coordinators, ben_writes: bool) -> Round {
         ],
         pause: Tick(4_000),
         period: Tick(30_000),
-        // A server that missed a write has less to do, so it replies first.
-        work: Tick(1_200),
+        work: WORK,
         n_workers: coordinators.0,
     }
 }
 
 impl QuorumConfig {
-    /// Returns the protocol with enough spare replicas to include the coordinators, for any N.
     fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
         let mut protocol = self.protocol();
-        protocol.inner.spares = coordinators.n_replicas() - self.n;
+        protocol.inner.spares = self.n_active_spares();
+        protocol.inner.timeout = self.live_timeout();
+        protocol.options.first_client = Some(coordinators.0);
         protocol
     }
 
+    /// Returns how long a client waits in all. The timeout starts again when it turns to stand-ins, because a live
+    /// run's is too short for a second round trip.
+    fn live_timeout(&self) -> Tick {
+        if self.is_sloppy() { self.protocol().inner.hint_after + self.timeout } else { self.timeout }
+    }
+
     fn live_setup(&self, coordinators: Coordinators) -> Setup {
+        let keeps_siblings = self.conflicts != Conflicts::LastWriteWins;
         Setup {
             n_replicas: coordinators.n_replicas(),
-            steps: self.scenario.steps.iter().map(|step| through_coordinators(step, coordinators)).collect(),
-            ..with_clients(self.setup(), 2, Tick::ZERO, self.timeout + Tick(2_000))
+            steps: self.scenario.steps.iter().map(|step| coordinators.redirect(step, keeps_siblings)).collect(),
+            ..with_clients(self.setup(), 2, Tick::ZERO, self.live_timeout() + Tick(2_000))
         }
     }
-}
 
-/// Redirects a partition or heal of a client's link to its coordinator's link.
-fn through_coordinators(step: &Step, coordinators: Coordinators) -> Step {
-    let end = |end: &Endpoint| match *end {
-        Endpoint::Client(client @ 0..2) => Endpoint::Replica(coordinators.0 + client),
-        other => other,
-    };
-    let group = |ends: &Vec<Endpoint>| ends.iter().map(end).collect::<Vec<_>>();
-    let links = |links: &Links| match links {
-        Links::Between(groups) => Links::Between(groups.iter().map(group).collect()),
-        Links::From(from, to) => Links::From(group(from), group(to)),
-    };
-    let action = match &step.deed {
-        Action::Partition(affected) => Action::Partition(links(affected)),
-        Action::Heal(Some(affected)) => Action::Heal(Some(links(affected))),
-        other => other.clone(),
-    };
-    Step { deed: action, ..step.clone() }
+    /// Returns the most that [`WORK`] may delay a reply. It only decides who replies first, so repairs and duplicates
+    /// must not add up to a timeout.
+    fn work_max(&self) -> Tick {
+        let share = |n_trips: u64| Tick((self.timeout.0 - 1) / n_trips);
+        let spare_time = match self.latency {
+            Latency::Constant(max) | Latency::Uniform { max, .. } => {
+                let n_trips = if self.repair == Repair::WriteBack && share(2) > max + max { 2 } else { 1 };
+                Tick(share(n_trips).0.saturating_sub(2 * max.0))
+            }
+            _ => share(4),
+        };
+        spare_time.max(WORK + WORK)
+    }
 }
 
 /// Builds the view model. `phases` lists the settings with the time from which they apply.
@@ -233,11 +212,7 @@ fn view_model(
     let ClientHistory { ops, mut results, requests, mut speech, newest } =
         client_history(&trace.operations, 2, |client| client, &|_| None);
     let mut missed = vec![None; trace.operations.len()];
-    for read in ops.iter().filter(|op| op.status == OpStatus::Anomaly) {
-        let newest = Command::Write(Value::Number(read.newest));
-        missed[read.op] =
-            trace.operations[..read.op].iter().rfind(|write| write.action == newest).map(|write| write.id);
-    }
+    ops.iter().for_each(|op| missed[op.op] = op.missed);
     let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, missed: &missed }.rounds();
     let (quorums, labels) = marks(&rounds);
     let refused = ops.iter().zip(&mut results).filter(|(op, _)| rounds[op.op].is_refused());
@@ -257,9 +232,13 @@ fn view_model(
         bands: Vec::new(),
         explain: Rc::new(move |index| {
             let CompletedOp { op, client, .. } = ops[index];
-            match client == 1 && rounds[op].is_disjoint_write(&rounds[op - 1]) {
-                true => DISJOINT_WRITES.to_owned(),
-                false => rounds[op].sentence().unwrap_or_default(),
+            let round = &rounds[op];
+            if client == 1 && rounds[..op].last().is_some_and(|previous| round.is_disjoint_write(previous)) {
+                return DISJOINT_WRITES.to_owned();
+            }
+            match round.coordinator() {
+                Some(server) => format!("{} coordinated this scripted request.", server_list(&[server])),
+                None => ops[index].explain_older_value().or_else(|| round.sentence()).unwrap_or_default(),
             }
         }),
         traces: vec![Rc::new(trace)],
@@ -278,7 +257,7 @@ fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHo
         let lost = lost_at(record, &trace.steps);
         Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
     };
-    trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
+    trace.messages().filter_map(hop).collect()
 }
 
 /// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
@@ -286,10 +265,11 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool, Option<OpId>)
     let card =
         |versions: &[Version]| MessageGlyph::Value(ValueCard { value: number(versions), style: ValueStyle::Latest });
     Some(match message {
-        Message::Store { versions, .. } | Message::Repair { versions, .. } | Message::HandOff { versions, .. } => {
-            (card(versions), true, None)
-        }
-        Message::Stored { task, .. } => (MessageGlyph::Ack, true, Some(*task)),
+        Message::Store { versions, .. }
+        | Message::Keep { versions, .. }
+        | Message::Repair { versions, .. }
+        | Message::HandOff { versions, .. } => (card(versions), true, None),
+        Message::Stored { task, .. } | Message::Kept { task, .. } => (MessageGlyph::Ack, true, Some(*task)),
         Message::Fetch { .. } => (MessageGlyph::Request, false, None),
         Message::Fetched { task, versions, .. } => (card(versions), false, Some(*task)),
         _ => return None,
@@ -318,6 +298,7 @@ fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(P
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::live::OpStatus;
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::setting::Config;
     use crate::viz::cluster::view_model::Quorums;
@@ -391,8 +372,8 @@ mod tests {
         let warns = |query: &str| {
             QuorumConfig::from_query(&format!("{query}&r=2&w=2")).0.explain_settings() == strings::SLOPPY_OVERLAP
         };
-        assert_eq!(["hints=on&spares=2", "hints=on&sloppy=on", "live=1s&hints=on"].map(warns), [true; 3]);
-        assert_eq!(["hints=on", "spares=2", "live=1s"].map(warns), [false; 3]);
+        assert_eq!(["hints=on&spares=2", "hints=on&sloppy=on", "live=1s&hints=on&spares=1"].map(warns), [true; 3]);
+        assert_eq!(["hints=on", "spares=2", "live=1s&hints=on"].map(warns), [false; 3]);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! What the quorum lab adds to the picture of a live run: the buses between rows of replicas, and each replica's votes.
+//! What the quorum lab adds to the picture of a live run: the buses between rows of replicas, and the servers' badges.
 
 use yew::prelude::*;
 
@@ -9,23 +9,32 @@ use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
 
-/// The votes of each replica over time. They are empty while votes are not counted.
-pub struct Votes(pub TimeSeries<Vec<u8>>);
-
-/// Draws the buses and the votes. A finite scenario has a picture of its own, without either.
-pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html {
-    let Some(Votes(votes)) = run.model.panels[0].lab_data.get() else { return Html::default() };
-    let votes = votes.at(at).cloned().unwrap_or_default();
-    memo((votes, layout.clone()), |(votes, layout)| buses_and_votes(votes, layout))
+/// What the servers' badges say at one time.
+#[derive(Clone, PartialEq)]
+pub struct Badges {
+    /// Empty unless votes are counted.
+    pub votes: Vec<u8>,
+    /// The number of replicas. Any further server is a spare.
+    pub n: u8,
 }
 
-fn buses_and_votes(votes: &[u8], layout: &ClusterLayout) -> Html {
+/// Draws the buses and the badges. A finite scenario has a picture of its own, without either.
+pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html {
+    let series = run.model.panels[0].lab_data.get::<TimeSeries<Badges>>();
+    let Some(badges) = series.and_then(|series| series.at(at)) else { return Html::default() };
+    memo((badges.clone(), layout.clone()), |(badges, layout)| buses_and_badges(badges, layout))
+}
+
+fn buses_and_badges(Badges { votes, n }: &Badges, layout: &ClusterLayout) -> Html {
     let buses = buses(layout);
     let is_in_rows = buses.is_some();
-    let badge = |(votes, rect): (&u8, &Rect)| {
-        let words = pluralise((*votes).into(), "vote");
+    let badge = |votes: Option<u8>, rect: &Rect| {
+        let words = votes.map_or("spare".to_owned(), |votes| pluralise(votes.into(), "vote"));
         let (text, x, width, size) = match (layout.is_narrow, is_in_rows) {
-            (true, true) => (format!("×{votes}"), rect.right() - 11.0, 26.0, 14.0),
+            (true, true) => match votes {
+                Some(votes) => (format!("×{votes}"), rect.right() - 11.0, 26.0, 14.0),
+                None => (words, rect.right() - 8.0, 40.0, 13.5),
+            },
             (true, false) => (words, rect.left() + 24.0, 50.0, 13.5),
             (false, true) => (words, rect.right() - 8.0, 60.0, 16.5),
             (false, false) => (words, rect.left() + 44.0, 66.0, 17.0),
@@ -39,5 +48,7 @@ fn buses_and_votes(votes: &[u8], layout: &ClusterLayout) -> Html {
         }
     };
     let buses = buses.into_iter().flatten().map(|d| html! { <path class="cable bus" {d} /> });
-    buses.chain(votes.iter().zip(&layout.servers).map(badge)).collect()
+    let votes = votes.iter().zip(&layout.servers).map(|(votes, rect)| badge(Some(*votes), rect));
+    let spares = layout.servers.iter().skip((*n).into()).map(|rect| badge(None, rect));
+    buses.chain(votes).chain(spares).collect()
 }

@@ -21,6 +21,11 @@ pub fn quorum_figures(config: &QuorumConfig, exact: &ClosedForm) -> Html {
     html! { <div class="quorum-figures">{ folded(strings::FIGURES, table(strings::FIGURES, &[], lines.collect())) }</div> }
 }
 
+/// Says that figures leave out the stand-ins, if there are any.
+pub fn strict_note(config: &QuorumConfig) -> Html {
+    if config.is_sloppy() { paragraph(strings::STRICT_FIGURES) } else { placeholder() }
+}
+
 /// Renders the availability of reads and writes, in closed form and sampled.
 pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html {
     let config = &session.config;
@@ -38,7 +43,7 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html
     panel(
         "availability-of",
         strings::AVAILABILITY,
-        vec![table(strings::AVAILABILITY, &columns, rows), field(session, "node")],
+        vec![table(strings::AVAILABILITY, &columns, rows), strict_note(config), field(session, "node")],
     )
 }
 

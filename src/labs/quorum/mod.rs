@@ -8,6 +8,7 @@
 mod analysis;
 mod challenge;
 mod controls;
+mod coordinators;
 mod counting;
 mod goals;
 mod live;

@@ -19,7 +19,8 @@ pub fn numbers(config: &QuorumConfig) -> Numbers {
     let sizes = [("n", last.n), ("r", last.r), ("w", last.w)].map(|(key, size)| (key, f64::from(size)));
     let sizes = sizes.into_iter().take(if last.total().is_some() { 3 } else { 1 });
     let closed_forms = [
-        ("overlap", analysis.writes.min_overlap(&analysis.reads).into()),
+        ("sloppy", u8::from(last.is_sloppy()).into()),
+        ("overlap", if last.is_sloppy() { 0.0 } else { analysis.writes.min_overlap(&analysis.reads).into() }),
         ("read_crashes_survived", exact.crashes.0.into()),
         ("write_crashes_survived", exact.crashes.1.into()),
         ("read_availability", exact.availability.0.up),

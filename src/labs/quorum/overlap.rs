@@ -4,6 +4,7 @@ use faultline_model::quorum_system::letters;
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
+use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::draw::coord;
 
 /// The top of the rows for N, W and R, each level with its slider.
@@ -34,11 +35,15 @@ pub fn overlap(config: &QuorumConfig) -> Html {
         1 => "A read and a write share at least 1 replica.".to_owned(),
         _ => format!("A read and a write share at least {n_shared} replicas."),
     };
+    let (heading, label) = match config.is_sloppy() {
+        true => ("Strict quorums", format!("{label} This leaves out the stand-ins.")),
+        false => ("Worst case", label),
+    };
     html! {
         <svg class="overlap" viewBox="0 -13 140 163" role="img" aria-label={label}>
             <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="142" rx="4" />
             <g>{ for (0..n).map(column) }</g>
-            <text class="heading" x="70" y="-1">{ "Worst case" }</text>
+            <text class="heading" x="70" y="-1">{ dynamic_text(heading) }</text>
         </svg>
     }
 }

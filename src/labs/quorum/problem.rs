@@ -66,6 +66,9 @@ fn ask(config: &QuorumConfig) -> Result<Problem, String> {
     if config.spares > 0 {
         return Err("A sloppy quorum has no fixed replicas. Set the spares to 0 under Settings.".to_owned());
     }
+    if config.is_sloppy() {
+        return Err("A sloppy quorum has no fixed replicas. Switch hinted handoff off under Settings.".to_owned());
+    }
     let (config, analysis) = (Rc::new(config.clone()), Analysis::of(config));
     let writes = &analysis.writes;
     let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();

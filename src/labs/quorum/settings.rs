@@ -191,10 +191,14 @@ impl QuorumConfig {
         protocol
     }
 
-    /// Returns whether hints can count towards a quorum. A live run always has spares: its coordinators.
+    /// Returns the number of spares that can stand in for replicas, which takes hinted handoff.
+    pub fn n_active_spares(&self) -> u8 {
+        if self.has_hints { self.spares } else { 0 }
+    }
+
+    /// Returns whether hints can count towards a quorum.
     pub fn is_sloppy(&self) -> bool {
-        let has_spares = self.spares > 0 || self.scenario.live.until.is_some();
-        self.has_hints && (self.counts_own_hints || has_spares && self.counts_replicas())
+        self.has_hints && (self.counts_own_hints || self.spares > 0)
     }
 
     /// Returns how many replicas a read needs. With write-back, it also waits for a write quorum.
@@ -204,16 +208,12 @@ impl QuorumConfig {
 
     /// Says which writes the version vectors leave out, if they resolve conflicts and leave out any.
     ///
-    /// They count the first [`COUNTED_MAX`] replicas, and a live run's coordinators come after those. Longer vectors
-    /// would change the traces of released links.
+    /// They count the first [`COUNTED_MAX`] replicas. Longer vectors would change the traces of released links. In a
+    /// live run, only the clients coordinate.
     pub fn version_vector_limit(&self) -> Option<&'static str> {
-        if self.conflicts == Conflicts::LastWriteWins && !self.respects_causality {
-            return None;
-        }
-        match self.scenario.live.until {
-            Some(_) => Some(strings::LIVE_VECTOR_LIMIT),
-            None => (usize::from(self.n_replicas()) > COUNTED_MAX).then_some(strings::VECTOR_LIMIT),
-        }
+        let has_vectors = self.conflicts != Conflicts::LastWriteWins || self.respects_causality;
+        let is_too_large = self.scenario.live.until.is_none() && usize::from(self.n_replicas()) > COUNTED_MAX;
+        (has_vectors && is_too_large).then_some(strings::VECTOR_LIMIT)
     }
 
     /// Returns the simulator setup.
@@ -248,6 +248,7 @@ impl QuorumConfig {
 }
 
 impl SimConfig for QuorumConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["n", "w", "r"];
     const LIVE_QUERY: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
 
     scenario_field!(scenario);
@@ -467,9 +468,6 @@ mod tests {
             let n_siblings = super::super::run::experiment(&config).recording.operations()[2].outcome.seen().len();
             assert_eq!(config.version_vector_limit(), (n_siblings > 1).then_some(strings::VECTOR_LIMIT), "{sizes}");
         }
-        for query in ["live=on&conflicts=siblings", "live=on&causal=on"] {
-            assert_eq!(parse(query).version_vector_limit(), Some(strings::LIVE_VECTOR_LIMIT), "{query}");
-        }
-        assert_eq!(parse("live=on&n=12").version_vector_limit(), None);
+        assert_eq!(parse("live=on&n=12&conflicts=siblings").version_vector_limit(), None);
     }
 }

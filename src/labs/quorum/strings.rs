@@ -29,7 +29,6 @@ pub const SETS_HINT: &str =
 pub const BEN_LABEL: &str = "In a live run, Ben";
 pub const FIGURES: &str = "The quorums in figures: minimal sets, overlap and availability";
 pub const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I coordinate, so they treat a write through any other server as concurrent with every later one.";
-pub const LIVE_VECTOR_LIMIT: &str = "In a live run, version vectors do not count Ana’s and Ben’s writes, so they treat every write as concurrent with every later one.";
 pub const REPLICATION: &str = "Replication";
 pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";
@@ -37,6 +36,8 @@ pub const HINTS_LABEL: &str = "Hinted handoff";
 pub const SPARES_LABEL: &str = "Spare nodes (for a sloppy quorum)";
 pub const SLOPPY_LABEL: &str = "With hinted handoff, the coordinator’s own hints count (a sloppy quorum)";
 pub const SLOPPY_OVERLAP: &str = "Sloppy quorums need not [overlap](term:quorum-overlap).";
+pub const STRICT_FIGURES: &str = "These figures describe strict quorums. With your stand-ins, requests can survive more crashes, but need not overlap.";
+pub const SLOPPY_NO_OVERLAP: &str = "no, sloppy quorums need not overlap";
 pub const DETECT_LABEL: &str = "The coordinator knows who is down, and refuses requests without a quorum";
 pub const CAUSAL_LABEL: &str = "With last write wins, timestamps decide only between concurrent writes";
 pub const SYNC_LABEL: &str = "Anti-entropy every";
@@ -138,24 +139,44 @@ fn sizes(config: &QuorumConfig) -> String {
 /// Describes the overlap that R and W guarantee, for the report.
 fn overlap(config: &QuorumConfig) -> String {
     let QuorumConfig { n, r, w, .. } = *config;
+    let servers = format::pluralise(n.into(), "server");
     match min_overlap(n, r, w) {
+        _ if config.is_sloppy() => "with stand-ins, a read and a write may share no server".to_owned(),
         0 => format!(
-            "any {r} of {n} servers for a read and any {w} for a write may share none. So a read can miss the last write. Not every run shows it"
+            "any {r} of {servers} for a read and any {w} for a write may share none. So a read can miss the last write. Not every run shows it"
         ),
-        overlap => format!("any {r} of {n} servers for a read and any {w} for a write share at least {overlap}"),
+        overlap => format!("any {r} of {servers} for a read and any {w} for a write share at least {overlap}"),
     }
+}
+
+/// Marks a figure that leaves out the stand-ins, if there are any.
+pub fn strict(config: &QuorumConfig, figure: String) -> String {
+    if config.is_sloppy() { format!("{figure} (strict quorums, without stand-ins)") } else { figure }
+}
+
+/// Says who stands in for a silent replica, and how that counts, if anyone does.
+pub fn stand_in_rule(config: &QuorumConfig) -> Option<String> {
+    let who = match (config.counts_own_hints, config.scenario.live.until) {
+        (false, _) => "The spares take turns to stand in for silent replicas, and a spare that is down is not replaced",
+        (true, None) => "The coordinator stands in for every silent replica",
+        (true, Some(_)) => "A replica that has replied stands in for every silent one",
+    };
+    let counting =
+        "One server may confirm a write for several replicas, as in Riak. Textbook Dynamo needs W different servers";
+    config.is_sloppy().then(|| format!("{who}. {counting}."))
 }
 
 /// Returns the report's lines that depend only on the settings, as labels and values.
 pub fn quorum_lines(config: &QuorumConfig, exact: &ClosedForm) -> Vec<(&'static str, String)> {
     let mut lines = vec![("Replicas", sizes(config))];
+    lines.extend(stand_in_rule(config).map(|rule| ("Sloppy quorum", rule)));
     lines.extend(config.counts_replicas().then(|| ("Overlap", overlap(config))));
     lines.extend([
-        ("Crashes survived", format!("reads {}, writes {}", exact.crashes.0, exact.crashes.1)),
-        ("Read availability", format::probability(exact.availability.0)),
-        ("Write availability", format::probability(exact.availability.1)),
+        ("Crashes survived", strict(config, format!("reads {}, writes {}", exact.crashes.0, exact.crashes.1))),
+        ("Read availability", strict(config, format::probability(exact.availability.0))),
+        ("Write availability", strict(config, format::probability(exact.availability.1))),
     ]);
-    lines.extend(config.counts_replicas().then(|| ("Within the last k versions", within(config))));
+    lines.extend(config.counts_replicas().then(|| ("Within the last k versions", strict(config, within(config)))));
     lines.extend(analysis::lines(config));
     lines
 }
@@ -263,8 +284,10 @@ pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> 
     let quantiles = |quantile: &dyn Fn(u16) -> Quantile| {
         QUANTILES.map(|(per_mille, name)| format!("{name} {}", latency(quantile(per_mille).value_ms))).join(", ")
     };
-    let mut lines =
-        freshness(config, sampled).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>();
+    let mut lines = freshness(config, sampled)
+        .into_iter()
+        .map(|(name, value)| format!("{name}: {}", strict(config, value)))
+        .collect::<Vec<_>>();
     lines.push(format!("Write latency: {}", quantiles(&|per_mille| sampled.write_ms(per_mille))));
     lines.push(format!("Read latency: {}", quantiles(&|per_mille| sampled.read_ms(per_mille))));
     let reference = published(config.latency, config.n, config.r, config.w);

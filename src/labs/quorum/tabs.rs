@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
-use super::metrics::{availability, latencies, quorum_figures, staleness};
+use super::metrics::{availability, latencies, quorum_figures, staleness, strict_note};
 use super::run::{self, ClosedForm};
 use super::sampling::{Demand, use_samples};
 use super::settings::QuorumConfig;
@@ -46,7 +46,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
         section(Tab::Run, "", |props: &QuorumTabProps| quorum_figures(props.page.config(), &props.exact)).also_live(),
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
         section(Tab::Theory, "Why it works, and what it costs", |props| match props.page.config().counts_replicas() {
-            true => theory(&props.page),
+            true => html! { <>{ strict_note(props.page.config()) }{ theory(&props.page) }</> },
             false => voting_rules(availability(&props.page.session, &props.exact)),
         }),
         section(Tab::Theory, "", |props| match props.page.config().counts_replicas() {

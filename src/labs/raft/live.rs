@@ -16,7 +16,7 @@ use yew::Html;
 use super::history::ClusterHistory;
 use super::layout::cluster_layout;
 use super::narration::{self, name};
-use super::settings::{RULES, RaftConfig};
+use super::settings::RaftConfig;
 use crate::content::strip_terms;
 use crate::lab_kit::live::{
     Band, ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
@@ -46,7 +46,6 @@ impl LiveLab for RaftConfig {
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = RULES;
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
@@ -127,12 +126,7 @@ impl LiveLab for RaftConfig {
                 "Followers check the preceding entry again.",
             ),
             "log" => ("log", "A crash now erases the server’s log.", "The log survives a crash again."),
-            "vote" => {
-                ("vote", "A crash now erases the server’s term and vote.", "The term and vote survive a crash again.")
-            }
-            _ => {
-                return (format!("The setting “{key}” is now {value}."), key.to_owned());
-            }
+            _ => ("vote", "A crash now erases the server’s term and vote.", "The term and vote survive a crash again."),
         };
         if value == "on" { (on.to_owned(), format!("+ {label}")) } else { (off.to_owned(), format!("− {label}")) }
     }

@@ -163,6 +163,7 @@ impl RaftConfig {
 }
 
 impl SimConfig for RaftConfig {
+    const TIMED_KEYS: &'static [&'static str] = RULES;
     const LIVE_QUERY: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
 
     scenario_field!(scenario);

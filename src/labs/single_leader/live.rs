@@ -38,7 +38,6 @@ impl LiveLab for LeaderConfig {
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = &["acks"];
     const COUNTERS: &'static [Counter] = &[
         ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
         ("safe_failovers", |attempt| {
@@ -209,6 +208,9 @@ fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder, con
     if let Some(lost_at) = lost_at {
         let new = participant_name(Participant::Server(logs.leader_at(lost_at)));
         return format!("{name} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
+    }
+    if let Some(explanation) = response.explain_older_value() {
+        return explanation;
     }
     match (response.is_read, response.status) {
         (true, OpStatus::Ok) if value > response.newest => {

@@ -147,6 +147,7 @@ impl LeaderConfig {
 }
 
 impl SimConfig for LeaderConfig {
+    const TIMED_KEYS: &'static [&'static str] = &["acks"];
     const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
 
     scenario_field!(scenario);

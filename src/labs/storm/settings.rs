@@ -124,7 +124,7 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
             get: |config| config.run.asked_per_s,
             set: |config, load| config.run.asked_per_s = load,
         }),
-        SentencePart::Text(" requests a second reach "),
+        SentencePart::Noun(" request a second reaches ", " requests a second reach "),
         SentencePart::Input(NumberInput {
             key: "servers",
             range: [1, SERVERS_MAX as u32],

@@ -13,7 +13,9 @@ use super::mitigations::TrialResult;
 use super::run::sheds_when_healthy;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
-use crate::ui::format::{duration_against, fixed, format_thousands, percent_rounded_down, pluralise, short_seconds};
+use crate::ui::format::{
+    counted, duration_against, fixed, format_thousands, percent_rounded_down, pluralise, pluralise_large, short_seconds,
+};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const LOAD: &str = "Load: new requests per second";
@@ -173,8 +175,7 @@ pub fn more(n: u32) -> String {
 pub fn describe(settings: &Settings, server: ServerState, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
     let stale = slot.n_waiting - slot.n_alive;
     format!(
-        "The service {}. Each second there are {} new requests, {} attempts and {} replies in time. {} requests are \
-         queued, and {} of them have timed out.",
+        "The service {}. Each second brings {}, {} and {} in time. {} queued, and {} timed out.",
         match server {
             ServerState::Healthy => "is up",
             ServerState::Wasting => "is working on requests that have timed out",
@@ -183,11 +184,11 @@ pub fn describe(settings: &Settings, server: ServerState, slot: &Slot, [sent, an
             ServerState::Impaired(Incident::Shard) => "is up, but one shard is failing",
             ServerState::Impaired(Incident::Down) => "rejects every request",
         },
-        format_thousands(settings.asked_per_s.into()),
-        format_thousands(sent.into()),
-        format_thousands(answered.into()),
-        format_thousands(slot.n_waiting.into()),
-        format_thousands(stale.into())
+        pluralise_large(settings.asked_per_s.into(), "new request"),
+        pluralise_large(sent.into(), "attempt"),
+        counted(answered.into(), "reply", "replies"),
+        counted(slot.n_waiting.into(), "request is", "requests are"),
+        counted(stale.into(), "of them has", "of them have")
     )
 }
 
@@ -209,7 +210,7 @@ pub fn service(settings: &Settings, service_time: Tick) -> Service {
 /// Describes the servers' capacity, and their load when every request is retried.
 pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetrics {
     let service = service(settings, service_time);
-    let headline = format!("The capacity is {} requests a second.", format_thousands(service.capacity()));
+    let headline = format!("The capacity is {} a second.", pluralise_large(service.capacity(), "request"));
     if !service.is_stable() {
         return DerivedMetrics { headline, is_bad: true, detail: headroom(&Fleet::new(service)) };
     }
@@ -277,7 +278,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
             ),
         ),
     ];
-    if end >= settings.end && has_recovered {
+    if end >= settings.end {
         lines[0].status = VerdictStatus::NotTested;
         lines[0].sentence = "The run ends before the incident does.".to_owned();
     }
@@ -316,7 +317,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { recovered(outcome.goodput_recovery(settings)) } else { NO_INCIDENT.to_owned() };
-    let by_formula = storm::closed_form(settings).filter(|_| has_incident).map(|_| by_formula);
+    let by_formula = has_incident.then_some(by_formula);
     let rest = rest.into_iter().chain(by_formula).chain([shortest]);
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
@@ -356,12 +357,17 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 
 /// Formats the closed-form recovery time.
 pub fn closed_form(settings: &Settings) -> String {
-    match storm::closed_form(settings) {
-        _ if !settings.reaches_incident() => NO_INCIDENT.to_owned(),
-        None => "no formula".to_owned(),
-        Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
+    let prediction = match storm::closed_form(settings) {
+        _ if !settings.reaches_incident() => return NO_INCIDENT.to_owned(),
+        None => return "no formula".to_owned(),
+        Some(ClosedForm::Harmless) => "the outage is too short to start a storm".to_owned(),
         Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
         Some(ClosedForm::Never) => "never".to_owned(),
+    };
+    if storm::is_rough(settings) {
+        format!("{prediction} (rough: at these settings, a run may differ a lot)")
+    } else {
+        prediction
     }
 }
 

@@ -1,7 +1,9 @@
 //! Derives client results and speech bubbles from a run's operation history. Shared by all labs whose clients write and
 //! read.
 
+use faultline_model::checks::{WriteOrder, stale_read};
 use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::ids::OpId;
 use faultline_model::network::NetworkSetup;
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
@@ -33,10 +35,12 @@ pub struct CompletedOp {
     pub op: usize,
     pub client: u8,
     pub is_read: bool,
-    /// The value written or read. A read of conflicting values has two.
+    /// The value written or read. A read of conflicting values has the newest two.
     pub values: [Option<i64>; 2],
     /// The newest value acknowledged before this operation was invoked.
     pub newest: i64,
+    /// The write that a stale read missed.
+    pub missed: Option<OpId>,
     pub status: OpStatus,
 }
 
@@ -54,6 +58,28 @@ impl CompletedOp {
     pub fn value(&self) -> i64 {
         self.values.iter().copied().flatten().max().unwrap_or_default()
     }
+
+    /// Explains a read that is not stale although a higher value had been saved, or returns `None` for any other result.
+    pub fn explain_older_value(&self) -> Option<String> {
+        let (value, newest) = (self.value(), self.newest);
+        (self.is_read && self.status == OpStatus::Ok && value < newest).then(|| {
+            format!(
+                "The {value} was unconfirmed when the write of {newest} began, so either may count as the later one. \
+                 The read is not stale."
+            )
+        })
+    }
+}
+
+/// Returns the write that each operation missed, if the model's checker finds it to be a stale read.
+fn missed_writes(operations: &[Operation]) -> Vec<Option<OpId>> {
+    let mut missed = vec![None; operations.len()];
+    for violation in stale_read::check(&WriteOrder::new(operations)).violations {
+        if let [read, write] = violation.operations[..] {
+            missed[read.0 as usize] = Some(write);
+        }
+    }
+    missed
 }
 
 /// Builds the client history from a run's operations.
@@ -81,7 +107,7 @@ pub fn client_history(
     }
     let mut builder = SpeechBuilder::default();
     let mut all: Vec<(CompletedOp, ClientResult)> = Vec::new();
-    for (op, operation) in operations.iter().enumerate() {
+    for ((op, operation), missed) in operations.iter().enumerate().zip(missed_writes(operations)) {
         let is_read = !operation.action.is_write();
         let written = if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 };
         let client = operation.client;
@@ -96,16 +122,17 @@ pub fn client_history(
         for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
             seen.insert(seen.partition_point(|other| *other <= value), value);
         }
-        let values = match is_read {
-            true => [Some(seen.first().copied().unwrap_or_default()), seen.get(1).copied()],
-            false => [Some(written), None],
+        let values = match seen[..] {
+            _ if !is_read => [Some(written), None],
+            [.., older, newer] => [Some(older), Some(newer)],
+            _ => [Some(seen.first().copied().unwrap_or_default()), None],
         };
-        let mut completed = CompletedOp { op, client, is_read, values, newest: before, status: OpStatus::Ok };
-        completed.status = match &operation.outcome {
-            Outcome::Done(_) if is_read && completed.value() < before => OpStatus::Anomaly,
+        let status = match &operation.outcome {
+            Outcome::Done(_) if is_read && missed.is_some() => OpStatus::Anomaly,
             Outcome::Done(_) => OpStatus::Ok,
             _ => OpStatus::Failed,
         };
+        let completed = CompletedOp { op, client, is_read, values, newest: before, missed, status };
         let (response, sentence) = describe_response(&completed);
         builder.say(client, returned, response);
         let lost_at = lost_at(op).map(|lost_at| lost_at.max(returned)).filter(|_| completed.status == OpStatus::Ok);

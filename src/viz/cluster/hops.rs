@@ -26,7 +26,7 @@ pub fn message_hops<P: Protocol>(
         let due = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).unwrap_or(record.due);
         Some(MessageHop { from, to, sent: record.sent, due, lost, glyph, is_write, is_used: false })
     };
-    trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
+    trace.messages().filter_map(hop).collect()
 }
 
 /// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::avatar::{Expression, face};
 use super::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
-use crate::ui::format::fixed;
+use crate::ui::format::{counted, fixed, pluralise};
 
 const A_REQUEST: &str = "= 1 request";
 /// The second line of Ana's speech bubble, below a mean response time.
@@ -75,9 +75,8 @@ fn label(view: &QueueView, vm: &QueueViewModel) -> String {
         return "The queues and their servers, before any request is shown.".to_owned();
     }
     let n = view.setup.n_queues * view.setup.n_servers;
-    let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
-    let number = if vm.n_waiting == 1 { String::new() } else { format!("{} ", vm.n_waiting) };
-    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, view.description)
+    let waiting = counted(vm.n_waiting as u64, "request is", "requests are");
+    format!("{} of {} busy, {waiting} waiting. {}", vm.n_served, pluralise(n as usize, "server"), view.description)
 }
 
 fn card((at, card): (usize, &Card)) -> Html {

@@ -8,7 +8,7 @@ test("the story drives the picture, and the arrow keys step from event to event"
   const lab = await openLab(page, "healing");
   const { story } = lab;
   await story.follow("Crash node C");
-  await expect(lab.picture).toHaveAccessibleName(/its 3 pods still get requests.*1 in 3 fails/);
+  await expect(lab.picture).toHaveAccessibleName(/requests still go to its 3 pods.*1 in 3 fails/);
   await expect(lab.caption).toContainText("has not detected the failure");
   await story.follow("55 seconds");
   await expect(lab.caption).toContainText("so no request fails");

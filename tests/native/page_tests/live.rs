@@ -10,7 +10,7 @@ use faultline::viz::cluster::actions::{UserAction, UserActionKind, is_partitione
 use faultline::viz::cluster::canvas::Press;
 use faultline::viz::cluster::hit_targets::hit_targets;
 use faultline::viz::cluster::snapshot::ClusterSnapshot;
-use faultline::viz::cluster::view_model::NEVER;
+use faultline::viz::cluster::view_model::{AnyTrace, NEVER};
 use faultline_model::scenario::{Action as Fault, Links};
 use faultline_model::tick::Tick;
 
@@ -25,6 +25,8 @@ pub struct LiveControls<C> {
     pub act: fn(&PageState<C>, Tick, UserActionKind) -> PageState<C>,
     /// Lets the run play on for two seconds of simulated time.
     pub wait: fn(&PageState<C>) -> PageState<C>,
+    /// Simulates the run as far as it has advanced.
+    pub traces: fn(&C) -> Vec<AnyTrace>,
 }
 
 /// Selects [`LiveControls`] by type: an inherent constant takes precedence over that of [`NotLive`].
@@ -38,7 +40,7 @@ impl<C> NotLive<C> for Probe<C> {}
 
 impl<C: LiveLab> Probe<C> {
     pub const LIVE: Option<LiveControls<C>> =
-        Some(LiveControls { timed_keys: C::SETTING_KEYS, actions: user_actions, pressable, act, wait });
+        Some(LiveControls { timed_keys: C::TIMED_KEYS, actions: user_actions, pressable, act, wait, traces });
 }
 
 fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
@@ -61,6 +63,10 @@ fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> Page
 fn wait<C: LiveLab>(state: &PageState<C>) -> PageState<C> {
     let until = Tick(2_000_000 * state.scene().strings().time_scale);
     state.reduce(Action::UpdateView(Box::new(move |scene| scene.scenario_mut().live.until = Some(until))))
+}
+
+fn traces<C: LiveLab>(scene: &C) -> Vec<AnyTrace> {
+    C::simulate(&phases(scene), scene.scenario().live.until.unwrap_or_default()).traces
 }
 
 /// Returns the presses that bring about `wanted`: itself, or for a partition each link that it cuts.

@@ -91,6 +91,27 @@ impl Page {
         (0..self.0.len()).filter(|index| self.0[*index].has_class(class)).map(text).collect()
     }
 
+    /// Returns the text of every paragraph, cell and label, and every accessible name.
+    pub fn sentences(&self) -> impl Iterator<Item = &str> {
+        let is_text = |element: &&Element| ["p", "td", "th", "text", "figcaption"].contains(&element.name.as_str());
+        let names = self.0.iter().filter_map(|element| element.get("aria-label"));
+        self.0.iter().filter(is_text).map(|element| element.text.as_str()).chain(names)
+    }
+
+    /// Returns whether some text is in an element with one of these classes, and neither hidden nor folded away.
+    pub fn shows(&self, classes: &[&str], text: &str) -> bool {
+        let has_text = |element: &Element| element.text.split_whitespace().collect::<Vec<_>>().join(" ").contains(text);
+        let conceals = |element: &Element| {
+            element.get("hidden").is_some() || element.name == "details" && element.get("open").is_none()
+        };
+        let holders: Vec<usize> = (0..self.0.len()).filter(|index| has_text(&self.0[*index])).collect();
+        let mut innermost = holders.iter().filter(|outer| holders.iter().all(|it| self.0[*it].parent != Some(**outer)));
+        innermost.any(|index| {
+            let chain = || std::iter::once(&self.0[*index]).chain(ancestors(&self.0, *index));
+            !chain().any(conceals) && chain().any(|element| classes.iter().any(|class| element.has_class(class)))
+        })
+    }
+
     /// Returns the text and the accessible names within the first element that has one of these classes.
     pub fn text_of(&self, classes: &[&str]) -> String {
         let outer = self.0.iter().position(|element| classes.iter().any(|class| element.has_class(class)));

@@ -1,19 +1,19 @@
 //! What a lab's page says for a query. A test that only reads text belongs here, rather than in a browser.
 
 use faultline::lab_kit::setting::Config;
-use faultline::labs::{availability, cache, commit, membership, saved};
+use faultline::labs::{availability, cache, commit, membership, quorum, saved};
 use faultline::platform::query::encode_query;
 
 use super::page::{Page, open};
 
 const CAPTION: &[&str] = &["caption", "stage-caption"];
 
-/// Checks that the first element with one of the `classes` contains each expected text. `query` is not encoded.
+/// Checks that an element with one of the `classes` shows each expected text. `query` is not encoded.
 #[track_caller]
 fn check<C: Config>(query: &str, classes: &[&str], expected: &[&str]) {
-    let text = Page::new(&open::<C>(&encode_query(query))).text_of(classes);
+    let page = Page::new(&open::<C>(&encode_query(query)));
     for part in expected {
-        assert!(text.contains(part), "{query} does not say “{part}”: {text}");
+        assert!(page.shows(classes, part), "{query} does not show “{part}”: {}", page.text_of(classes));
     }
 }
 
@@ -34,6 +34,15 @@ fn beside_a_cut_link_the_expected_figures_say_that_they_cover_random_loss_only()
     check(&query(0), CAPTION, &["lost at the cut link"]);
     check(&query(0), &["lab"], &["This leaves out cut links and delays."]);
     check(&query(10), &["lab"], &["after 2 random losses in a row", "Expected from random loss alone"]);
+}
+
+#[test]
+fn a_spare_is_named_for_each_replica_that_it_stands_in_for_and_is_drawn_in_a_live_run() {
+    let sloppy = "w=3&spares=1&hints=on&lat=2ms&show=quorums&do=0 crash r1;0 crash r2";
+    let check = check::<quorum::Spec>;
+    check(&format!("{sloppy};1 write c0 r0 x=1&at=30ms"), CAPTION, &["A and D (for B and C) confirmed the 1"]);
+    check(sloppy, &["quorum-panel"], &["describe strict quorums", "Without stand-ins, writes can stop after 1 crash"]);
+    check(&format!("live=on&{sloppy}"), &["votes"], &["spare"]);
 }
 
 #[test]

@@ -29,7 +29,11 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
 /// Returns the newest write that completed before the read began, if the read returned only older values.
 pub(super) fn missed_write<'a>(write_order: &WriteOrder<'a>, read: &Operation) -> Option<&'a Operation> {
     let precedes_read = |write: &&Operation| write.outcome.is_done() && is_before(write, read);
-    let done: Vec<&Operation> = write_order.writes_to(read).filter(precedes_read).collect();
+    // A write that was invoked before all those seen is not newer than any. Skipping these keeps long runs fast.
+    let oldest_seen = read.outcome.seen().iter().map(|seen| seen.write.0 as usize).min().unwrap_or_default();
+    let since = write_order.operations.get(oldest_seen..read.id.0 as usize).unwrap_or_default();
+    let writes = since.iter().filter(|write| write.action.is_write() && write.key == read.key);
+    let done: Vec<&Operation> = writes.filter(precedes_read).collect();
     write_order.missed(read.outcome.seen(), &done)
 }
 

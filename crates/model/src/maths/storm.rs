@@ -46,7 +46,9 @@ fn budget_ratio(settings: &Settings) -> f64 {
 pub fn closed_form(settings: &Settings) -> Option<ClosedForm> {
     let Settings { asked_per_s, capacity_per_s, timeout, trouble_for, .. } = *settings;
     let timeout_backlog = in_flight(capacity_per_s.into(), timeout);
-    let is_limited = settings.queue_max.is_some_and(|max| f64::from(max) < timeout_backlog);
+    let queue_max = settings.queue_max.map_or(f64::INFINITY, f64::from);
+    // Behind a queue that is only about a timeout long, many requests are still in time.
+    let is_limited = queue_max < 2.0 * timeout_backlog;
     let is_plain = settings.trouble == Incident::Stopped
         && settings.order == QueueDiscipline::OldestFirst
         && settings.breaker.is_none()
@@ -59,8 +61,25 @@ pub fn closed_form(settings: &Settings) -> Option<ClosedForm> {
         return Some(ClosedForm::Harmless);
     }
     let backlog = in_flight(asked_per_s.into(), trouble_for) + retries_in_outage(settings);
-    let recovery = drain_time(backlog - timeout_backlog, load_in_storm(settings), capacity_per_s.into());
+    let recovery = drain_time(backlog.min(queue_max) - timeout_backlog, load_in_storm(settings), capacity_per_s.into());
     Some(recovery.map_or(ClosedForm::Never, ClosedForm::Back))
+}
+
+/// Returns whether a run may differ much from [`closed_form`]: so few requests fit into a timeout, or the settings are
+/// so near a threshold, that chance decides.
+pub fn is_rough(settings: &Settings) -> bool {
+    let capacity = f64::from(settings.capacity_per_s);
+    let timeout_backlog = in_flight(capacity, settings.timeout);
+    let has_few_requests = timeout_backlog < (10.0 * f64::from(settings.n_servers)).max(50.0);
+    let has_no_headroom = timeout_backlog - in_flight(settings.asked_per_s.into(), settings.timeout) < 15.0;
+    let outage_ratio = settings.trouble_for.0 as f64 / tipping_outage(settings).0 as f64;
+    let load_ratio = load_in_storm(settings) / capacity;
+    let is_near_threshold = match outage_ratio {
+        ..0.5 => false,
+        0.5..2.0 => true,
+        _ => (0.95..1.05).contains(&load_ratio),
+    };
+    has_few_requests || has_no_headroom || is_near_threshold
 }
 
 /// Returns a run length that shows whether the service recovers: a minute after the incident plus 1.5 times any

@@ -23,6 +23,7 @@
 pub mod breaker;
 pub mod contention;
 mod outcome;
+mod recovery;
 mod run;
 
 use crate::tick::Tick;

@@ -2,14 +2,11 @@
 
 use std::fmt;
 
+use super::recovery::recovery;
 use super::{Incident, SLOT, Settings};
 use crate::prng::{Fnv1a, base32_id};
 use crate::tick::Tick;
 
-/// Percentage of failed clients above which a second counts as bad.
-const BAD_PERCENT: u32 = 10;
-/// Consecutive bad seconds that count as an outage; a single one may be noise.
-const OUTAGE_S: usize = 3;
 /// Number of slots per second.
 pub const SLOTS_IN_SECOND: usize = (Tick::SECOND.0 / SLOT.0) as usize;
 
@@ -95,20 +92,7 @@ impl ServiceOutcome {
 
     /// Derives the recovery time from the counts, and adds the incident and recovery events.
     pub(super) fn finalise(&mut self, settings: &Settings) {
-        // Attempts sent after this time may still succeed, so ignore those seconds.
-        let known_s = settings.end.0.saturating_sub(settings.timeout.0) / Tick::SECOND.0;
-        let seconds = self.slots.chunks(SLOTS_IN_SECOND).take(known_s as usize);
-        let is_bad: Vec<bool> = seconds.map(ServiceOutcome::is_bad).collect();
-        let last = is_bad.windows(OUTAGE_S).rposition(|seconds| seconds.iter().all(|is_bad| *is_bad));
-        let down_until = last.map(|last| last + OUTAGE_S);
-        self.recovery = match down_until {
-            None => Recovery::NeverDown,
-            Some(until) if until == is_bad.len() => Recovery::StillDown,
-            Some(until) => {
-                let until = Tick(until as u64 * Tick::SECOND.0);
-                Recovery::After(Tick(until.0.saturating_sub(settings.incident_end().0)))
-            }
-        };
+        self.recovery = recovery(settings, &self.slots);
         if settings.trouble_for > Tick::ZERO {
             self.insert_event(settings.trouble_at, EventKind::Trouble(settings.trouble));
             self.insert_event(settings.incident_end(), EventKind::TroubleOver);
@@ -124,13 +108,8 @@ impl ServiceOutcome {
         self.events.insert(index, Event { at, what: kind });
     }
 
-    fn is_bad(second: &[Slot]) -> bool {
-        let sum = |count: fn(&Slot) -> u32| second.iter().map(count).sum::<u32>();
-        sum(|slot| slot.n_failed) * 100 > sum(|slot| slot.n_asked) * BAD_PERCENT
-    }
-
-    /// Returns when goodput came back. [`ServiceOutcome::recovery`] counts a recovery once no client gives up, which
-    /// retries can achieve while the servers still spend most of their time on requests that have timed out.
+    /// Returns when goodput came back. [`ServiceOutcome::recovery`] counts a recovery once clients get answers,
+    /// which retries can achieve while the servers still spend most of their time on requests that have timed out.
     pub fn goodput_recovery(&self, settings: &Settings) -> Recovery {
         if self.recovery != Recovery::After(Tick::ZERO) {
             return self.recovery;

@@ -3,6 +3,7 @@
 
 mod finite;
 mod marks;
+mod replies;
 mod sentences;
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
@@ -14,6 +15,7 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 pub use self::finite::finite_run;
 pub use self::marks::marks;
+use self::replies::{Reply, owners, senders};
 pub use self::sentences::REPLIED_FIRST;
 use super::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
@@ -51,6 +53,8 @@ pub struct Round {
     /// The votes of the replies, if the quorums count votes.
     votes: Option<u32>,
     replies: Vec<Reply>,
+    /// The number of replicas. Any further server is a spare.
+    n: u8,
     /// Whether the coordinator refused the request without asking any replica.
     is_refused: bool,
     /// The value written or read.
@@ -60,14 +64,6 @@ pub struct Round {
     follows_failed_write: bool,
     /// Whether a write of another value was in progress during this request.
     overlaps_write: bool,
-}
-
-#[derive(Clone)]
-struct Reply {
-    server: u8,
-    arrived: Tick,
-    /// What the server returned to a read.
-    value: String,
 }
 
 /// The write that a read should have returned.
@@ -89,7 +85,7 @@ impl QuorumTrace<'_> {
             operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
         let mut stores: Vec<Vec<&MessageRecord>> = vec![Vec::new(); operations.len()];
         let mut has_fetched = vec![false; operations.len()];
-        for (record, payload) in self.trace.journeys.iter().zip(&self.trace.parcels) {
+        for (record, payload) in self.trace.messages() {
             let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
                 (payload, record.from, record.to)
             else {
@@ -109,11 +105,15 @@ impl QuorumTrace<'_> {
                 _ => continue,
             };
             let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
-            let is_in_time = |arrived: &Tick| operation.returned.is_none_or(|returned| *arrived <= returned);
+            // A timeout comes before a reply of the same instant.
+            let is_in_time = |arrived: &Tick| {
+                operation.returned.is_none_or(|end| *arrived < end || *arrived == end && operation.outcome.is_done())
+            };
             let arrived = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).filter(is_in_time);
-            // A server that replies twice counts once.
-            let counts = is_read != operation.action.is_write() && replies.iter().all(|reply| reply.server != server);
-            replies.extend(arrived.filter(|_| counts).map(|arrived| Reply { server, arrived, value }));
+            let owner = if let Message::Kept { owner, .. } = message { *owner } else { server };
+            if let Some(arrived) = arrived.filter(|_| is_read != operation.action.is_write()) {
+                replies::add(replies, Reply { server, owner, arrived, value });
+            }
         }
         let round = |((operation, replies), has_fetched): ((&Operation, Vec<Reply>), bool)| Round {
             is_refused: matches!(operation.outcome, Outcome::Refused { .. }) && !has_fetched,
@@ -123,16 +123,18 @@ impl QuorumTrace<'_> {
     }
 
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
-        let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from <= operation.invoked).unwrap_or(&self.phases[0]);
+        // A change in the instant of a request comes after it.
+        let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
         let (size, quorum) = match (operation.action.is_write(), protocol.options.quorums.as_ref()) {
             (true, quorums) => (protocol.inner.w, quorums.map(|quorums| &quorums.write)),
             (false, quorums) => (protocol.inner.r, quorums.map(|quorums| &quorums.read)),
         };
         let n_needed = quorum.map_or(size.into(), |quorum| {
             sort_by_time(&mut replies, |reply| reply.arrived);
-            (1..=replies.len()).find(|n| quorum.is_met(repliers(&replies[..*n]))).unwrap_or(replies.len() + 1)
+            (1..=replies.len()).find(|n| quorum.is_met(owners(&replies[..*n]))).unwrap_or(replies.len() + 1)
         });
-        let coordinator = matches!(self.coordinator, Coordinator::Server { .. }).then_some(operation.replica);
+        let coordinator =
+            Some(operation.replica).filter(|it| protocol.options.first_client.is_none_or(|first| *it < first));
         // More replies may reach a coordinating server while its response is on the way.
         let n_counted = match (&operation.outcome, coordinator) {
             (Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. }, Some(_)) => {
@@ -144,7 +146,7 @@ impl QuorumTrace<'_> {
             let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
             replies.remove(latest.unwrap_or_default());
         }
-        let votes = quorum.and_then(|quorum| quorum.votes_of(repliers(&replies)));
+        let votes = quorum.and_then(|quorum| quorum.votes_of(owners(&replies)));
         let size = (quorum.is_none() || votes.is_some()).then_some(size);
         let missed = self.missed[operation.id.0 as usize].map(|write| {
             let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
@@ -177,6 +179,7 @@ impl QuorumTrace<'_> {
             size,
             votes,
             replies,
+            n: protocol.inner.n,
             is_refused,
             value,
             missed,
@@ -189,7 +192,12 @@ impl QuorumTrace<'_> {
     fn own_reply(&self, operation: &Operation) -> Option<Reply> {
         let Coordinator::Server { n, own } = self.coordinator else { return None };
         let (server, arrived) = (operation.replica, operation.received?);
-        (server < n).then(|| Reply { server, arrived, value: self.text(own[operation.id.0 as usize].iter()) })
+        (server < n).then(|| Reply {
+            server,
+            owner: server,
+            arrived,
+            value: self.text(own[operation.id.0 as usize].iter()),
+        })
     }
 
     fn value_of(&self, operation: &Operation) -> String {
@@ -208,16 +216,11 @@ impl QuorumTrace<'_> {
     }
 }
 
-/// Returns the set of the servers that sent these replies.
-fn repliers(replies: &[Reply]) -> u32 {
-    replies.iter().fold(0, |set, reply| set | 1 << reply.server)
-}
-
 impl Round {
     /// Returns whether both requests are writes that succeeded on quorums without a common server.
     pub fn is_disjoint_write(&self, other: &Round) -> bool {
-        [self, other].iter().all(|round| !round.is_read() && round.operation.outcome.is_done())
-            && repliers(&self.replies) & repliers(&other.replies) == 0
+        [self, other].iter().all(|round| !round.is_read() && round.operation.outcome.is_done() && round.has_quorum())
+            && senders(&self.replies) & senders(&other.replies) == 0
     }
 
     /// Returns whether this is a read whose coordinator asked the replicas, and gave up waiting for them.
@@ -230,13 +233,22 @@ impl Round {
         self.is_refused
     }
 
+    /// Returns the coordinating server, unless the client coordinates.
+    pub fn coordinator(&self) -> Option<u8> {
+        self.coordinator
+    }
+
+    fn has_quorum(&self) -> bool {
+        self.replies.len() >= self.n_needed
+    }
+
     fn is_read(&self) -> bool {
         !self.operation.action.is_write()
     }
 
     /// Returns the servers that replied, in order of their names.
     fn servers(&self) -> Vec<u8> {
-        members(repliers(&self.replies)).collect()
+        members(senders(&self.replies)).collect()
     }
 
     /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.

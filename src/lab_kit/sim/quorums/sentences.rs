@@ -4,9 +4,8 @@ use faultline_model::history::{Command, Outcome};
 use faultline_model::ids::Endpoint;
 use faultline_model::trace::DeliveryStatus;
 
-use super::{MissedWrite, Round};
+use super::{MissedWrite, Round, replies};
 use crate::ui::format::pluralise;
-use crate::viz::cluster::actions::server_list;
 use crate::viz::strings::display_name;
 
 /// What follows the name of the server whose reply alone decided a read.
@@ -17,9 +16,8 @@ impl Round {
     pub fn sentence(&self) -> Option<String> {
         let is_done = self.operation.outcome.is_done();
         // With a coordinating server, a timeout means that the server or its link to the client has failed.
-        let lacks_quorum = self.replies.len() < self.n_needed && self.operation.outcome != Outcome::TimedOut;
-        let is_explained =
-            self.coordinator.is_none() || if is_done { self.replies.len() == self.n_needed } else { lacks_quorum };
+        let lacks_quorum = !self.has_quorum() && self.operation.outcome != Outcome::TimedOut;
+        let is_explained = self.coordinator.is_none() || if is_done { self.has_quorum() } else { lacks_quorum };
         match self.operation.action {
             _ if self.is_refused => Some(self.refusal()),
             Command::Read | Command::Write(_) if is_explained && is_done => Some(self.success()),
@@ -43,13 +41,16 @@ impl Round {
     /// Names the servers that replied, with their votes if those count.
     fn voters(&self) -> String {
         let votes = self.votes.map(|votes| format!(" ({})", pluralise(votes as usize, "vote")));
-        server_list(&self.servers()) + &votes.unwrap_or_default()
+        // A stand-in sends no further reply to a read.
+        let is_sloppy = self.operation.outcome.is_done() && !self.has_quorum();
+        let note = if is_sloppy { " (also for the silent replicas)".to_owned() } else { votes.unwrap_or_default() };
+        replies::names(&self.replies) + &note
     }
 
     fn failure(&self) -> String {
         let (client, failed) =
             (self.client(), if self.coordinator.is_some() && !self.is_read() { "failed" } else { "timed out" });
-        if self.is_read() && self.replies.len() >= self.n_needed {
+        if self.is_read() && self.has_quorum() {
             return format!(
                 "Too few replicas confirmed the write-back (a second round trip) in time, so {client}’s read {failed}."
             );
@@ -118,6 +119,9 @@ impl Round {
     fn cause(&self, MissedWrite { sender, fate, .. }: &MissedWrite) -> String {
         match (fate, self.coordinator) {
             _ if self.n_needed > 1 => String::new(),
+            _ if self.replies.iter().all(|reply| reply.server >= self.n) => {
+                ", because a spare holds only hints".to_owned()
+            }
             (None, None) => " because it had only just joined".to_owned(),
             (None, Some(_)) => String::new(),
             (Some(DeliveryStatus::Cut), _) => format!(" because its link to {} was cut", display_name(*sender)),

@@ -5,6 +5,7 @@ use faultline_model::scenario::Action;
 use yew::prelude::*;
 
 use super::super::analysis::Analysis;
+use super::super::metrics::strict_note;
 use super::super::settings::QuorumConfig;
 use super::super::strings;
 use super::{QuorumSession, scenes};
@@ -18,6 +19,7 @@ const SHOWN_MAX: usize = 8;
 pub fn panel(session: &QuorumSession) -> Html {
     html! {
         <>
+            { strict_note(&session.config) }
             { paragraph("Press a quorum to crash every other replica.") }
             <Quorums session={session.clone()} is_write=true />
             <Quorums session={session.clone()} is_write=false />
@@ -43,6 +45,7 @@ fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
     let n_shown = if *expanded == n { n } else { SHOWN_MAX };
     let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
     let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));
+    let requests = if session.config.is_sloppy() { format!("Without stand-ins, {kind}s") } else { requests.to_owned() };
     let survives = match completed.n_crashes_survived() {
         0 => format!("{requests} can stop after 1 crash."),
         n => format!("{requests} survive any {}, but {} can stop them.", strings::crashes(n), n + 1),

@@ -50,7 +50,7 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
     });
     let name = if is_for_writes { "Write-write overlap" } else { "Read-write overlap" };
     html! {
-        <div class={classes!("working", "quorum-rule", disjoint.is_none().then_some("lit"))} role="group" aria-label={name}>
+        <div class={classes!("working", "quorum-rule", (disjoint.is_none() && !config.is_sloppy()).then_some("lit"))} role="group" aria-label={name}>
             { for formula }<span>{ with_terms(&sentence) }</span>{ for play }
         </div>
     }

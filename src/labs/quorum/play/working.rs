@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::super::analysis::{Analysis, Summand, summands};
+use super::super::metrics::strict_note;
 use super::super::run::ClosedForm;
 use super::super::strings;
 use super::QuorumSession;
@@ -53,6 +54,7 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
     let validate: Validator = Rc::new(|text| parse_percent(text).map(|node| node.to_string()).map_err(error_sentence));
     html! {
         <>
+            { strict_note(config) }
             <div class="quorum-inputs">
                 { switch("Operation", &[strings::WRITES, strings::READS], Some(*chosen), Some(on_choose)) }
                 <span data-setting="node">

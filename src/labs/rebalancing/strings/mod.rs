@@ -12,7 +12,7 @@ use super::rule::Rule;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KeySet, RebalancingConfig, SchemeKind};
 use super::view_model::ViewModel;
-use crate::ui::format::{fixed, format_thousands, nonzero_percent, two_unit_duration};
+use crate::ui::format::{counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration};
 
 pub const VISUALISATION: &str = "The keys that move";
 pub const SETTINGS: &str = "Story and controls";
@@ -269,8 +269,8 @@ pub fn change_heading(at: usize, change: Change) -> String {
 pub fn outcome(result: &SchemeResult, at: usize) -> String {
     match (result.stage(at), &result.outcome) {
         (Some((_, stage, _)), _) => {
-            let (moved, all) = (nonzero_percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
-            format!("{}: {moved} of {all} keys move.", describe_change(stage.change))
+            let (moved, all) = (nonzero_percent(stage.moved_ppm(), 1), pluralise_large(stage.n_kept.into(), "key"));
+            format!("{}: {moved} of {all} move.", describe_change(stage.change))
         }
         (None, Err(error)) => format!("{} cannot do this ({error}).", scheme(result.kind)),
         (None, Ok(_)) => NOTHING_CHANGES.to_owned(),
@@ -353,10 +353,10 @@ pub fn lookup_cost(config: &RebalancingConfig, kind: SchemeKind, state: &State) 
         fixed(f64::from(cost.n_hashes_hundredths) / 100.0, u32::from(!cost.n_hashes_hundredths.is_multiple_of(100)));
     let compared = match cost.n_comparisons {
         0 => String::new(),
-        n => format!(", {} comparisons", format_thousands(n.into())),
+        n => format!(", {}", pluralise_large(n.into(), "comparison")),
     };
     let s = if hashes == "1" { "hash" } else { "hashes" };
-    format!("{hashes} {s}{compared}, a table of {} entries", format_thousands(cost.n_entries.into()))
+    format!("{hashes} {s}{compared}, a table of {}", counted(cost.n_entries.into(), "entry", "entries"))
 }
 
 /// Says how many of the example clients change servers under hash mod N and under consistent hashing.
@@ -381,9 +381,9 @@ pub fn client(owners: [u16; 2]) -> String {
 pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
     let mut lines = vec![
         format!(
-            "Cluster: {} servers, {} keys, {}, {} MB/s each, seed {}",
-            config.n,
-            format_thousands(config.n_keys.into()),
+            "Cluster: {}, {}, {}, {} MB/s each, seed {}",
+            pluralise_large(config.n.into(), "server"),
+            pluralise_large(config.n_keys.into(), "key"),
             bytes(u64::from(config.gb) * 1_000_000_000),
             format_thousands(config.mbs.into()),
             config.seed
@@ -397,8 +397,7 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
     if let Some((_, stage, _)) = result.stage(at) {
         lines.push(migration_source(stage.meanwhile));
         lines.extend(stage.loads.iter().take(LOADS_MAX).map(|load| {
-            let share =
-                |n: Option<u32>| n.map_or("not there".to_owned(), |n| format!("{} keys", format_thousands(n.into())));
+            let share = |n: Option<u32>| n.map_or("not there".to_owned(), |n| pluralise_large(n.into(), "key"));
             format!(
                 "Server {}: {} before, {} after",
                 node_label(load.node.id),
@@ -456,7 +455,7 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
     }
     lines.push(format!("{name}: a look-up needs {}", lookup_cost(config, result.kind, state)));
     if state.n_shards > 0 {
-        lines.push(format!("{name}: {} shards in the end", format_thousands(state.n_shards.into())));
+        lines.push(format!("{name}: {} in the end", pluralise_large(state.n_shards.into(), "shard")));
     }
 }
 
@@ -650,7 +649,7 @@ pub mod overload {
     /// Describes one run's timeline for screen readers.
     pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
         format!(
-            "{}: every server over forty minutes. At most {} were declared dead at once. False positives: {}.",
+            "{}: every server over forty minutes. Most declared dead at once: {}. False positives: {}.",
             self::decider(decider),
             outcome.n_suspected_max,
             outcome.n_false_alarms
@@ -658,7 +657,7 @@ pub mod overload {
     }
 
     pub fn events(n: usize) -> String {
-        format!("What happened ({n} events)")
+        format!("What happened ({})", pluralise(n, "event"))
     }
 
     pub fn more_events(n: usize) -> String {

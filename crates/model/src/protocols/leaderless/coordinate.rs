@@ -11,6 +11,7 @@ use crate::history::{Command, Outcome, ReadValue, Value};
 use crate::ids::OpId;
 use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::versions::{self, Version, Versions};
+use crate::quorum_system::members;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// The coordinator's state for one operation.
@@ -169,7 +170,7 @@ impl Handlers<'_> {
         let (me, counter) = (replica.id, replica.n_writes);
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
-        let dot = Dot { replica: me, counter };
+        let dot = Dot { replica: self.vector_entry(me), counter };
         let stamp = Stamp { clock: out.clock, replica: me };
         let version = Version { value, op, dot, past: task.context, stamp, tally: None };
         task.context.insert(dot);
@@ -281,15 +282,17 @@ impl Handlers<'_> {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
         let (key, phase, acks, versions) = (task.request.key, task.phase, task.acks, task.stored.clone());
+        let first_reply = task.replies.first().map(|(_, versions)| versions.clone());
         if phase == Phase::Fetching {
             for spare in (self.n..self.n + self.n_fallbacks()).filter(|spare| *spare != me) {
                 out.send(spare, Message::Fetch { task: op, key });
             }
             // A reply counts once, so the coordinator answers only for the replicas that have been silent.
-            let local = self.served(replica, key);
+            let local = if self.is_client(me) { first_reply } else { Some(self.served(replica, key)) };
+            let Some(local) = local else { return };
             if self.counts_own_hints {
                 (0..self.n).for_each(|owner| self.on_fetched(replica, op, owner, &local, out));
-            } else if !self.is_preferred(me) && self.n_fallbacks() > 0 {
+            } else if self.is_spare(me) && self.n_fallbacks() > 0 {
                 self.on_fetched(replica, op, me, &local, out);
             }
             return;
@@ -297,9 +300,11 @@ impl Handlers<'_> {
         if versions.is_empty() {
             return;
         }
+        // A write that has its quorum needs no replica to stand in.
+        let candidates = if phase == Phase::Storing { acks } else { 0 };
         let missing = (0..self.n).filter(|owner| acks >> owner & 1 == 0);
         for (i, owner) in (0..).zip(missing) {
-            match self.fallback(me, i) {
+            match self.fallback(me, i, candidates) {
                 Some(by) if by != me => {
                     out.note(Note::AsksStandIn { owner, by, key });
                     out.send(by, Message::Keep { task: op, owner, key, versions: versions.clone() });
@@ -317,12 +322,14 @@ impl Handlers<'_> {
 
     /// Returns the fallback for the `i`-th missing replica: the spares in turn, starting with the coordinator if it is
     /// one. Without spares, returns `None`; the coordinator then stores the hint, which does not count towards the
-    /// quorum. If its own hints count, the coordinator is the fallback for all.
-    pub(super) fn fallback(&self, me: u8, i: u8) -> Option<u8> {
-        if self.counts_own_hints {
-            return Some(me);
+    /// quorum. If its own hints count, the coordinator is the fallback for all, or for a client the first replica in
+    /// the set `confirmed`.
+    pub(super) fn fallback(&self, me: u8, i: u8, confirmed: u32) -> Option<u8> {
+        let own = if self.is_client(me) { members(confirmed).next() } else { Some(me) };
+        if self.counts_own_hints && own.is_some() {
+            return own;
         }
-        let first = if self.is_preferred(me) { 0 } else { me - self.n };
+        let first = if self.is_spare(me) { me - self.n } else { 0 };
         (self.n_fallbacks() > 0).then(|| self.n + (first + i) % self.spares)
     }
 }

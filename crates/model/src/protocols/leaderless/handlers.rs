@@ -6,6 +6,7 @@ use super::{Conflicts, Leaderless, Message, Note, Replica, Timer, Version};
 use crate::protocol::{Outbox, Protocol, StoredValue};
 use crate::protocols::versions::{self, Versions};
 use crate::quorum_system::QuorumSystem;
+use crate::version::COUNTED_MAX;
 
 /// A function like [`versions::absorb`].
 type Absorb = fn(&mut Versions, &[Version], Conflicts, &mut dyn FnMut(&Version, &Version)) -> bool;
@@ -17,6 +18,7 @@ pub(super) struct Handlers<'a> {
     pub absorb: Absorb,
     /// Replaces R and W.
     pub quorums: Option<&'a QuorumSystem>,
+    pub first_client: Option<u8>,
 }
 
 impl Deref for Handlers<'_> {
@@ -30,7 +32,7 @@ impl Deref for Handlers<'_> {
 impl<'a> Handlers<'a> {
     /// Creates the handlers without any option.
     pub fn new(config: &'a Leaderless) -> Handlers<'a> {
-        Handlers { config, counts_own_hints: false, absorb: versions::absorb, quorums: None }
+        Handlers { config, counts_own_hints: false, absorb: versions::absorb, quorums: None, first_client: None }
     }
 
     /// Merges `new` into `versions`, and returns whether they changed.
@@ -66,6 +68,22 @@ impl<'a> Handlers<'a> {
     /// Returns the number of spares that may stand in. They have no votes and are in no set.
     pub fn n_fallbacks(&self) -> u8 {
         if self.quorums.is_none() { self.spares } else { 0 }
+    }
+
+    /// Returns whether a coordinator is part of a client, rather than a server.
+    pub fn is_client(&self, coordinator: u8) -> bool {
+        self.first_client.is_some_and(|first| coordinator >= first)
+    }
+
+    pub fn is_spare(&self, coordinator: u8) -> bool {
+        !self.is_preferred(coordinator) && !self.is_client(coordinator)
+    }
+
+    /// Returns the entry of the version vectors that counts a coordinator's writes.
+    pub fn vector_entry(&self, coordinator: u8) -> u8 {
+        let client = self.first_client.and_then(|first| coordinator.checked_sub(first));
+        let entry = client.and_then(|client| (COUNTED_MAX as u8 - 1).checked_sub(client));
+        entry.filter(|_| self.conflicts != Conflicts::LastWriteWins).unwrap_or(coordinator)
     }
 
     pub fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {

@@ -23,6 +23,10 @@ pub struct Options {
     pub respects_causality: bool,
     /// The quorums, in place of any R and any W replicas. Spares then stand in for nobody.
     pub quorums: Option<QuorumSystem>,
+    /// The first of the simulator's replicas that are clients which coordinate for themselves (section 6.4 of the
+    /// Dynamo paper). They never count towards a quorum: with [`Self::counts_own_hints`], a replica that has replied
+    /// stands in. With siblings, they take the last entries of the version vectors, whose servers must not coordinate.
+    pub first_client: Option<u8>,
 }
 
 /// [`Leaderless`] with [`Options`].
@@ -56,6 +60,7 @@ impl WithOptions {
         let mut handlers = Handlers::new(&self.inner);
         handlers.counts_own_hints = self.options.counts_own_hints;
         handlers.quorums = self.options.quorums.as_ref();
+        handlers.first_client = self.options.first_client;
         if self.options.respects_causality && self.inner.conflicts == Conflicts::LastWriteWins {
             handlers.absorb = versions::absorb_causally;
         }
@@ -65,14 +70,17 @@ impl WithOptions {
     /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
     fn refusal(&self, action: &Command, out: &Outbox<Self>) -> Option<Outcome> {
         let (handlers, Leaderless { n, has_hints, .. }) = (self.handlers(), &self.inner);
-        if !self.options.detects_failures || *has_hints && self.options.counts_own_hints {
+        if !self.options.detects_failures {
             return None;
         }
         let reachable = |n: u8| (0..n).fold(0, |all, peer| all | u32::from(out.can_reach(peer)) << peer);
+        if *has_hints && self.options.counts_own_hints && (!handlers.is_client(out.me) || reachable(*n) != 0) {
+            return None;
+        }
         let readers = reachable(if *has_hints { n + handlers.n_fallbacks() } else { *n });
         let mut writers = reachable(*n);
         for (nth, owner) in (0..).zip((0..*n).filter(|owner| *has_hints && !out.can_reach(*owner))) {
-            writers |= u32::from(handlers.fallback(out.me, nth).is_some_and(|by| out.can_reach(by))) << owner;
+            writers |= u32::from(handlers.fallback(out.me, nth, 0).is_some_and(|by| out.can_reach(by))) << owner;
         }
         let (n_answers, n_needed) = match action {
             Command::Write(_) if handlers.can_write(writers) => return None,

@@ -1,4 +1,4 @@
-//! The tables in the manuals that have a row for each lab. `UPDATE_EXPECT=1` rewrites them.
+//! The tables in the manuals that have a row for each lab or law. `UPDATE_EXPECT=1` rewrites them.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -29,6 +29,12 @@ fn the_list_of_labs_is_complete() {
         format!("| `{id}` | {} | {} | {is_live} |", lab.title, lab.teaches)
     });
     check_table("docs/labs.md", "| Id | Title | What it teaches | Takes `live=on` |", rows);
+}
+
+#[test]
+fn the_manual_lists_every_law() {
+    let rows = crate::laws::all().map(|law| format!("| `{}` | {} |", law.labs.join("`, `"), law.statement));
+    check_table("docs/validation.md", "| Labs | Law |", rows);
 }
 
 /// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.

@@ -18,6 +18,7 @@ mod evidence;
 mod golden_images;
 mod guessing;
 mod lab_claims;
+mod laws;
 mod library;
 mod links;
 mod own_material;

@@ -15,8 +15,9 @@ pub fn native_tests(lab: &str) -> Result<()> {
         cargo
     };
     shell::run(cargo_test().args(["--lib", "--", &format!("{lab}::")]), "the lab's unit tests")?;
-    let skipped =
-        chunk_table::labs().filter(|other| *other != lab).map(|other| format!("--skip=page_tests::{other}::"));
+    let skipped = chunk_table::labs()
+        .filter(|other| *other != lab)
+        .flat_map(|other| [format!("--skip=page_tests::{other}::"), format!("--skip=laws::hold_in::{other}")]);
     shell::run(cargo_test().args(["--test", "native", "--"]).args(skipped), "the native tests")
 }
 

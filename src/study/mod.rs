@@ -6,9 +6,9 @@
 //! - [`decks`]: decks that users write or import
 //! - [`exam`]: mock exams, and class results
 //! - [`programs`]: the saved programs of the protocol editor
-//! - [`own`], [`typed_number`]: a lecturer's own stories and courses, and the numbers that such a story asks for
+//! - [`own`]: a lecturer's own stories and courses
 //! - [`backup`]: one file with all of the above that a user has saved
-//! - [`shuffle`]: the order of a card's choices and steps
+//! - [`shuffle`]: the order of a card's choices and steps, and the choices that must keep theirs
 //! - [`export`]: cards in the formats of Anki and LMSs
 
 pub mod backup;
@@ -23,4 +23,3 @@ pub mod question;
 pub mod round;
 pub mod scheduler;
 pub mod shuffle;
-pub mod typed_number;

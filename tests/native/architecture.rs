@@ -37,7 +37,6 @@ const LAYERS: &[&str] = &[
     "study::round",
     "study::exam",
     "study::programs",
-    "study::typed_number",
     "study::own",
     "study::backup",
     "study::export",

@@ -15,7 +15,7 @@ use crate::lab_kit::choices::verdict_line;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::embed;
-use crate::study::typed_number::{is_correct, unit};
+use crate::study::practice::answer::authored::{is_correct, unit};
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
 
 /// The number that the student has typed last, and what is wrong with it.
@@ -46,7 +46,7 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             html! {
                 <form key={index} class="number-answer" {onsubmit}>
                     <label>{ "Your answer" }<input ref={field} type="text" inputmode="decimal" autocomplete="off" /></label>
-                    <span>{ dynamic_text(unit(answer).to_owned()) }</span>
+                    <span>{ dynamic_text(unit(answer)) }</span>
                     <button class="primary">{ "Check" }</button>
                     <div>{ for error.map(error_message) }</div>
                 </form>

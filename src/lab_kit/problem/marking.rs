@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 
 use super::{Expected, Mistake, names};
 use crate::content::Unit;
-use crate::platform::number::to_ascii;
+use crate::platform::number::{Number, Numeral, to_ascii};
 use crate::study::practice::Value;
 use crate::study::practice::answer::readings;
 
@@ -119,7 +119,7 @@ fn judge_typed(expected: &Expected, text: &str) -> Result<Verdict, String> {
     // The answer may follow its name or its working: `R = 4`.
     let text = text.rsplit('=').next().unwrap_or(text);
     // `8:45` and `2 hours` have their own units, whereas a bare number is in the unit of the question.
-    let has_unit = text.contains(|c: char| c == ':' || c.is_alphabetic() && !matches!(c, 'e' | 'E'));
+    let has_unit = text.contains(|c: char| c == ':' || c.is_alphabetic() && !matches!(c, 'e' | 'E' | 'x'));
     Ok(match expected {
         Expected::Probability(right, mistakes) => {
             let values = numbers(text, Unit::Percent, 1.0)?;
@@ -183,12 +183,14 @@ fn n_digits(number: f64, tolerance: f64) -> usize {
 
 /// Returns half a unit of the last significant digit that was typed, in proportion to the number.
 fn rounding_error(text: &str) -> f64 {
-    let from_first_digit = text.chars().map(to_ascii).skip_while(|c| !c.is_ascii_digit() && *c != '.');
-    let numeral: String = from_first_digit.take_while(|c| matches!(c, '0'..='9' | '.' | ',')).collect();
+    let from_first_digit: String =
+        text.chars().map(to_ascii).skip_while(|c| !c.is_ascii_digit() && *c != '.').collect();
+    let Some((numeral, _)) = Numeral::take(&from_first_digit).filter(|(it, _)| it.value.digits > 0) else { return 0.0 };
     // The zero of 240 may only fill its place.
-    let significant = if numeral.contains(['.', ',']) { &numeral } else { numeral.trim_end_matches('0') };
-    let digits = significant.replace(['.', ','], "").parse::<f64>();
-    digits.ok().filter(|digits| *digits > 0.0).map_or(0.0, |digits| 0.5 / digits)
+    let n_zeros = numeral.value.digits.to_string().bytes().rev().take_while(|digit| *digit == b'0').count();
+    let n_fillers = if numeral.text.contains(['.', ',']) { 0 } else { n_zeros as i32 };
+    let half_digit = Number { digits: 5, exponent: numeral.last_place + n_fillers - 1 };
+    half_digit.to_f64() / numeral.value.to_f64()
 }
 
 #[cfg(test)]

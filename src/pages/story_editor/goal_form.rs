@@ -13,7 +13,7 @@ use crate::labs::EmbedOption;
 use crate::pages::own_work::{icon_button, lockable};
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{Limit, add_limit, scene};
-use crate::study::typed_number;
+use crate::study::practice::answer::authored::{self, Amount};
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{dynamic_text, hint, select};
@@ -75,7 +75,7 @@ fn text_of(value: &toml::Value) -> String {
 }
 
 fn is_number(value: &str) -> bool {
-    typed_number::parse(value).is_ok()
+    Amount::parse(value).is_ok()
 }
 
 #[derive(Properties)]
@@ -172,10 +172,10 @@ fn menu(label: &'static str, options: Vec<(String, String)>, on_select: Callback
 }
 
 fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, value: &str) -> Html {
-    let (judge, condition, unit) = (judge.clone(), name.to_owned(), typed_number::unit(value).to_owned());
+    let (judge, condition, unit) = (judge.clone(), name.to_owned(), authored::unit(value));
     let refusal = format!("The lab cannot check that value. Type one such as {value}.");
     let validate: Validator = Rc::new(move |text| {
-        let (number, typed_unit) = typed_number::parse(text).map_err(error_sentence)?;
+        let Amount { value: number, unit: typed_unit, .. } = Amount::parse(text).map_err(error_sentence)?;
         let value = format!("{number}{}", if unit.is_empty() || typed_unit.is_empty() { &unit } else { &typed_unit });
         judge.condition(&condition, &value).map(|_| value).ok_or_else(|| error_sentence(refusal.clone()))
     });

@@ -5,6 +5,7 @@
 
 use super::ImportError;
 use super::card_draft::Field;
+use crate::platform::number::is_ambiguous;
 use crate::platform::query::truncate;
 
 /// The decimal separator used in a file.
@@ -75,14 +76,6 @@ fn has_unit(row: &[Field]) -> bool {
 
 fn is_number_boundary(c: char) -> bool {
     !c.is_ascii_digit() && c != '.' && c != ','
-}
-
-/// Returns whether a number has a single separator followed by three digits, which could be thousands or decimals.
-fn is_ambiguous(number: &str) -> bool {
-    number.split_once(['.', ',']).is_some_and(|(whole, rest)| {
-        let is_whole = (1..=3).contains(&whole.len()) && !whole.starts_with('0');
-        is_whole && rest.len() == 3 && rest.bytes().all(|byte| byte.is_ascii_digit())
-    })
 }
 
 /// Returns a number's decimal separator, if it is unambiguous.

@@ -8,7 +8,7 @@ use faultline_model::tick::parse_duration;
 
 use super::story_file::StoryStep;
 use crate::platform::query;
-use crate::study::typed_number;
+use crate::study::practice::answer::authored::AnswerKey;
 
 /// The longest sentence and the longest choice or button that the editor accepts, in characters.
 pub const TEXT_MAX: usize = 220;
@@ -193,15 +193,7 @@ pub fn problem(step: &StoryStep) -> Option<&'static str> {
 /// Returns what is wrong with the answer or the tolerance of a step that asks for a number.
 pub fn number_problem(step: &StoryStep) -> Option<String> {
     let NumberAnswer { answer, tolerance } = step.number.as_ref()?;
-    let (_, unit) = match typed_number::parse(answer) {
-        Ok(parsed) => parsed,
-        Err(error) => return Some(error),
-    };
-    match typed_number::parse(tolerance) {
-        _ if tolerance.trim().is_empty() => None,
-        Ok((_, own)) if !own.is_empty() && own != unit => Some("Give the tolerance in the answer’s unit.".to_owned()),
-        parsed => parsed.err(),
-    }
+    AnswerKey::parse(answer, tolerance).err()
 }
 
 /// Rearranges the steps. The button that opens a step is stored in the one before, so it is moved along.

@@ -11,15 +11,14 @@
 //! whereas an author's must be unambiguous ([`parse`]). Values are parsed into integers, and probabilities with their
 //! complement, so `99.9999` loses no precision.
 
-mod numeral;
+pub mod authored;
 
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
-use self::numeral::{Number, number, ratio};
 use super::value::{MILLION, Value};
 use crate::content::Unit;
-use crate::platform::number::{count_of_nines, is_ambiguous, to_ascii};
+use crate::platform::number::{Number, Numeral, count_of_nines, is_ambiguous, ratio, time_unit, to_ascii};
 use crate::platform::query::truncate;
 
 /// Maximum input length, in characters.
@@ -60,13 +59,8 @@ pub struct Readings {
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     let input = normalise(text)?;
     let first = parse(&input, unit);
-    let mut spellings = vec![strip_thousands_separators(&input)];
     let (digits_part, name) = input.split_at(input.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(input.len()));
-    // Nobody writes two as `2,000`, but a percentage may well be `99,900`.
-    let numeral = digits_part.trim_end();
-    if matches!(unit, Unit::Percent | Unit::Share) || !(is_ambiguous(numeral) && numeral.ends_with("00")) {
-        spellings.push(input.replace(',', "."));
-    }
+    let mut spellings = separator_spellings(&input, matches!(unit, Unit::Percent | Unit::Share));
     let is_bare = name.is_empty() && !input.contains(['%', '/']);
     match unit {
         Unit::Percent if is_bare => spellings.push(format!("{input} %")),
@@ -95,6 +89,17 @@ pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
         }
         _ => Ok(Readings { values, ambiguity: None }),
     }
+}
+
+/// Rewrites the input once for each plausible meaning of its separators.
+fn separator_spellings(input: &str, is_share: bool) -> Vec<String> {
+    let mut spellings = vec![strip_thousands_separators(input)];
+    // Nobody writes two as `2,000`, but a percentage may well be `99,900`.
+    let is_round = Numeral::take(input).is_some_and(|(it, _)| is_ambiguous(it.text) && it.text.ends_with("00"));
+    if is_share || !is_round {
+        spellings.push(input.replace(',', "."));
+    }
+    spellings
 }
 
 /// Removes thousands separators: `4,000`, `4.000`, `4 000`, `4'000`.
@@ -127,19 +132,20 @@ enum AnswerError {
     Invalid,
 }
 
+const PERCENT: [&str; 4] = ["%", "percent", "per cent", "pct"];
 /// Leading words that mark an approximation and are ignored.
 const ABOUT: [&str; 9] = ["about", "approx", "approximately", "around", "roughly", "nearly", "almost", "ca", "circa"];
 
-/// Normalises case and white space, and strips filler such as `≈`, `about` and `per year`.
-fn normalise(text: &str) -> Result<String, String> {
+fn fold_case(text: &str) -> String {
+    text.chars().map(to_ascii).collect::<String>().to_ascii_lowercase().replace(['µ', 'μ'], "u")
+}
+
+/// Normalises case and white space, and strips what precedes the number, such as `≈` or `about`.
+fn without_lead_in(text: &str) -> Result<String, String> {
     if text.chars().count() > CHARS_MAX {
         return Err(format!("“{}” is too long for a number", truncate(text)));
     }
-    let plain = |c: char| match to_ascii(c) {
-        'µ' | 'μ' => 'u',
-        c => c.to_ascii_lowercase(),
-    };
-    let plain: String = text.chars().map(plain).collect();
+    let plain = fold_case(text);
     // `W = 2` names what was asked for.
     let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphabetic() || c == ' ');
     let plain = plain.split_once('=').filter(|(name, _)| is_name(name)).map_or(plain.as_str(), |(_, value)| value);
@@ -149,6 +155,13 @@ fn normalise(text: &str) -> Result<String, String> {
     {
         plain = rest.trim_start();
     }
+    Ok(plain.replace("per cent", "percent"))
+}
+
+/// Like [`without_lead_in`], but also strips a period such as `per year`, and rejects a sign.
+fn normalise(text: &str) -> Result<String, String> {
+    let plain = without_lead_in(text)?;
+    let mut plain = plain.as_str();
     // `8.76 hours per year` is a valid answer to "how long in a year?".
     for per in [" per ", " a ", " each ", " every ", "/y", "/m", "/w", "/d", "/h"] {
         plain = plain.split_once(per).map_or(plain, |(before, _)| before.trim_end());
@@ -158,6 +171,31 @@ fn normalise(text: &str) -> Result<String, String> {
         "" => Err("Nothing is written yet".to_owned()),
         negative if negative.starts_with('-') => Err("A number below zero cannot be the answer".to_owned()),
         _ => Ok(plain),
+    }
+}
+
+/// Reads the numeral that `text` starts with, and returns it with the remaining text. `1,500` is asked about.
+fn numeral(text: &str) -> Result<(Numeral<'_>, &str), AnswerError> {
+    let (numeral, rest) = Numeral::take(text).ok_or(AnswerError::Invalid)?;
+    match numeral.doubt() {
+        Some(doubt) if numeral.text.contains(',') => Err(AnswerError::Message(doubt)),
+        // A trailing comma or point is punctuation.
+        _ => Ok((numeral, rest.trim_end_matches(['.', ',']))),
+    }
+}
+
+fn number(text: &str) -> Result<(Number, &str), AnswerError> {
+    numeral(text).map(|(numeral, rest)| (numeral.value, rest))
+}
+
+/// Splits a leading word such as `million` from a unit, and returns its power of ten.
+fn split_magnitude(unit: &str) -> (i32, &str) {
+    let (word, rest) = unit.split_once(' ').unwrap_or((unit, ""));
+    match word {
+        "k" | "thousand" | "thousands" => (3, rest),
+        "m" | "million" | "millions" | "mio" => (6, rest),
+        "bn" | "billion" | "billions" => (9, rest),
+        _ => (0, unit),
     }
 }
 
@@ -212,16 +250,16 @@ fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
 }
 
 fn unit_length(name: &str) -> Option<Tick> {
-    Some(match name {
+    Some(match time_unit(name).unwrap_or(name) {
         "us" | "microsecond" | "microseconds" => Tick(1),
-        "ms" | "msec" | "millisecond" | "milliseconds" => Tick::MILLISECOND,
-        "s" | "sec" | "secs" | "second" | "seconds" => Tick::SECOND,
-        "m" | "min" | "mins" | "minute" | "minutes" => Tick::MINUTE,
-        "h" | "hr" | "hrs" | "hour" | "hours" => Tick::HOUR,
-        "d" | "day" | "days" => Tick::DAY,
-        "w" | "week" | "weeks" => Tick::WEEK,
+        "ms" => Tick::MILLISECOND,
+        "s" => Tick::SECOND,
+        "m" => Tick::MINUTE,
+        "h" => Tick::HOUR,
+        "d" => Tick::DAY,
+        "w" => Tick::WEEK,
         "month" | "months" => Tick::MONTH,
-        "y" | "a" | "yr" | "year" | "years" => Tick::YEAR,
+        "y" | "a" => Tick::YEAR,
         _ => return None,
     })
 }
@@ -238,7 +276,7 @@ fn share(text: &str) -> Result<Probability, AnswerError> {
         return Ok(Probability::from_parts(up, total.checked_sub(up).ok_or_else(too_much)?));
     }
     let exponent = match rest {
-        "%" | "percent" | "per cent" | "pct" => first.exponent - 2,
+        _ if PERCENT.contains(&rest) => first.exponent - 2,
         "" if first.is_above_one() => first.exponent - 2,
         "" => first.exponent,
         _ if unit_length(rest).is_some() => return Err(mismatch(text, "a time", Unit::Percent)),
@@ -267,16 +305,12 @@ fn count(text: &str) -> Result<u64, AnswerError> {
         let millionths = up.checked_mul(MILLION.into()).ok_or(AnswerError::Invalid)? / total;
         return u64::try_from(millionths).map_err(|_| AnswerError::Invalid);
     }
-    let (name, more) = rest.split_once(' ').unwrap_or((rest, ""));
-    let power = match name {
-        "k" | "thousand" | "thousands" => 3,
-        "m" | "million" | "millions" | "mio" => 6,
-        "bn" | "billion" | "billions" => 9,
-        _ => 0,
-    };
-    let first = Number { exponent: first.exponent + power, ..first };
-    match if power > 0 { more } else { rest } {
-        "%" | "percent" | "per cent" | "pct" | "nines" | "nine" => Err(mismatch(text, "a share", Unit::Count)),
+    let (power, counted) = split_magnitude(rest);
+    let first = first.shifted(power);
+    match counted {
+        name if PERCENT.contains(&name) || matches!(name, "nines" | "nine") => {
+            Err(mismatch(text, "a share", Unit::Count))
+        }
         // Accept a trailing `×`, `times` or the name of what is counted.
         "×" => first.times(MILLION).ok_or(AnswerError::Invalid),
         name if ["ms", "s", "min", "h"].contains(&name) => Err(mismatch(text, "a time", Unit::Count)),
@@ -415,7 +449,7 @@ mod tests {
         check("-3", Unit::Count, "A number below zero cannot be the answer");
         check("soon", Unit::Duration, "“soon” cannot be read here: write a time with its units: d, h, min or s");
         check("43", Unit::Duration, "A time needs its unit: d, h, min or s");
-        check("1,000", Unit::Count, "“1,000” can be 1 and a fraction, or 1000: write 1.000 or 1000");
+        check("1,000", Unit::Count, "“1,000” could mean 1000 or 1. Write one of those");
         check("120 %", Unit::Percent, "“120 %” is more than the whole: a share is at most 100 %, or 1");
         check(
             "99.9 %",

@@ -1,4 +1,4 @@
-//! The parser for numbers that users type.
+//! Numbers that users type. [`Numeral`] reads their digits, wherever they are typed.
 //!
 //! [`normalise`] rewrites typed text in the plain form that URLs use, and the setting's own parser then checks its range.
 //! URLs never pass through here, so a released link keeps its meaning.
@@ -11,7 +11,11 @@
 //! availability   99.9   99,9 %   0.999   three nines
 //! ```
 
+mod numeral;
+
 use faultline_model::decimal::Decimal;
+
+pub use self::numeral::{Number, Numeral, is_ambiguous, ratio};
 
 /// What a numeric field holds. It decides which units are accepted, and how `1,500` is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -82,28 +86,6 @@ pub fn to_ascii(c: char) -> char {
     }
 }
 
-/// Splits a numeral into its integer digits and its fraction. A point or comma that occurs once, as the last separator,
-/// is the decimal separator. Returns `None` unless all other separators are the same and divide groups of three.
-pub fn split_numeral(numeral: &str) -> Option<(String, &str)> {
-    let (whole, fraction) = match numeral.rfind(['.', ',']) {
-        Some(at) if !numeral.as_bytes()[..at].contains(&numeral.as_bytes()[at]) => (&numeral[..at], &numeral[at + 1..]),
-        _ => (numeral, ""),
-    };
-    let (first, groups) = split_digits(whole);
-    let is_group = |group: &[u8]| {
-        group.len() == 4 && group[0] == groups.as_bytes()[0] && group[1..].iter().all(u8::is_ascii_digit)
-    };
-    let is_grouped = groups.is_empty() || is_first_group(first) && groups.as_bytes().chunks(4).all(is_group);
-    let is_valid = is_grouped && !numeral.is_empty() && split_digits(fraction).1.is_empty();
-    is_valid.then(|| (whole.chars().filter(char::is_ascii_digit).collect(), fraction))
-}
-
-/// Returns whether the numeral's only separator could be a decimal or a thousands separator, as in `1,500`.
-pub fn is_ambiguous(numeral: &str) -> bool {
-    let (first, rest) = split_digits(numeral);
-    is_first_group(first) && rest.strip_prefix(['.', ',']).is_some_and(|rest| rest.len() == 3)
-}
-
 /// Parses the number in "three nines" or "3 nines".
 pub fn count_of_nines(word: &str) -> Option<u32> {
     const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -127,47 +109,15 @@ pub fn time_unit(word: &str) -> Option<&'static str> {
     })
 }
 
-fn is_first_group(digits: &str) -> bool {
-    (1..=3).contains(&digits.len()) && !digits.starts_with('0')
-}
-
-fn split_digits(text: &str) -> (&str, &str) {
-    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
-}
-
 fn split_word(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_alphabetic).count())
 }
 
-/// Splits `text` after the numeral that it starts with, and skips any spaces that follow.
-fn take_numeral(text: &str) -> (&str, &str) {
-    let mut rest = split_digits(text).1;
-    while let Some(next) = rest.strip_prefix(['.', ',', ' ', '\'']) {
-        let (digits, after) = split_digits(next);
-        // In an error curve, `0 100%` is a time and a rate.
-        let is_group = digits.len() == 3 && !text.starts_with('0') && !after.starts_with('%');
-        if digits.is_empty() || !(is_group || rest.starts_with(['.', ','])) {
-            break;
-        }
-        rest = after;
-    }
-    (&text[..text.len() - rest.len()], rest.trim_start())
-}
-
-/// Parses a numeral and multiplies it by 10^`shift`.
-fn decimal(numeral: &str, shift: usize) -> Option<Decimal> {
-    let (whole, fraction) = split_numeral(numeral)?;
-    let fraction = format!("{fraction}0000000");
-    let (moved, fraction) = fraction.split_at(shift);
-    format!("0{whole}{moved}.{fraction}").parse().ok()
-}
-
 /// Rejects `1,500` and `1.500`. `1.125` passes as a decimal, because that is how the site itself writes it.
-fn check_unambiguous(numeral: &str) -> Result<(), NumberError> {
-    let is_in_doubt = is_ambiguous(numeral) && (numeral.contains(',') || numeral.ends_with('0'));
-    match (decimal(numeral, 3), decimal(numeral, 0)) {
-        (Some(large), Some(small)) if is_in_doubt => {
-            Err(NumberError::Ambiguous(format!("“{numeral}” could mean {large} or {small}. Write one of those.")))
+fn check_unambiguous(numeral: Numeral) -> Result<(), NumberError> {
+    match numeral.doubt() {
+        Some(doubt) if numeral.text.contains(',') || numeral.text.ends_with('0') => {
+            Err(NumberError::Ambiguous(doubt + "."))
         }
         _ => Ok(()),
     }
@@ -175,13 +125,13 @@ fn check_unambiguous(numeral: &str) -> Result<(), NumberError> {
 
 /// Parses a number with an optional `k` or `M`, followed by words from its label.
 fn count(text: &str, label: &str) -> Result<Decimal, NumberError> {
-    let (numeral, rest) = take_numeral(text);
+    let (numeral, rest) = Numeral::take(text).ok_or(NumberError::Invalid)?;
     let (shift, unit) = match split_word(rest) {
         ("k" | "K", unit) => check_unambiguous(numeral).map(|()| (3, unit))?,
         ("M", unit) => check_unambiguous(numeral).map(|()| (6, unit))?,
-        _ => (if is_ambiguous(numeral) { 3 } else { 0 }, rest),
+        _ => (if is_ambiguous(numeral.text) { 3 } else { 0 }, rest),
     };
-    decimal(numeral, shift).filter(|_| is_unit_of(label, unit)).ok_or(NumberError::Invalid)
+    numeral.value.shifted(shift).to_decimal().filter(|_| is_unit_of(label, unit)).ok_or(NumberError::Invalid)
 }
 
 /// Returns whether every word of `unit` occurs in the label, or abbreviates a word that does.
@@ -202,34 +152,37 @@ fn is_unit_of(label: &str, unit: &str) -> bool {
 fn durations(text: &str) -> Result<String, NumberError> {
     let (mut plain, mut rest) = (String::new(), text);
     while let Some(first) = rest.chars().next() {
-        let (numeral, after) = take_numeral(rest);
         // `.5s` is a number, but the second point of `2ms..8ms` does not start one.
         let starts_number = first.is_ascii_digit() || first != ' ' && (plain.is_empty() || plain.ends_with(' '));
-        if numeral.is_empty() || !starts_number {
+        let Some((numeral, after)) = Numeral::take(rest).filter(|_| starts_number) else {
+            if first.is_ascii_digit() {
+                return Err(NumberError::Invalid);
+            }
             plain.push(first);
             rest = &rest[first.len_utf8()..];
             continue;
-        }
+        };
         if !after.starts_with('%') {
             check_unambiguous(numeral)?;
         }
-        plain += &decimal(numeral, 0).ok_or(NumberError::Invalid)?.to_string();
+        plain += &numeral.value.to_decimal().ok_or(NumberError::Invalid)?.to_string();
         let (word, after_word) = split_word(after);
         let unit = time_unit(word);
         plain += unit.unwrap_or_default();
-        rest = if unit.is_some() { after_word } else { &rest[numeral.len()..] };
+        rest = if unit.is_some() { after_word } else { &rest[numeral.text.len()..] };
     }
     Ok(plain)
 }
 
 fn percent(text: &str, is_availability: bool) -> Option<Decimal> {
     if let Some(count) = text.strip_suffix('s').unwrap_or(text).strip_suffix("nine").filter(|_| is_availability) {
-        return decimal(&format!("0.{}", "9".repeat(count_of_nines(count.trim_end())? as usize)), 2);
+        let n = count_of_nines(count.trim_end())?;
+        return Number { digits: 10_u64.checked_pow(n)? - 1, exponent: 2 - n as i32 }.to_decimal();
     }
-    let (numeral, unit) = take_numeral(text);
-    let number = decimal(numeral, 0)?;
+    let (numeral, unit) = Numeral::take(text)?;
+    let number = numeral.value.to_decimal()?;
     match unit {
-        "" if is_availability && number < Decimal::from(1) => decimal(numeral, 2),
+        "" if is_availability && number < Decimal::from(1) => numeral.value.shifted(2).to_decimal(),
         "" | "%" | "percent" | "per cent" => Some(number),
         _ => None,
     }
@@ -263,7 +216,7 @@ mod tests {
                 &["1500", "1,500", "1.500", "1 500", "1\u{202f}500", "1’500", "1,5k", "１５００", "1500,0"],
             ),
             (Integer, "300", &["300/s", "300 rps", "300 requests per second", "300 MB", "300mb", "300,"]),
-            (Integer, "1000000", &["1,000,000", "1.000.000", "1 M", "1000k"]),
+            (Integer, "1000000", &["1,000,000", "1.000.000", "1 M", "1000k", "1e6", "10^6"]),
             (Rate, "0.5", &["0.5", ",5", "0,5/s", "0.500 requests a second"]),
             (Rate, "1500", &["1,500", "1.500", "1.5k"]),
             (Duration, "12.5ms", &["12,5 ms", "12.5 milliseconds", "１２，５ｍｓ"]),
@@ -289,7 +242,7 @@ mod tests {
         let table: [(Quantity, &[&str]); 4] = [
             (
                 Integer,
-                &["12,5", "0.125", "1234.567", "1,00,0", "1 2", "-3", "1e3", "300/min", "2 TB", "8 Mb", "k", ","],
+                &["12,5", "0.125", "1234.567", "1,00,0", "1 2", "-3", "1e-3", "300/min", "2 TB", "8 Mb", "k", ","],
             ),
             (Duration, &["1.2.3 s", ","]),
             (Percent, &["three nines", "5 ms", "-1", "%"]),

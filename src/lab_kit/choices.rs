@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::autoplay::end_time;
 use super::page_state::Move;
 use crate::content::Exercise;
+use crate::study::cross_reference::CrossReference;
 use crate::study::shuffle::shuffled;
 use crate::ui::icon::{self, icon};
 use crate::ui::shortcuts::chosen_position;
@@ -13,10 +14,12 @@ use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
-/// Returns the display order of a question's choices. Only those of a prediction are shuffled.
+/// Returns the display order of a question's choices. Only those of a prediction are shuffled, unless they refer to
+/// each other.
 pub fn choice_order(question: &Exercise) -> Vec<usize> {
     let n_choices = question.choices().len();
-    if question.correct().is_some() { shuffled(n_choices, &question.prompt) } else { (0..n_choices).collect() }
+    let is_shuffled = question.correct().is_some() && CrossReference::among(question.choices()).is_none();
+    if is_shuffled { shuffled(n_choices, &question.prompt) } else { (0..n_choices).collect() }
 }
 
 /// Renders a sentence, followed in bold by a question or task unless that is empty.

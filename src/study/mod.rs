@@ -8,10 +8,11 @@
 //! - [`programs`]: the saved programs of the protocol editor
 //! - [`own`]: a lecturer's own stories and courses
 //! - [`backup`]: one file with all of the above that a user has saved
-//! - [`shuffle`]: the order of a card's choices and steps, and the choices that must keep theirs
+//! - [`shuffle`], [`cross_reference`]: the order of a card's choices and steps, and the choices that must keep theirs
 //! - [`export`]: cards in the formats of Anki and LMSs
 
 pub mod backup;
+pub mod cross_reference;
 pub mod decks;
 pub mod exam;
 pub mod export;

@@ -6,6 +6,7 @@ use rand::seq::SliceRandom;
 use crate::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain, topic_of_card};
 use crate::study::practice::{NumericQuestion, Verdict};
 use crate::study::progress::AnswerMode;
+use crate::study::shuffle::fixed_order;
 
 /// A card with the order of its options, or its numbers, drawn from a seed.
 #[derive(Debug, Clone, PartialEq)]
@@ -66,7 +67,9 @@ impl QuestionKind {
             order
         };
         match &card.kind {
-            CardKind::Choice | CardKind::Predict(_) => Some(QuestionKind::Choice(shuffled(card.distractors.len() + 1))),
+            CardKind::Choice | CardKind::Predict(_) => {
+                Some(QuestionKind::Choice(fixed_order(card).unwrap_or_else(|| shuffled(card.distractors.len() + 1))))
+            }
             CardKind::Order(steps) => {
                 let mut order = shuffled(steps.len());
                 if order.is_sorted() {

@@ -3,12 +3,26 @@
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
+use crate::content::Card;
+
 /// Returns a display order for `n` choices. It is seeded by `id`, so the correct answer is not always first and the
 /// order is stable.
 pub fn shuffled(n: usize, id: &str) -> Vec<usize> {
     let mut order: Vec<usize> = (0..n).collect();
     order.shuffle(&mut prng::stream(0, "choices", id));
     order
+}
+
+/// Returns the author's order of a card's choices, if they must keep it. Choice 0 is the correct one.
+pub fn fixed_order(card: &Card) -> Option<Vec<usize>> {
+    let mut order: Vec<usize> = (1..=card.distractors.len()).collect();
+    order.insert(card.answer_index?, 0);
+    Some(order)
+}
+
+/// Returns the order of a card's choices on paper and in exports.
+pub fn printed_order(card: &Card) -> Vec<usize> {
+    fixed_order(card).unwrap_or_else(|| shuffled(card.distractors.len() + 1, &card.id))
 }
 
 /// Like [`shuffled`], for the steps of an ordering card. The order is never the correct one.

@@ -28,6 +28,7 @@ const LAYERS: &[&str] = &[
     "platform::number",
     "ui::format",
     "platform::file_import",
+    "study::cross_reference",
     "study::shuffle",
     "study::practice",
     "study::progress",

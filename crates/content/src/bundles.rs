@@ -205,6 +205,7 @@ mod tests {
             answer: text("no"),
             why: text("[See](doubt:d)"),
             distractors: vec![distractor],
+            answer_index: None,
             evidence: evidence(),
             term: String::new(),
             picture: Default::default(),

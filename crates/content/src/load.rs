@@ -149,6 +149,7 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
         answer: card.answer.as_deref().map(text).unwrap_or_default(),
         why: card.why.as_deref().map(text).unwrap_or_default(),
         distractors: card.distractors.iter().map(distractor).collect(),
+        answer_index: None,
         evidence: card.evidence.clone(),
         term: card.term.clone().unwrap_or_default(),
         picture: card.picture.clone(),

@@ -275,6 +275,9 @@ pub struct Card {
     pub why: Vec<Inline>,
     /// The wrong choices of a multiple-choice or prediction card.
     pub distractors: Vec<Distractor>,
+    /// The index of the correct choice, if the choices keep their order. Only a user's card can have one.
+    #[serde(skip)]
+    pub answer_index: Option<usize>,
     /// The run that proves the answer, or the run to predict. In a numeric card it has `{placeholders}`.
     pub evidence: Option<Evidence>,
     /// The id of the glossary term that the card teaches, or empty.
@@ -501,8 +504,21 @@ mod tests {
             let (answer, why, distractors) = (Vec::new(), Vec::new(), Vec::new());
             let (id, syllabus) = (String::new(), Vec::new());
             let (term, picture) = (String::new(), Picture::default());
-            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture, edition: 1 }
-                .title()
+            Card {
+                id,
+                syllabus,
+                kind,
+                prompt,
+                answer,
+                why,
+                distractors,
+                answer_index: None,
+                evidence: None,
+                term,
+                picture,
+                edition: 1,
+            }
+            .title()
         };
         let (unit, tolerance) = (Unit::Count, Tolerance::Absolute(0));
         let numeric = || CardKind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });

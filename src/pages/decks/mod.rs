@@ -190,6 +190,7 @@ fn how_to() -> Html {
                 column("id", "id: lower-case letters, digits and hyphens. Without one, the question identifies the card."),
                 column("why", "why: shown with the answer."),
                 column("wrong 1, wrong 2 …", "distractors = [{ text = … }]: wrong choices, up to eight."),
+                column("answer position", "answer_position: the answer’s place among the choices, which are then not shuffled."),
                 column("why wrong 1 …", "wrong_because: why that choice is wrong."),
                 column("belief 1 …", "belief: the misconception behind that choice, as a sentence."),
                 column("step 1, step 2 …", "order = [ … ]: three to seven steps in their right order."),

@@ -6,7 +6,7 @@ use super::selection::Entry;
 use crate::content::{Card, Inline, Topic};
 use crate::study::export;
 use crate::study::practice::NumericQuestion;
-use crate::study::shuffle::shuffled;
+use crate::study::shuffle::printed_order;
 use crate::ui::rich_text::definition;
 
 /// Renders the printable worksheet.
@@ -30,7 +30,7 @@ pub fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool)
 }
 
 fn entry(card: &'static Card, has_answers: bool) -> Html {
-    let order = if card.distractors.is_empty() { Vec::new() } else { shuffled(card.distractors.len() + 1, &card.id) };
+    let order = if card.distractors.is_empty() { Vec::new() } else { printed_order(card) };
     let choice = |at: &usize| {
         let text = if *at == 0 { &card.answer } else { &card.distractors[*at - 1].text };
         let mark = if has_answers && *at == 0 { "✓ " } else { "" };

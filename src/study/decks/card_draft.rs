@@ -1,5 +1,6 @@
 //! The source form of a user's card, built and validated from the named fields that the importers produce.
 
+use super::answer_position::{self, ANSWER_POSITION};
 use super::numeric_card::{normalise_unit, numeric};
 use super::{ID_MAX, ImportError, Position, TEXT_MAX, short_hash, slug};
 use crate::content;
@@ -16,6 +17,8 @@ pub struct CardDraft {
     /// Explanation shown with the answer. May be empty.
     pub why: String,
     pub kind: DraftKind,
+    /// The index of the answer among the choices, if the author has fixed their order.
+    pub answer_index: Option<usize>,
     /// Id and unencoded query of a lab that demonstrates the answer.
     pub lab: Option<(String, String)>,
 }
@@ -55,7 +58,7 @@ pub struct Field {
 }
 
 /// The card fields, as CSV column names. Those ending in `#` are numbered and can repeat.
-pub const FIELD_NAMES: [&str; 14] = [
+pub const FIELD_NAMES: [&str; 15] = [
     "id",
     "question",
     "answer",
@@ -68,6 +71,7 @@ pub const FIELD_NAMES: [&str; 14] = [
     "tolerance",
     "lab",
     "scenario",
+    ANSWER_POSITION,
     // Written by our own export and ignored on import.
     "topic",
     "kind",
@@ -112,12 +116,13 @@ impl CardDraft {
             return Err(card.error("this question has no answer; add one"));
         }
         let why = card.text("why").unwrap_or_default().to_owned();
-        Ok(CardDraft { id, prompt: prompt.to_owned(), answer, why, kind, lab: card.lab()? })
+        let answer_index = answer_position::parse(card.field(ANSWER_POSITION), &kind)?;
+        Ok(CardDraft { id, prompt: prompt.to_owned(), answer, why, kind, answer_index, lab: card.lab()? })
     }
 
-    /// Concatenates the text of all fields.
+    /// Concatenates the text of all fields but the answer's position.
     pub fn all_text(&self) -> String {
-        self.fields().into_iter().map(|field| field.text).collect()
+        self.fields().into_iter().filter(|field| field.name != ANSWER_POSITION).map(|field| field.text).collect()
     }
 
     /// Converts the card back to fields, without positions. The inverse of [`CardDraft::from_fields`].
@@ -146,6 +151,9 @@ impl CardDraft {
                 add("tolerance", 0, tolerance);
             }
             DraftKind::Order(steps) => steps.iter().enumerate().for_each(|(at, step)| add("step #", at + 1, step)),
+        }
+        if let Some(index) = self.answer_index {
+            add(ANSWER_POSITION, 0, &(index + 1).to_string());
         }
         if let Some((lab, scenario)) = &self.lab {
             add("lab", 0, lab);

@@ -1,7 +1,7 @@
 //! The canonical CSV format of a deck (RFC 4180): a header row, then one row per card.
 //!
 //! ```text
-//! id,question,answer,why,wrong 1,why wrong 1,belief 1,step 1,unit,tolerance,lab,scenario
+//! id,question,answer,why,wrong 1,why wrong 1,belief 1,step 1,unit,tolerance,lab,scenario,answer position
 //! ```
 //!
 //! It is used for localStorage and for spreadsheet export. Arbitrary tables from users go through

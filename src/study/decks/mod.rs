@@ -14,6 +14,7 @@
 //!
 //! Not supported: images, templates with random numbers, and predictions, which only tests can check against the model.
 
+mod answer_position;
 mod card_draft;
 mod collection;
 pub mod csv;

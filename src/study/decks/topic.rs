@@ -2,7 +2,7 @@
 
 use super::card_draft::{CardDraft, DraftDistractor, DraftKind};
 use super::numeric_card::numeric;
-use super::{PREFIX, UserDeck, inline_markdown};
+use super::{PREFIX, UserDeck, answer_position, inline_markdown};
 use crate::content::{self, Card, Distractor, Evidence, Misconception, Texts, Topic, UserTopic, feedback_for};
 
 /// Converts a deck to a topic, for [`crate::content::register_user_topics`].
@@ -51,7 +51,20 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
     };
     let evidence = draft.lab.as_ref().map(to_evidence);
     let (term, picture) = (String::new(), content::Picture::default());
-    Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence, term, picture, edition: 1 }
+    Card {
+        id,
+        syllabus: Vec::new(),
+        kind,
+        prompt,
+        answer,
+        why,
+        distractors,
+        answer_index: answer_position::resolve(draft),
+        evidence,
+        term,
+        picture,
+        edition: 1,
+    }
 }
 
 /// Converts a built-in topic to a deck, as a starting point for the user's own.
@@ -86,7 +99,7 @@ fn card_to_draft(card: &Card) -> Option<CardDraft> {
     if matches!(kind, DraftKind::Order(_)) {
         answer.clear(); // the steps are the answer
     }
-    Some(CardDraft { id: card.id.clone(), prompt, answer, why, kind, lab })
+    Some(CardDraft { id: card.id.clone(), prompt, answer, why, kind, answer_index: card.answer_index, lab })
 }
 
 #[cfg(test)]

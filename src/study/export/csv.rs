@@ -15,12 +15,15 @@ pub fn write(export: &Export) -> String {
     let (n_wrong, n_steps) = (max_count(|card| card.distractors.len()), max_count(|card| steps(card).len()));
     let pairs = (1..=n_wrong).flat_map(|at| [format!("wrong {at}"), format!("why wrong {at}")]);
     let steps = (1..=n_steps).map(|at| format!("step {at}"));
-    let header: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
-    let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong));
+    let mut header: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
+    if export.cards.iter().any(|(_, card)| card.answer_index.is_some()) {
+        header.push("answer position".to_owned());
+    }
+    let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong, n_steps));
     std::iter::once(header).chain(rows).fold(String::from(BOM), |text, row| text + &format_row(row))
 }
 
-fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String> {
+fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize, n_steps: usize) -> Vec<String> {
     let (id, title) = (card.id.clone(), topic.title.to_owned());
     let mut row = vec![id, title, plain(&card.prompt), plain(&card.answer), plain(&card.why)];
     for choice in choices(card).iter().filter(|choice| !choice.is_right) {
@@ -29,6 +32,10 @@ fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String
     }
     row.resize(COLUMNS.len() + 2 * n_wrong, String::new());
     row.extend(steps(card).iter().map(|step| plain(step)));
+    if let Some(index) = card.answer_index {
+        row.resize(row.len() + n_steps, String::new());
+        row.push((index + 1).to_string());
+    }
     row
 }
 

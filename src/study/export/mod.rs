@@ -22,7 +22,7 @@ mod moodle;
 use crate::content::{Card, CardKind, Feedback, Inline, Topic, feedback_for};
 use crate::platform::query;
 use crate::study::practice::NumericQuestion;
-use crate::study::shuffle::{shuffled, shuffled_steps};
+use crate::study::shuffle::{printed_order, shuffled_steps};
 
 /// Cards to be exported.
 #[derive(Debug, Clone)]
@@ -129,7 +129,7 @@ pub fn steps(card: &'static Card) -> Vec<(usize, &'static [Inline])> {
     shuffled_steps(steps.len(), &card.id).into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
 }
 
-/// Returns a card's choices, shuffled. Empty for other cards.
+/// Returns a card's choices in their printed order. Empty for other cards.
 fn choices(card: &'static Card) -> Vec<Choice> {
     if card.distractors.is_empty() {
         return Vec::new();
@@ -138,7 +138,7 @@ fn choices(card: &'static Card) -> Vec<Choice> {
         None => Choice { text: &card.answer, is_right: true, note: None },
         Some(wrong) => Choice { text: &wrong.text, is_right: false, note: feedback_for(wrong) },
     };
-    shuffled(card.distractors.len() + 1, &card.id).into_iter().map(choice).collect()
+    printed_order(card).into_iter().map(choice).collect()
 }
 
 #[cfg(test)]

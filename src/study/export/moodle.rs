@@ -30,7 +30,7 @@ fn question(export: &Export, entry: &BankQuestion) -> String {
         Some((number, tolerance, _)) => ("numerical", numerical(number, tolerance)),
         None if !steps.is_empty() => ("matching", matching(export, &steps)),
         None if choices.is_empty() => ("essay", essay(export, card)),
-        None => ("multichoice", multiple_choice(export, &choices)),
+        None => ("multichoice", multiple_choice(export, card, &choices)),
     };
     let prompt = format!("<p>{}{unit}</p>", html::html(&card.prompt, &export.root));
     let parts = [
@@ -69,9 +69,12 @@ fn essay(export: &Export, card: &Card) -> String {
     settings.to_owned() + &html_element("graderinfo", &answer)
 }
 
-fn multiple_choice(export: &Export, choices: &[Choice]) -> String {
-    let settings = "<penalty>0.3333333</penalty>\n<single>true</single>\n<shuffleanswers>true</shuffleanswers>\n\
-                 <answernumbering>ABCD</answernumbering>\n";
+fn multiple_choice(export: &Export, card: &Card, choices: &[Choice]) -> String {
+    let is_shuffled = card.answer_index.is_none();
+    let settings = format!(
+        "<penalty>0.3333333</penalty>\n<single>true</single>\n<shuffleanswers>{is_shuffled}</shuffleanswers>\n\
+         <answernumbering>ABCD</answernumbering>\n"
+    );
     let answer = |choice: &Choice| {
         let fraction = if choice.is_right { 100 } else { 0 };
         let feedback_html = choice.feedback(&export.root).map_or_else(String::new, |text| format!("<p>{text}</p>"));
@@ -79,7 +82,7 @@ fn multiple_choice(export: &Export, choices: &[Choice]) -> String {
         let (text, feedback) = (text_element(&text), html_element("feedback", &feedback_html));
         format!("<answer fraction=\"{fraction}\" format=\"html\">\n{text}{feedback}</answer>\n")
     };
-    settings.to_owned() + &choices.iter().map(answer).collect::<String>()
+    settings + &choices.iter().map(answer).collect::<String>()
 }
 
 fn element(name: &str, content: &str) -> String {

@@ -10,6 +10,7 @@
 
 use super::column_names::OPTION;
 use crate::platform::query::truncate;
+use crate::study::decks::answer_position::{self, ANSWER_POSITION};
 use crate::study::decks::card_draft::Field;
 use crate::study::decks::{ImportError, Position};
 
@@ -73,6 +74,10 @@ impl KeyStyle {
         let n_wrong = fields.iter().filter(|field| field.name == "wrong #").map(|field| field.n).max();
         let answer = correct.map_or_else(|| key.clone(), |at| options[at].clone());
         fields.push(Field { name: "answer", n: 0, ..answer });
+        let texts: Vec<&String> = options.iter().map(|option| &option.text).collect();
+        if let Some(text) = answer_position::from_options(&texts, correct) {
+            fields.push(Field { name: ANSWER_POSITION, text, ..key });
+        }
         let wrong = options.into_iter().enumerate().filter(|(at, _)| correct != Some(*at));
         fields.extend(wrong.zip(n_wrong.unwrap_or_default() + 1..).map(|((_, field), n)| Field {
             name: "wrong #",

@@ -23,6 +23,7 @@ const ALIASES: [&str; FIELD_NAMES.len()] = [
     "tolerance toleranz",
     "lab",
     "scenario",
+    "answerposition",
     "topic tags deck category",
     "kind type questiontype",
 ];

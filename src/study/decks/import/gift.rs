@@ -10,6 +10,7 @@
 
 use super::anki::CellCleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
+use crate::study::decks::answer_position::{self, ANSWER_POSITION};
 use crate::study::decks::card_draft::{Field, N_STEPS, generated_id};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
@@ -172,6 +173,11 @@ impl<'a> GiftQuestion<'a> {
                 None => Some(plain(option.text)),
             };
             add("answer", 0, correct.into_iter().filter_map(answer).collect::<Vec<_>>().join("\n"));
+            let texts: Vec<String> = options.iter().map(|option| plain(option.text)).collect();
+            let correct_index = options.iter().position(|option| option.weight >= weight_min);
+            if let Some(text) = answer_position::from_options(&texts, correct_index) {
+                add(ANSWER_POSITION, 0, text);
+            }
             for (option, n) in wrong.into_iter().filter(|_| has_choices && !is_multiple).zip(1..) {
                 add("wrong #", n, plain(option.text));
                 add("why wrong #", n, plain(option.feedback));

@@ -20,6 +20,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use crate::platform::query::truncate;
+use crate::study::decks::answer_position::ANSWER_POSITION;
 use crate::study::decks::card_draft::{self, CardDraft, DraftKind, Field};
 use crate::study::decks::{BYTES_MAX, DECK_ID_MAX, ImportError, ParsedDeck, Position, UserDeck, slug};
 
@@ -165,9 +166,11 @@ impl Section<'_> {
                 let message = "a prediction needs tests that run it; ask it as a choice instead".to_owned();
                 Err(ImportError { position: self.position(key.span()), message })
             }
-            other => {
-                Err(self.unknown_key(key, other, "id, prompt, answer, why, distractors, order, numeric, evidence"))
-            }
+            other => Err(self.unknown_key(
+                key,
+                other,
+                "id, prompt, answer, why, distractors, answer_position, order, numeric, evidence",
+            )),
         }
     }
 
@@ -260,7 +263,8 @@ impl Section<'_> {
 type KeyName<'a> = toml::de::DeString<'a>;
 
 /// A card's string keys, with the fields they map to.
-const TEXT_KEYS: [(&str, &str); 4] = [("id", "id"), ("prompt", "question"), ("answer", "answer"), ("why", "why")];
+const TEXT_KEYS: [(&str, &str); 5] =
+    [("id", "id"), ("prompt", "question"), ("answer", "answer"), ("why", "why"), ("answer_position", ANSWER_POSITION)];
 
 /// The allowed keys of a table nested in a card.
 struct TableSchema {
@@ -341,6 +345,9 @@ fn card_text(card: &CardDraft) -> String {
             let steps: Vec<String> = steps.iter().map(|step| format!("  {},\n", quoted(step))).collect();
             text += &format!("order = [\n{}]\n", steps.concat());
         }
+    }
+    if let Some(index) = card.answer_index {
+        text += &format!("answer_position = {}\n", index + 1);
     }
     if let Some((lab, scenario)) = &card.lab {
         text += &format!("evidence = {{ lab = {}, scenario = {} }}\n", quoted(lab), quoted(scenario));
@@ -459,7 +466,7 @@ answer = "y"
                 line 2, column 16: invalid basic string, expected `"`; a text goes in quotes on one line, or in three quotes on several; a quote in it is written \"
                 line 9, column 16: invalid basic string, expected `"`; a text goes in quotes on one line, or in three quotes on several; a quote in it is written \"
                 line 14, column 1: duplicate key; take one of the two away
-                line 20, column 1: there is no `distracters` here; it knows id, prompt, answer, why, distractors, order, numeric, evidence
+                line 20, column 1: there is no `distracters` here; it knows id, prompt, answer, why, distractors, answer_position, order, numeric, evidence
                 line 23, column 10: expected a text in quotes here, such as `prompt = "Why?"`
                 line 29, column 15: expected a list here, such as `distractors = [{ text = "…" }]`
                 line 34, column 1: a prediction needs tests that run it; ask it as a choice instead

@@ -35,6 +35,7 @@ mod store_cases;
 mod syllabus;
 mod template;
 mod term_links;
+mod typed_input;
 mod verdicts;
 
 use faultline_strict_html as markup;

@@ -8,7 +8,8 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
 use super::digits::six_digits;
-use super::notation::{missing_unit, normalise};
+use super::typed_notation::normalise;
+use crate::platform::number::is_ambiguous;
 use crate::ui::format::fixed;
 
 /// The form in which a component's availability is entered.
@@ -61,8 +62,8 @@ impl InputMode {
         let value = without_hours_separator(value);
         let value = value.as_str();
         let has_unit = |amount: &str| amount.trim_end().ends_with(char::is_alphabetic);
-        let is_named =
-            value.starts_with(char::is_alphabetic) || ["%", "percent", "nine"].iter().any(|it| value.contains(it));
+        let is_named = value.starts_with(char::is_alphabetic)
+            || ["%", "percent", "nine", "FIT", "fit"].iter().any(|it| value.contains(it));
         let value = match (self, value.split_once('/')) {
             _ if ["/30", " in 30"].iter().any(|month| value.contains(month)) => {
                 return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
@@ -85,7 +86,7 @@ impl InputMode {
             (InputMode::Mttf, _) => format!("mttf {value} h"),
         };
         let text = format!("{value} {mttr}");
-        missing_unit(&text).map_or_else(|| normalise(&text), Err)?.trim().parse().map_err(|error| format!("{error}"))
+        normalise(&text)?.trim().parse().map_err(|error| format!("{error}"))
     }
 
     /// Formats `spec` in this mode, rounded to a precision that a user would type.
@@ -115,8 +116,7 @@ pub fn without_hours_separator(text: &str) -> String {
     let text = text.trim();
     let numeral = text.trim_end_matches(|c: char| c.is_alphabetic() || c.is_whitespace());
     let is_hours = matches!(text[numeral.len()..].trim(), "h" | "hours") || numeral == text && text.ends_with(",000");
-    let is_grouped = numeral.split_once(',').is_some_and(|(_, rest)| rest.len() == 3) && !numeral.starts_with('0');
-    if is_hours && is_grouped { text.replace(',', "") } else { text.to_owned() }
+    if is_hours && is_ambiguous(numeral) { text.replace(',', "") } else { text.to_owned() }
 }
 
 /// Rounds to a millisecond below one minute, and to a second above.

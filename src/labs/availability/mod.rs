@@ -51,6 +51,7 @@ mod strings;
 mod tabs;
 mod theory;
 mod toolbar;
+mod typed_notation;
 mod view;
 mod view_model;
 mod working;

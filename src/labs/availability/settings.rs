@@ -7,13 +7,13 @@ use faultline_model::decimal::Decimal;
 use faultline_model::maths::mission::Life;
 use faultline_model::tick::{Tick, parse_duration};
 
-use super::notation::{missing_unit, normalise};
 use super::strings;
+use super::typed_notation::normalise;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, SeedSetting, Setting, SettingValue, TextSetting,
     fingerprint_field, lens, row, state_row,
 };
-use crate::platform::number::Quantity;
+use crate::platform::number::{self, NumberError, Quantity};
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_builtin, parse_count, parse_percent};
 
@@ -240,10 +240,26 @@ impl Config for AvailabilityConfig {
     fingerprint_field!(trace);
 }
 
-/// Parses a diagram. Only text that is invalid as it stands is read as typed text, so released links keep their meaning.
+/// Parses a diagram, unless a number in it is ambiguous. Text that is valid as it stands is not rewritten, so released
+/// links keep their meaning.
 fn parse_diagram(text: &str) -> Result<Diagram, String> {
-    let typed = || normalise(text)?.parse().map_err(|error| missing_unit(text).unwrap_or_else(|| format!("{error}")));
-    text.parse().or_else(|_| typed())
+    let plain = normalise(text).map_err(as_clause)?;
+    text.parse().or_else(|_| plain.parse()).map_err(|error| format!("{error}"))
+}
+
+/// Parses a duration by the same rule.
+fn parse_time(text: &str) -> Result<Tick, String> {
+    let plain = match number::normalise(text, Quantity::Duration, "") {
+        Ok(plain) => plain,
+        Err(NumberError::Invalid) => text.to_owned(),
+        Err(NumberError::Ambiguous(question)) => return Err(as_clause(question)),
+    };
+    parse_duration(text).or_else(|_| parse_duration(&plain)).map_err(|error| error.to_string())
+}
+
+/// Drops the full stop, because a warning goes on to name the fallback.
+fn as_clause(sentence: String) -> String {
+    sentence.trim_end_matches('.').to_owned()
 }
 
 /// Parses a mission time.
@@ -251,9 +267,9 @@ fn parse_diagram(text: &str) -> Result<Diagram, String> {
 /// # Errors
 /// Describes the expected input.
 pub fn parse_mission(text: &str) -> Result<Tick, String> {
-    match parse_duration(text) {
+    match parse_time(text) {
         Ok(Tick::ZERO) => Err("expected a mission time above 0, such as `150h`".to_owned()),
-        result => result.map_err(|error| error.to_string()),
+        result => result,
     }
 }
 
@@ -280,10 +296,9 @@ impl SettingValue<AvailabilityConfig> for BetaValue {
 }
 
 fn parse_mttr(text: &str) -> Result<Tick, String> {
-    match parse_duration(text) {
+    match parse_time(text) {
         Ok(Tick::ZERO) => Err("a repair takes longer than nothing, such as 1h or 30m".to_owned()),
-        Ok(mttr) => Ok(mttr),
-        Err(error) => Err(error.to_string()),
+        result => result,
     }
 }
 

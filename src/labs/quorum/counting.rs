@@ -90,7 +90,10 @@ impl QuorumConfig {
 
 /// Reads sets in `r` and `w` as `reads` and `writes`. Without steps, votes and sets open a live run.
 pub fn apply_aliases(params: &mut QueryParams) {
-    let is_sets = |text: &str| text.contains(|c: char| matches!(c, 'A'..='L' | '|' | '>'));
+    let is_sets = |text: &str| {
+        let joins_letters = text.contains(|c| matches!(c, 'a'..='l')) && text.contains(['*', '+', ',', '(', '{']);
+        joins_letters || text.contains(|c| matches!(c, 'A'..='L' | '|' | '>'))
+    };
     params.rename("r", "reads", is_sets);
     params.rename("w", "writes", is_sets);
     if ["votes", "reads", "writes"].iter().any(|key| params.has(key)) && !params.has("do") && !params.has("live") {

@@ -14,6 +14,7 @@ use faultline_model::tick::Tick;
 
 use super::settings::{SIZES, StoreConfig, Test};
 use crate::lab_kit::setting::{Config, FINGERPRINT_KEY};
+use crate::platform::number::is_ambiguous;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{
     Choices, choice_name, parse_builtin, parse_choice, parse_count, parse_duration_in, parse_percent,
@@ -29,6 +30,8 @@ pub const LEVELS: Choices<Level> = &[
     ("each_quorum", Level::EachQuorum),
     ("all", Level::All),
 ];
+/// Cassandra's other consistency levels.
+const OMITTED_LEVELS: [&str; 6] = ["local_one", "two", "three", "any", "serial", "local_serial"];
 /// The keys of the parts' availability, with their defaults.
 const PARTS: [(&str, &str); 3] = [("node", "99"), ("zone", "99.9"), ("region", "99.99")];
 const REGIONS_DEFAULT: u8 = 2;
@@ -66,7 +69,11 @@ impl Reader {
     fn topology(&mut self) -> Topology {
         let positions = self.take("ring", parsed::<Positions>).unwrap_or_default();
         let zones = self.take("zones", |text| parse_count(text, 1, ZONES_MAX));
-        if let Some(own) = self.take("tokens", |text| Topology::parse(text, positions, zones).map_err(message)) {
+        let parse_tokens = |text: &str| {
+            check_no_thousands(text, positions)?;
+            Topology::parse(text, positions, zones).map_err(message)
+        };
+        if let Some(own) = self.take("tokens", parse_tokens) {
             self.params.take_all(&["regions", "nodes"]);
             return own;
         }
@@ -150,8 +157,37 @@ fn existing(scenario: &Scenario, part: Part) -> Result<Part, String> {
     if scenario.topology.has(part) { Ok(part) } else { Err(message(StoreError::NoSuchPart(part))) }
 }
 
+/// Rejects a list of positions in which a separator may divide thousands, as in `10,500, 20,250` or `10 000`.
+///
+/// The lab's own lists pass, because they have neither spaces nor leading zeros.
+fn check_no_thousands(text: &str, positions: Positions) -> Result<(), String> {
+    let pieces: Vec<&str> = text.split_inclusive(|c: char| !c.is_ascii_digit()).collect();
+    for pair in pieces.windows(2) {
+        let Some(first) = pair[0].strip_suffix(|c: char| c == ',' || c.is_whitespace()) else { continue };
+        let group = pair[1].trim_end_matches(|c: char| !c.is_ascii_digit());
+        let joined = format!("{first}{group}");
+        let is_on_ring = joined.parse().is_ok_and(|position: i32| position <= positions.last());
+        let stands_out = group.starts_with('0') || pair[0].ends_with(',') && text.contains(char::is_whitespace);
+        if is_ambiguous(&format!("{first},{group}")) && is_on_ring && stands_out {
+            return Err(format!(
+                "`{}{group}` could be one position or two; write `{joined}`, or put a comma and a space between the two",
+                pair[0]
+            ));
+        }
+    }
+    Ok(())
+}
+
 fn parse_level(text: &str) -> Result<Level, String> {
-    parse_choice(&text.to_ascii_lowercase().replace([' ', '-'], "_"), LEVELS)
+    let name = text.to_ascii_lowercase().replace([' ', '-'], "_");
+    parse_choice(&name, LEVELS).map_err(|error| match OMITTED_LEVELS.contains(&name.as_str()) {
+        true => format!(
+            "this lab does not model Cassandra’s {}; choose one of {}",
+            name.to_ascii_uppercase(),
+            list(Level::ALL.map(Level::name), ", ")
+        ),
+        false => error,
+    })
 }
 
 fn parse_availability(text: &str) -> Result<Decimal, String> {
@@ -168,6 +204,7 @@ fn parse_test(text: &str) -> Result<Test, String> {
 
 /// Reads a joining node, which a textbook may name by its letter: `E: 9 -4`.
 fn read_join(scenario: &mut Scenario, text: &str) -> Result<(), String> {
+    check_no_thousands(text, scenario.topology.positions())?;
     let lettered = text.split_once(':').and_then(|(label, rest)| Some((parse_node(label).ok()?, rest)));
     let node = parsed(lettered.map_or(text, |(_, rest)| rest))?;
     scenario.topology = scenario.topology.with_joiner(&node).map_err(message)?;
@@ -180,6 +217,7 @@ fn read_join(scenario: &mut Scenario, text: &str) -> Result<(), String> {
 }
 
 fn read_keys(scenario: &mut Scenario, text: &str) -> Result<(), String> {
+    check_no_thousands(text, scenario.topology.positions())?;
     scenario.keys.clear();
     // Bare positions may be separated by spaces.
     for item in items(text)

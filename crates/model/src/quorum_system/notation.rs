@@ -4,7 +4,10 @@
 //! A > B    AB    A and B    {A, B}    both
 //! A | B    A, B  A or B               either; binds less tightly
 //! 2 of (A | B | CD)    at least two of the three
+//! a*b + c*d            as in Quoracle. Without a `*`, a `+` is rejected, because it may mean "and"
 //! ```
+//!
+//! A comma is rejected where it seems to list the members of a set: `(A, B), (B, C)`, `A, B | B, C` or `A, B and C`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -49,12 +52,20 @@ impl FromStr for Quorum {
             parser.at = NOTATION_CHARS_MAX;
             return Err(parser.error(format!("the end: the limit is {NOTATION_CHARS_MAX} characters")));
         }
-        let alternatives = parser.alternatives()?;
+        let alternatives = parser.alternatives(1)?;
         match parser.peek() {
             Some(_) => Err(parser.error("`>` (and) or `|` (or)")),
             None => Ok(Quorum::from_parts(1, alternatives)),
         }
     }
+}
+
+/// The operator between two alternatives.
+#[derive(Clone, Copy, PartialEq)]
+enum Separator {
+    Comma,
+    Sign,
+    Word,
 }
 
 struct Parser {
@@ -95,32 +106,82 @@ impl Parser {
         NotationError { at: self.at, expected: expected.into(), found: self.current() }
     }
 
-    fn alternatives(&mut self) -> Result<Vec<Quorum>, NotationError> {
+    /// Parses alternatives, of which the caller needs `needed`.
+    fn alternatives(&mut self, needed: u32) -> Result<Vec<Quorum>, NotationError> {
         let mut all = Vec::new();
-        while all.is_empty() || self.eat("|,") || self.eat_word("or") {
-            let mut parts = vec![self.part()?];
-            while self.eat(">") || self.eat_word("and") {
-                parts.push(self.part()?);
+        // The first comma after a lone replica, and whether another operator suggests that it lists a set.
+        let mut listing_comma = None;
+        let mut is_mixed = false;
+        let mut has_word = false;
+        loop {
+            let start = self.at;
+            all.push(self.conjunction()?);
+            let text: String = self.chars[start..self.at].iter().collect();
+            if needed == 1 {
+                self.reject_tuple(start)?;
             }
-            all.push(Quorum::from_parts(parts.len() as u32, parts));
+            is_mixed |= listing_comma.is_some() && text.to_ascii_lowercase().contains(" and ");
+            match self.separator() {
+                Some(Separator::Comma) if is_lone_replica(&text) => {
+                    listing_comma.get_or_insert(self.at - 1);
+                    is_mixed |= has_word;
+                }
+                Some(Separator::Comma) => {}
+                Some(Separator::Sign) => is_mixed = true,
+                // `A, B or C` is plain English, but `A, B or B, C` lists two sets.
+                Some(Separator::Word) => has_word = true,
+                None => break,
+            }
         }
-        Ok(all)
+        match listing_comma {
+            Some(at) if is_mixed => Err(ambiguous_comma(at)),
+            _ => Ok(all),
+        }
+    }
+
+    /// Fails if the text since `start` is like `(A, B)`. An item of a list needs no parentheses, unless it is meant as a set.
+    fn reject_tuple(&self, start: usize) -> Result<(), NotationError> {
+        let text: String = self.chars[start..self.at].iter().collect();
+        let inner = text.trim().strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+        let lists_replicas = inner.is_some_and(|inner| inner.split(',').all(is_lone_replica));
+        match text.chars().position(|c| c == ',') {
+            Some(comma) if lists_replicas => Err(ambiguous_comma(start + comma)),
+            _ => Ok(()),
+        }
+    }
+
+    fn separator(&mut self) -> Option<Separator> {
+        if self.eat(",") {
+            Some(Separator::Comma)
+        } else if self.eat("|") || self.chars.contains(&'*') && self.eat("+") {
+            Some(Separator::Sign)
+        } else {
+            self.eat_word("or").then_some(Separator::Word)
+        }
+    }
+
+    fn conjunction(&mut self) -> Result<Quorum, NotationError> {
+        let mut parts = vec![self.part()?];
+        while self.eat(">*") || self.eat_word("and") {
+            parts.push(self.part()?);
+        }
+        Ok(Quorum::from_parts(parts.len() as u32, parts))
     }
 
     fn part(&mut self) -> Result<Quorum, NotationError> {
         match self.peek() {
-            Some('(') => Ok(Quorum::from_parts(1, self.bracket()?)),
+            Some('(') => Ok(Quorum::from_parts(1, self.bracket(1)?)),
             Some('{') => self.braces(),
             Some('0'..='9') => self.threshold(),
             _ => self.word(),
         }
     }
 
-    fn bracket(&mut self) -> Result<Vec<Quorum>, NotationError> {
+    fn bracket(&mut self, needed: u32) -> Result<Vec<Quorum>, NotationError> {
         if !self.eat("(") {
             return Err(self.error("`(`, as in `2 of (A | B | C)`"));
         }
-        let alternatives = self.alternatives()?;
+        let alternatives = self.alternatives(needed)?;
         if self.eat(")") { Ok(alternatives) } else { Err(self.error("`>` (and), `|` (or) or `)`")) }
     }
 
@@ -128,9 +189,11 @@ impl Parser {
     fn braces(&mut self) -> Result<Quorum, NotationError> {
         self.eat("{");
         let is_family = self.peek() == Some('{');
-        let mut parts = vec![self.part()?];
-        while self.eat(",") {
+        let mut parts = Vec::new();
+        while parts.is_empty() || self.eat(",") {
+            let start = self.at;
             parts.push(self.part()?);
+            self.reject_tuple(start)?;
         }
         let needed = if is_family { 1 } else { parts.len() as u32 };
         if self.eat("}") { Ok(Quorum::from_parts(needed, parts)) } else { Err(self.error("`,` or `}`")) }
@@ -144,7 +207,7 @@ impl Parser {
         if !(self.eat("oO") && self.eat("fF")) {
             return Err(self.error("`of`, as in `2 of (A | B | C)`"));
         }
-        let parts = self.bracket()?;
+        let parts = self.bracket(needed)?;
         if needed == 0 || needed as usize > parts.len() {
             self.at = start;
             return Err(self.error(format!("a number from 1 to {}", parts.len())));
@@ -167,4 +230,12 @@ impl Parser {
         }
         Ok(Quorum::from_count(set.count_ones(), set))
     }
+}
+
+fn is_lone_replica(text: &str) -> bool {
+    text.trim().len() == 1
+}
+
+fn ambiguous_comma(at: usize) -> NotationError {
+    NotationError { at, expected: "`AB` for both replicas or `A | B` for either".to_owned(), found: Some(',') }
 }

@@ -12,6 +12,7 @@
 //! ```
 
 use std::fmt;
+use std::num::IntErrorKind;
 use std::str::FromStr;
 
 use super::faults::Part;
@@ -25,6 +26,8 @@ const POSITIONS_MIN: i32 = 8;
 const POSITIONS_MAX: i32 = 65_536;
 /// The largest magnitude of a position, which must fit a key's name.
 const POSITION_MAX: u32 = 1_000_000;
+const POSITION_RANGE: &str =
+    "a position from -1000000 to 1000000, on a ring of at most 65536 (scale real tokens down, keeping their order)";
 
 /// Error returned for an invalid description of a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,13 +82,13 @@ pub fn parse_node(text: &str) -> Result<u8, StoreError> {
 /// Parses an integer, whose sign may be a typographic minus. It may be written as in Chord: `N8` or `K10`.
 fn parse_position(text: &str) -> Result<i32, StoreError> {
     let ascii: String = text.trim().chars().map(|c| if matches!(c, '−' | '–') { '-' } else { c }).collect();
-    let position = ascii
-        .strip_prefix(['N', 'K'])
-        .unwrap_or(&ascii)
-        .parse()
-        .ok()
-        .filter(|position: &i32| position.unsigned_abs() <= POSITION_MAX);
-    position.ok_or_else(|| expected("a whole number, such as `40` or `-2`", text))
+    match ascii.strip_prefix(['N', 'K']).unwrap_or(&ascii).parse::<i32>() {
+        Ok(position) if position.unsigned_abs() <= POSITION_MAX => Ok(position),
+        Err(error) if !matches!(error.kind(), IntErrorKind::PosOverflow | IntErrorKind::NegOverflow) => {
+            Err(expected("a whole number, such as `40` or `-2`", text))
+        }
+        _ => Err(expected(POSITION_RANGE, text)),
+    }
 }
 
 /// Parses `10/40@2` into tokens and a zone, which is counted from 0.
@@ -219,7 +222,10 @@ impl Key {
     pub fn parse(text: &str, positions: Positions) -> Result<Key, StoreError> {
         let (name, position) =
             text.split_once([':', '=']).map_or((None, text), |(name, position)| (Some(name), position));
-        let position = parse_position(position).map_err(|_| expected("a key such as `cart:125` or `24`", text))?;
+        let position = parse_position(position).map_err(|error| match error {
+            StoreError::Expected(POSITION_RANGE, _) => error,
+            _ => expected("a key such as `cart:125` or `24`", text),
+        })?;
         let name = name.map_or_else(|| position.to_string(), |name| name.trim().to_owned());
         Ok(Key { name: parse_name(&name)?, position: positions.check(position)? })
     }

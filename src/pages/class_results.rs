@@ -35,9 +35,9 @@ fn read_mail(bytes: &Bytes) -> Vec<MailText> {
     mail::read_mail(bytes)
 }
 
-/// Decodes a file. Returns `None` for an email while the mail reader has not loaded.
+/// Decodes a file. Returns `None` for an email or HTML while the mail reader has not loaded.
 fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailText>>) -> Option<Source> {
-    match mail::is_mail(bytes) {
+    match mail::needs_reader(bytes) {
         true => Some(Source { file: file.to_owned(), texts: read_mail?(bytes) }),
         false => Some(Source::from_text(file, plain_text(bytes))),
     }
@@ -80,7 +80,7 @@ pub fn ClassResultsPage() -> Html {
         Callback::from(move |_: MouseEvent| files.set(Vec::new()))
     };
     let pasted_bytes = Bytes::from(pasted.as_bytes());
-    let has_mail = mail::is_mail(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::is_mail(bytes));
+    let has_mail = mail::needs_reader(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::needs_reader(bytes));
     let mail_reader = use_lazy_fn(&MAIL_READER, has_mail);
     let read_mail = mail_reader.as_ref().ok().copied();
     let decoded = use_memo(((*files).clone(), read_mail.is_some()), |(files, _)| {
@@ -115,7 +115,7 @@ pub fn ClassResultsPage() -> Html {
                         <div class="tools">
                             <label class="button file">
                                 <span>{ "Or open text files or saved emails" }</span>
-                                <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,text/*" onchange={on_open} />
+                                <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,.csv,.tsv,.html,.htm,text/*" onchange={on_open} />
                             </label>
                             if !files.is_empty() {
                                 { button("Remove the files", on_remove) }
@@ -134,8 +134,9 @@ pub fn ClassResultsPage() -> Html {
             <ul>
                 <li>{ "A report counts once, even if it arrived twice. Different reports with the same name all count, and are numbered." }</li>
                 <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
-                <li>{ "An incomplete report is listed, but not counted." }</li>
-                <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender or its file, or else a number." }</li>
+                <li>{ "A form’s responses (CSV), a copied column, a chat log and Moodle’s text submissions (HTML) are read too." }</li>
+                <li>{ "An incomplete report is listed, but not counted. A score is counted from the answers, not from the first line." }</li>
+                <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender, its row or its file, or else a number." }</li>
                 <li>{ "A mistake is common if at least a fifth of the class, and two students, gave the same wrong answer. A question that half of the class missed in different ways is listed too. If a lab can show what is right, the mistake links to that run." }</li>
                 <li>{ "Reports of different exams are kept apart. Send the same link to everybody." }</li>
             </ul>

@@ -21,6 +21,8 @@ pub struct Rows<'a> {
     /// The one-based number of the next line.
     line: usize,
     separator: char,
+    /// The number of characters after which a quoted cell is taken to lack its closing quote.
+    cell_max: Option<usize>,
 }
 
 impl Iterator for Rows<'_> {
@@ -39,7 +41,12 @@ impl Iterator for Rows<'_> {
 
 impl<'a> Rows<'a> {
     pub fn new(text: &'a str, separator: char) -> Rows<'a> {
-        Rows { rest: text, line: 1, separator }
+        Rows { rest: text, line: 1, separator, cell_max: Some(2 * TEXT_MAX) }
+    }
+
+    /// Allows cells of any length.
+    pub fn with_long_cells(self) -> Rows<'a> {
+        Rows { cell_max: None, ..self }
     }
 
     /// Skips ahead to a line.
@@ -58,7 +65,7 @@ impl<'a> Rows<'a> {
         let mut row = Vec::new();
         loop {
             let position = cursor.position;
-            match cursor.cell(dialect) {
+            match cursor.cell(dialect, self.cell_max) {
                 Ok(text) => row.push((text, position)),
                 Err(error) => {
                     // Recover at the next line.
@@ -84,10 +91,9 @@ struct Cursor<'a> {
 }
 
 impl Cursor<'_> {
-    fn cell(&mut self, dialect: CsvDialect) -> Result<String, BadQuote> {
+    fn cell(&mut self, dialect: CsvDialect, cell_max: Option<usize>) -> Result<String, BadQuote> {
         let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
-        // A quoted cell longer than this must be missing its closing quote.
-        let limit = if is_quoted { self.rest.char_indices().nth(2 * TEXT_MAX) } else { None };
+        let limit = cell_max.filter(|_| is_quoted).and_then(|max| self.rest.char_indices().nth(max));
         let within = &self.rest.as_bytes()[..limit.map_or(self.rest.len(), |(at, _)| at)];
         let length = match cell_length(within, dialect) {
             Ok(length) => length,

@@ -1,6 +1,6 @@
-//! Extracts the text of saved emails (`.eml` and `.mbox`), using `mail-parser` for MIME.
+//! Extracts the text of saved emails (`.eml` and `.mbox`) and of web pages, using `mail-parser` for MIME.
 //!
-//! The library is large, so call [`read_mail`] only from a lazy-loaded chunk. [`is_mail`] does not link it in.
+//! The library is large, so call [`read_mail`] only from a lazy-loaded chunk. [`needs_reader`] does not link it in.
 
 use mail_parser::decoders::base64::base64_decode;
 use mail_parser::decoders::html::html_to_text;
@@ -36,13 +36,31 @@ pub fn is_mail(bytes: &[u8]) -> bool {
         || header.any(|line| starts_with(line, b"content-type:") || starts_with(line, b"content-transfer-encoding:"))
 }
 
+/// Returns whether the bytes are an email or HTML, which [`read_mail`] turns into text.
+pub fn needs_reader(bytes: &[u8]) -> bool {
+    is_mail(bytes) || is_html(bytes)
+}
+
+/// Returns whether the bytes start with a common tag. A chat log may start with `<ana>`.
+fn is_html(bytes: &[u8]) -> bool {
+    const FIRST_TAGS: [&str; 9] = ["!doctype", "?xml", "!--", "html", "head", "meta", "body", "table", "span"];
+    // Skipping the other bytes reads the ASCII of UTF-16 too.
+    let ascii = bytes.iter().take(200).filter(|byte| (1..128).contains(*byte));
+    let start: String = ascii.map(|byte| char::from(byte.to_ascii_lowercase())).collect();
+    let tag = start.trim_start().strip_prefix('<').and_then(|rest| rest.split(['>', ' ', '\r', '\n']).next());
+    tag.is_some_and(|tag| FIRST_TAGS.contains(&tag) || LINE_TAGS.contains(&tag))
+}
+
 fn without_bom(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)
 }
 
 /// Returns the bodies and text attachments of one message or of an mbox file, including those of forwarded messages.
-/// Of alternative bodies, it takes the plain text.
+/// Of alternative bodies, it takes the plain text. An HTML file counts as a body without a sender.
 pub fn read_mail(bytes: &[u8]) -> Vec<MailText> {
+    if is_html(bytes) {
+        return vec![MailText { sender: String::new(), text: html_lines(&plain_text(bytes)) }];
+    }
     let mut texts = Vec::new();
     collect_file(bytes, 0, &mut texts);
     texts

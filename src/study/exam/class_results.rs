@@ -1,9 +1,7 @@
-//! Parses the reports that students copy at the end of an exam, and aggregates them by class.
-//!
-//! Reports arrive in emails and files, so the parser tolerates quote markers, wrapped lines and surrounding text. A run
-//! named in a report is interpreted only as a lab id and settings, never as a URL.
+//! Aggregates the reports of an exam by class.
 
-use crate::content::Evidence;
+use super::report_reader::read_reports;
+pub use super::report_reader::{NAME_PREFIX, ReportedAnswer, Submission};
 use crate::platform::file_import::delimited::{BOM, format_row};
 use crate::platform::file_import::mail::MailText;
 
@@ -11,13 +9,6 @@ use crate::platform::file_import::mail::MailText;
 const COMMON_MISTAKE_ONE_IN: usize = 5;
 /// An exam's title lists at most this many topics.
 const TITLE_TOPICS_MAX: usize = 3;
-/// Prefix of the line with the student's name.
-pub const NAME_PREFIX: &str = "Name:";
-/// Prefixes of the lines that describe an answer.
-const ANSWERED: &str = "answered: ";
-const RIGHT: &str = "right: ";
-const MISCONCEPTION: &str = "belief: ";
-const RUN: &str = "run: ";
 
 /// A file or the pasted text, decoded.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -37,47 +28,10 @@ impl Source {
     /// Extracts all reports. The only report in a text takes the name of the sender or the file, if it has none.
     fn reports(&self) -> Vec<Submission> {
         let stem = self.file.rsplit_once('.').map_or(self.file.as_str(), |(stem, _)| stem);
-        let reports_in = |MailText { sender, text }: &MailText| {
-            let mut reports = parse_reports(text);
-            if let [only] = reports.as_mut_slice()
-                && only.name.is_empty()
-            {
-                only.name = normalise_spaces(if sender.is_empty() { stem } else { sender });
-            }
-            reports
-        };
+        let reports_in =
+            |MailText { sender, text }: &MailText| read_reports(text, if sender.is_empty() { stem } else { sender });
         self.texts.iter().flat_map(reports_in).collect()
     }
-}
-
-/// One student's parsed report.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct Submission {
-    /// From the report, its sender or its file name. Empty if none of them has one.
-    pub name: String,
-    pub n_right: usize,
-    /// Number of questions.
-    pub n: usize,
-    pub time: String,
-    /// The exam's fingerprint, which identifies its questions.
-    exam: String,
-    /// The titles of the topics that the exam asked about.
-    topics: Vec<String>,
-    pub answers: Vec<ReportedAnswer>,
-}
-
-/// One question of a report, with the student's answer.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct ReportedAnswer {
-    pub question: String,
-    pub is_right: bool,
-    /// The student's answer, or empty.
-    pub given: String,
-    pub right: String,
-    /// The misconception behind a wrong choice, if it has a name.
-    pub misconception: String,
-    /// The run that demonstrates the correct answer.
-    pub run: Option<Evidence>,
 }
 
 /// All submissions for one exam.
@@ -106,31 +60,19 @@ pub fn parse_results(sources: &[Source]) -> (Vec<ClassResults>, Vec<String>) {
         let reports = source.reports();
         if reports.is_empty() && !source.file.is_empty() {
             notes.push(format!(
-                "No report was found in {}. Save the email as an .eml or text file, or paste its text.",
+                "No report was found in {}. Save it as an .eml, CSV, HTML or text file, or paste its text.",
                 source.file
             ));
         }
         for submission in reports {
-            let subject = if submission.name.is_empty() {
-                "A report".to_owned()
-            } else {
-                format!("The report of {}", submission.name)
-            };
-            if submission.answers.len() != submission.n {
-                notes.push(format!(
-                    "{subject} is cut off: it has {} of {} questions. Ask for the whole text.",
-                    submission.answers.len(),
-                    submission.n
-                ));
-                continue;
-            }
+            let Some(submission) = checked(submission, &mut notes) else { continue };
             let at = classes.iter().position(|class| class.exam == submission.exam).unwrap_or(classes.len());
             if at == classes.len() {
                 classes.push(ClassResults { exam: submission.exam.clone(), submissions: Vec::new() });
             }
             let class = &mut classes[at];
             if class.submissions.contains(&submission) {
-                notes.push(format!("{subject} appears twice, and counts once."));
+                notes.push(format!("{} appears twice, and counts once.", subject(&submission)));
             } else {
                 class.submissions.push(submission);
             }
@@ -138,10 +80,59 @@ pub fn parse_results(sources: &[Source]) -> (Vec<ClassResults>, Vec<String>) {
     }
     classes.sort_by_key(|class| std::cmp::Reverse(class.submissions.len()));
     classes.iter_mut().for_each(|class| number_namesakes(&mut class.submissions, &mut notes));
-    let unnamed =
-        classes.iter_mut().flat_map(|class| &mut class.submissions).filter(|submission| submission.name.is_empty());
-    unnamed.zip(1..).for_each(|(submission, nth)| submission.name = format!("Without a name {nth}"));
+    number_unnamed(&mut classes, &mut notes);
     (classes, notes)
+}
+
+/// Names a report at the start of a note.
+fn subject(submission: &Submission) -> String {
+    if submission.name.is_empty() { "A report".to_owned() } else { format!("The report of {}", submission.name) }
+}
+
+/// Checks a report against its first line, and adds a note if they disagree. Returns the report if it counts.
+fn checked(mut submission: Submission, notes: &mut Vec<String>) -> Option<Submission> {
+    let subject = subject(&submission);
+    let n = submission.n;
+    let n_found = submission.answers.len();
+    if n_found < n {
+        notes.push(format!("{subject} is cut off: it has {n_found} of {n} questions. Ask for the whole text."));
+        return None;
+    }
+    if !n_found.is_multiple_of(n) {
+        notes.push(format!("{subject} has {n_found} questions instead of {n}, and is not counted. Ask for it again."));
+        return None;
+    }
+    if n_found > n {
+        notes.push(format!(
+            "{subject} is followed by answers that lack their line “Faultline: …”. Those are not counted. Ask for the whole text."
+        ));
+        submission.answers.truncate(n);
+    }
+    let n_right = submission.answers.iter().filter(|answer| answer.is_right).count();
+    if n_right != submission.n_right {
+        notes.push(format!(
+            "{subject} says {} of {n} in its first line, but its answers give {n_right} of {n}. The answers count.",
+            submission.n_right
+        ));
+        submission.n_right = n_right;
+    }
+    // Only a wrong answer is followed by the right one.
+    if let Some(at) = submission.answers.iter().position(|answer| answer.is_right && !answer.right.is_empty()) {
+        notes.push(format!("{subject} marks question {} as right, but also corrects it. Check that answer.", at + 1));
+    }
+    Some(submission)
+}
+
+/// Numbers the reports without a name, and adds a note if there are any.
+fn number_unnamed(classes: &mut [ClassResults], notes: &mut Vec<String>) {
+    let all = classes.iter_mut().flat_map(|class| &mut class.submissions);
+    let unnamed: Vec<_> = all.filter(|submission| submission.name.is_empty()).collect();
+    if !unnamed.is_empty() {
+        notes.push(format!(
+            "Reports without a name are numbered. To name one, put “{NAME_PREFIX} …” on the line above it."
+        ));
+    }
+    unnamed.into_iter().zip(1..).for_each(|(submission, nth)| submission.name = format!("Without a name {nth}"));
 }
 
 /// Numbers the reports that share a name, and adds a note for each such name.
@@ -158,122 +149,6 @@ fn number_namesakes(submissions: &mut [Submission], notes: &mut Vec<String>) {
             namesakes.into_iter().zip(1..).for_each(|(submission, nth)| submission.name = format!("{name} ({nth})"));
         }
     }
-}
-
-/// Trims a line, collapses all kinds of white space to single spaces, and drops the invisible characters that mail
-/// programs insert.
-fn normalise_spaces(line: &str) -> String {
-    let visible = line.replace(['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', BOM], "");
-    visible.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// Extracts all reports from a text.
-fn parse_reports(text: &str) -> Vec<Submission> {
-    let mut reports: Vec<Submission> = Vec::new();
-    // The name line may precede its report.
-    let mut name = String::new();
-    for line in unwrap_lines(text) {
-        if let Some(found) = line.strip_prefix(NAME_PREFIX) {
-            match reports.last_mut().filter(|report| report.name.is_empty() && report.answers.is_empty()) {
-                Some(report) => report.name = found.trim().to_owned(),
-                None => name = found.trim().to_owned(),
-            }
-        } else if let Some(header) = parse_header(&line) {
-            reports.push(Submission { name: std::mem::take(&mut name), ..header });
-        } else if let Some(report) = reports.last_mut() {
-            parse_line(report, &line);
-        }
-    }
-    reports
-}
-
-/// Splits a text into lines, stripping email quote markers and rejoining wrapped lines.
-fn unwrap_lines(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for line in text.lines() {
-        let line = normalise_spaces(line);
-        let line = line.trim_start_matches(['>', ' ']);
-        let can_continue = lines.last().is_some_and(|last| !last.is_empty() && is_answer_line(last));
-        // A question may have been wrapped just before a number that ends a sentence.
-        let is_in_question = lines.last().is_some_and(|last| question(last).is_some_and(|it| verdict(it).is_none()));
-        match lines.last_mut() {
-            Some(last) if can_continue && (!is_start(line) || is_in_question && question(line).is_some()) => {
-                last.push(' ');
-                last.push_str(line);
-            }
-            _ => lines.push(line.to_owned()),
-        }
-    }
-    lines
-}
-
-/// Returns whether a line starts a new item rather than continuing the previous one.
-fn is_start(line: &str) -> bool {
-    line.is_empty()
-        || line.starts_with("```")
-        || line.starts_with(NAME_PREFIX)
-        || parse_header(line).is_some()
-        || is_answer_line(line)
-}
-
-/// Returns whether a line starts a question or one of its answer fields.
-fn is_answer_line(line: &str) -> bool {
-    [ANSWERED, RIGHT, MISCONCEPTION, RUN].iter().any(|start| line.starts_with(start.trim_end()))
-        || question(line).is_some()
-}
-
-/// Returns the text after a leading question number.
-fn question(line: &str) -> Option<&str> {
-    let (number, text) = line.split_once(". ")?;
-    (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(text)
-}
-
-/// Splits a question's line into the question and whether it was answered correctly.
-fn verdict(text: &str) -> Option<(&str, bool)> {
-    let verdicts = [(" (not right)", false), (" (right)", true)];
-    verdicts.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)))
-}
-
-/// Parses the first line of a report.
-fn parse_header(line: &str) -> Option<Submission> {
-    let (score, time) = line.strip_prefix("Faultline: ")?.split_once(" right in ")?;
-    let (n_right, n) = score.split_once(" of ")?;
-    let (n_right, n) = (n_right.parse().ok()?, n.parse().ok()?);
-    Some(Submission { n_right, n, time: time.to_owned(), ..Submission::default() })
-}
-
-fn parse_line(report: &mut Submission, line: &str) {
-    if let Some((exam, _)) = line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')) {
-        report.exam = exam.to_owned();
-    } else if let Some(text) = question(line) {
-        if let Some((question, is_right)) = verdict(text) {
-            report.answers.push(ReportedAnswer {
-                question: question.to_owned(),
-                is_right,
-                ..ReportedAnswer::default()
-            });
-        }
-    } else if let Some(answer) = report.answers.last_mut() {
-        if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
-            answer.given = given.to_owned();
-        } else if let Some(right) = line.strip_prefix(RIGHT) {
-            answer.right = right.to_owned();
-        } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
-            answer.misconception = misconception.to_owned();
-        } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
-            let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
-            answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
-        }
-    } else if let Some(topic) = scored_topic(line) {
-        report.topics.push(topic.to_owned());
-    }
-}
-
-/// Returns the topic of a line such as `CAP and consistency: 1 of 2`.
-fn scored_topic(line: &str) -> Option<&str> {
-    let (topic, score) = line.rsplit_once(": ")?;
-    let (n_right, n) = score.split_once(" of ")?;
-    [n_right, n].iter().all(|count| count.parse::<usize>().is_ok()).then_some(topic)
 }
 
 impl ClassResults {
@@ -375,7 +250,7 @@ impl ClassResults {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::platform::file_import::mail::{is_mail, read_mail};
+    use crate::platform::file_import::mail::{is_mail, needs_reader, read_mail};
     use crate::platform::file_import::plain_text;
 
     /// Builds a report from choice indices: `Some(0)` is correct and `None` is unanswered.
@@ -548,5 +423,79 @@ mod tests {
         let report = include_str!("../../../tests/samples/report-plain.txt");
         let (classes, _) = parse_results(&[Source::from_text("", report.to_owned())]);
         assert_eq!(classes[0].title(), "Exam: Leaderless replication and quorums · CAP and consistency");
+    }
+
+    /// Returns the names in a text, which must give one class and no notes.
+    fn names(text: &str) -> Vec<String> {
+        let (classes, notes) = read_one(&plain_text(text.as_bytes()));
+        assert_eq!((classes.len(), notes), (1, Vec::new()), "{text}");
+        classes[0].submissions.iter().map(|submission| submission.name.clone()).collect()
+    }
+
+    #[test]
+    fn a_question_may_have_paragraphs_and_lists() {
+        let text = include_str!("../../../tests/samples/report-two-paragraphs.txt");
+        assert_eq!(names(text), ["Ana"]);
+        assert_eq!(names(&text.replace("How many", "1. Read\n\n2. Write\n```\nrun: x\n```\nHow many")), ["Ana"]);
+        for title in ["1. Quorums", "Exam practice, week 1"] {
+            let (classes, _) = read_one(&text.replace("\ndeck-two-paragraphs", &format!("\n{title}")));
+            assert_eq!((classes[0].title(), classes[0].exam.as_str()), (format!("Exam: {title}"), "96qqhdc"));
+            assert!(classes[0].questions()[0].0.starts_with("A store has five replicas, and W = 3. How many"));
+        }
+    }
+
+    #[test]
+    fn reports_in_the_cells_of_a_table_keep_their_names() {
+        assert_eq!(names(include_str!("../../../tests/samples/reports-from-a-form.csv")), ["Ana", "Ben"]);
+        let long = |name| report(name, [Some(1), None]).replace("Which", &"\"Which\", ".repeat(1_000));
+        let cell = |name| format!("\"{}\"", long(name).trim().replace('"', "\"\""));
+        let expected = read_one(&(long("Ana") + &long("Ben")));
+        assert_eq!(read_one(&format!("{}\n{}", cell("Ana"), cell("Ben"))), expected);
+        for s in [',', ';', '\t'] {
+            let table = format!("Full name{s}Report{s}Time\nA.{s}{}{s}9:00\nBen{s}{}{s}9:01", cell("Ana"), cell(""));
+            assert_eq!(read_one(&table), expected);
+        }
+    }
+
+    #[test]
+    fn a_report_may_start_in_the_middle_of_a_line() {
+        let [ana, ben, unnamed] = ["Ana", "Ben", ""].map(|name| report(name, [Some(1), None]));
+        let expected = read_one(&format!("{ana}{ben}"));
+        for text in [
+            format!("[09:00] ana: {ana}[09:01] ben: {ben}"),
+            format!("{}{ben}", ana.trim()),
+            format!("{ana}Name: Ben\nHere is mine: {unnamed}"),
+            format!("{ana}Name: Ben {unnamed}"),
+        ] {
+            assert_eq!(read_one(&text), expected, "{text}");
+        }
+        let (classes, notes) = read_one(&format!("{ana}Here is mine: {unnamed}"));
+        assert_eq!(classes[0].submissions.len(), 2);
+        assert!(notes.len() == 1 && notes[0].starts_with("Reports without a name"), "{notes:?}");
+    }
+
+    #[test]
+    fn a_text_submission_from_moodle_counts() {
+        let html = include_str!("../../../tests/samples/onlinetext.html");
+        let utf16: Vec<u8> = format!("{BOM}{html}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for bytes in [html.as_bytes(), html.split_once("<body>").unwrap().1.as_bytes(), &utf16] {
+            assert!(needs_reader(bytes));
+            assert_eq!(names(&read_mail(bytes)[0].text), ["Ana"]);
+        }
+        assert!(!needs_reader(b"<ana> Name: Ana"));
+    }
+
+    #[test]
+    fn a_report_that_contradicts_itself_is_noted() {
+        let text = report("Ana", [None, None]);
+        for (changed, n_right, note) in [
+            (text.replace("0 of 2", "2 of 2"), 0, "says 2 of 2 in its first line, but its answers give 0 of 2"),
+            (text.replace("0 of 2", "2 of 2").replace("not right", "right"), 2, "marks question 1 as right"),
+            (text.clone() + text.split_once("3 min").unwrap().1, 0, "is followed by answers that lack"),
+        ] {
+            let (classes, notes) = read_one(&changed);
+            assert_eq!(classes[0].submissions[0].n_right, n_right);
+            assert!(notes.len() == 1 && notes[0].contains(note), "{notes:?}");
+        }
     }
 }

@@ -20,6 +20,7 @@ mod clock;
 mod config;
 mod question_set;
 mod report;
+mod report_reader;
 mod sampling;
 mod tab;
 

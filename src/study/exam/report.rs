@@ -91,14 +91,14 @@ impl<'a> Report<'a> {
         }
         for (at, (item, grade)) in self.items().enumerate() {
             let verdict = if grade.is_right { "right" } else { "not right" };
-            text += &format!("\n{}. {} ({verdict})\n", at + 1, plain(&item.text(&item.card.prompt)));
-            let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| answer.plain());
+            text += &format!("\n{}. {} ({verdict})\n", at + 1, one_line(&plain(&item.text(&item.card.prompt))));
+            let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| one_line(&answer.plain()));
             text += &format!("   answered: {given}\n");
             if !grade.is_right {
-                text += &format!("   right: {}\n", grade.right.plain());
+                text += &format!("   right: {}\n", one_line(&grade.right.plain()));
             }
             if let Some(note) = grade.distractor.and_then(feedback_for).filter(|note| !note.misconception.is_empty()) {
-                text += &format!("   belief: {}\n", note.misconception);
+                text += &format!("   belief: {}\n", one_line(note.misconception));
             }
             // Not the counterexample to a wrong choice, which may have other numbers than the question.
             if let Some(run) = item.evidence().filter(|_| !grade.is_right) {
@@ -107,6 +107,11 @@ impl<'a> Report<'a> {
         }
         text
     }
+}
+
+/// Joins a card's lines, so that none of them can be taken for a part of the report.
+fn one_line(text: &str) -> String {
+    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Formats a duration, such as `12 min 5 s`.

@@ -1,0 +1,241 @@
+//! Finds the reports that students copy at the end of an exam, in any text.
+//!
+//! Reports arrive in emails, chats and forms, so the parser tolerates quote markers, wrapped lines and surrounding text.
+//! A run named in a report is interpreted only as a lab id and settings, never as a URL.
+
+use crate::content::Evidence;
+use crate::platform::file_import::delimited::{BOM, Row, Rows, SEPARATORS};
+
+const HEADER_PREFIX: &str = "Faultline: ";
+/// Prefix of the line with the student's name.
+pub const NAME_PREFIX: &str = "Name:";
+/// Prefixes of the lines that describe an answer.
+const ANSWERED: &str = "answered: ";
+const RIGHT: &str = "right: ";
+const MISCONCEPTION: &str = "belief: ";
+const RUN: &str = "run: ";
+
+/// One student's parsed report.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Submission {
+    /// From the report, its sender or its file name. Empty if none of them has one.
+    pub name: String,
+    pub n_right: usize,
+    /// Number of questions.
+    pub n: usize,
+    pub time: String,
+    /// The exam's fingerprint, which identifies its questions.
+    pub(super) exam: String,
+    /// The titles of the topics that the exam asked about.
+    pub(super) topics: Vec<String>,
+    pub answers: Vec<ReportedAnswer>,
+}
+
+/// One question of a report, with the student's answer.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct ReportedAnswer {
+    pub question: String,
+    pub is_right: bool,
+    /// The student's answer, or empty.
+    pub given: String,
+    pub right: String,
+    /// The misconception behind a wrong choice, if it has a name.
+    pub misconception: String,
+    /// The run that demonstrates the correct answer.
+    pub run: Option<Evidence>,
+}
+
+/// Extracts all reports from a text or a table. If there is only one, and it has no name, it takes `author`.
+pub fn read_reports(text: &str, author: &str) -> Vec<Submission> {
+    let in_lines = parse_reports(text);
+    let mut tables = SEPARATORS.into_iter().map(|separator| reports_in_cells(text, separator));
+    let in_cells = tables.find(|reports| reports.len() >= in_lines.len());
+    with_author(in_cells.unwrap_or(in_lines), author)
+}
+
+fn with_author(mut reports: Vec<Submission>, author: &str) -> Vec<Submission> {
+    if let [only] = reports.as_mut_slice()
+        && only.name.is_empty()
+    {
+        only.name = normalise_spaces(author);
+    }
+    reports
+}
+
+/// Extracts the reports in the cells of a table, such as a form's responses.
+fn reports_in_cells(text: &str, separator: char) -> Vec<Submission> {
+    let mut reports = Vec::new();
+    let mut name_columns = Vec::new();
+    for row in Rows::new(text, separator).with_long_cells().flatten() {
+        let names: Vec<&str> = name_columns.iter().filter_map(|at: &usize| Some(row.get(*at)?.0.as_str())).collect();
+        for (cell, _) in row.iter().filter(|(cell, _)| cell.contains('\n')) {
+            reports.extend(with_author(parse_reports(cell), &names.join(" ")));
+        }
+        if reports.is_empty() && name_columns.is_empty() {
+            name_columns = find_name_columns(&row);
+        }
+    }
+    reports
+}
+
+/// Returns the columns of a header row that hold a student's name, or else their email address.
+fn find_name_columns(header: &Row) -> Vec<usize> {
+    let titled = |end: &str| -> Vec<usize> {
+        (0..header.len()).filter(|at| header[*at].0.trim().to_lowercase().ends_with(end)).collect()
+    };
+    ["name", "student", "mail", "mail address"]
+        .into_iter()
+        .map(titled)
+        .find(|found| !found.is_empty())
+        .unwrap_or_default()
+}
+
+/// Trims a line, collapses all kinds of white space to single spaces, and drops the invisible characters that mail
+/// programs insert.
+fn normalise_spaces(line: &str) -> String {
+    let visible = line.replace(['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', BOM], "");
+    visible.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Extracts all reports from a text.
+fn parse_reports(text: &str) -> Vec<Submission> {
+    let mut reports: Vec<Submission> = Vec::new();
+    // The name line may precede its report.
+    let mut name = String::new();
+    for line in unwrap_lines(text) {
+        if let Some(found) = line.strip_prefix(NAME_PREFIX) {
+            match reports.last_mut().filter(|report| report.name.is_empty() && report.answers.is_empty()) {
+                Some(report) => report.name = found.trim().to_owned(),
+                None => name = found.trim().to_owned(),
+            }
+        } else if let Some(header) = parse_header(&line) {
+            reports.push(Submission { name: std::mem::take(&mut name), ..header });
+        } else if let Some(report) = reports.last_mut() {
+            parse_line(report, &line);
+        }
+    }
+    reports
+}
+
+/// Splits a text into lines without email quote markers. A report's first line and the name above it are freed from
+/// whatever precedes them, such as the time and the sender in a chat.
+fn split_lines(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for line in text.lines() {
+        let line = normalise_spaces(line);
+        let line = line.trim_start_matches(['>', ' ']);
+        let Some(at) = line.rfind(HEADER_PREFIX).filter(|at| parse_header(&line[*at..]).is_some()) else {
+            lines.push(line.to_owned());
+            continue;
+        };
+        let (before, header) = line.split_at(at);
+        if before.contains(NAME_PREFIX) || is_answer_line(before) {
+            lines.push(before.trim_end().to_owned());
+        }
+        if let Some(above) = lines.iter_mut().rfind(|line| !line.is_empty())
+            && let Some(at) = above.rfind(NAME_PREFIX)
+        {
+            let name = above.split_off(at);
+            if !is_answer_line(above) {
+                above.clear();
+            }
+            lines.push(name);
+        }
+        lines.push(header.to_owned());
+    }
+    lines
+}
+
+/// Splits a text into lines, and rejoins those of one question or answer.
+fn unwrap_lines(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for line in split_lines(text) {
+        match lines.last_mut().filter(|last| continues(last, &line)) {
+            Some(_) if line.is_empty() => {}
+            Some(last) => last.extend([" ", &line]),
+            None => lines.push(line),
+        }
+    }
+    lines
+}
+
+/// Returns whether `line` belongs to the question or the answer in `last`.
+fn continues(last: &str, line: &str) -> bool {
+    match question(last) {
+        // A question runs up to its verdict, whatever paragraphs and lists it has.
+        Some(text) if verdict(text).is_none() => !line.starts_with(NAME_PREFIX) && parse_header(line).is_none(),
+        _ => is_answer_line(last) && !is_start(line),
+    }
+}
+
+/// Returns whether a line starts a new item rather than continuing the previous one.
+fn is_start(line: &str) -> bool {
+    line.is_empty()
+        || line.starts_with("```")
+        || line.starts_with(NAME_PREFIX)
+        || parse_header(line).is_some()
+        || is_answer_line(line)
+}
+
+/// Returns whether a line starts a question or one of its answer fields.
+fn is_answer_line(line: &str) -> bool {
+    [ANSWERED, RIGHT, MISCONCEPTION, RUN].iter().any(|start| line.starts_with(start.trim_end()))
+        || question(line).is_some()
+}
+
+/// Returns the text after a leading question number. A deck's title may start with a number too.
+fn question(line: &str) -> Option<&str> {
+    let (number, text) = line.split_once(". ")?;
+    (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) && scored_topic(line).is_none())
+        .then_some(text)
+}
+
+/// Splits a question's line into the question and whether it was answered correctly.
+fn verdict(text: &str) -> Option<(&str, bool)> {
+    let verdicts = [(" (not right)", false), (" (right)", true)];
+    verdicts.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)))
+}
+
+/// Parses the first line of a report.
+fn parse_header(line: &str) -> Option<Submission> {
+    let (score, time) = line.strip_prefix(HEADER_PREFIX)?.split_once(" right in ")?;
+    let (n_right, n) = score.split_once(" of ")?;
+    let (n_right, n) = (n_right.parse().ok()?, n.parse().ok()?);
+    Some(Submission { n_right, n, time: time.to_owned(), ..Submission::default() })
+}
+
+fn parse_line(report: &mut Submission, line: &str) {
+    if let Some((exam, _)) =
+        line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')).filter(|_| report.exam.is_empty())
+    {
+        report.exam = exam.to_owned();
+    } else if let Some(text) = question(line) {
+        if let Some((question, is_right)) = verdict(text) {
+            report.answers.push(ReportedAnswer {
+                question: question.to_owned(),
+                is_right,
+                ..ReportedAnswer::default()
+            });
+        }
+    } else if let Some(answer) = report.answers.last_mut() {
+        if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
+            answer.given = given.to_owned();
+        } else if let Some(right) = line.strip_prefix(RIGHT) {
+            answer.right = right.to_owned();
+        } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
+            answer.misconception = misconception.to_owned();
+        } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
+            let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
+            answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
+        }
+    } else if let Some(topic) = scored_topic(line) {
+        report.topics.push(topic.to_owned());
+    }
+}
+
+/// Returns the topic of a line such as `CAP and consistency: 1 of 2`.
+fn scored_topic(line: &str) -> Option<&str> {
+    let (topic, score) = line.rsplit_once(": ")?;
+    let (n_right, n) = score.split_once(" of ")?;
+    [n_right, n].iter().all(|count| count.parse::<usize>().is_ok()).then_some(topic)
+}

@@ -5,7 +5,7 @@
 // does the rest: classic, too, so that it can say what is wrong even where modules are not allowed to load.
 {
   const root = document.documentElement.dataset;
-  const asked = new URLSearchParams(location.search);
+  const asked = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&"));
   let theme;
   if (asked.getAll("embed").includes("1")) {
     root.embed = "";
@@ -36,7 +36,7 @@
   chooseLayout();
   addEventListener("resize", chooseLayout);
   // The prerendered page is not the one that a link to a lecturer's own material opens.
-  if (/[?&]edit=|#(story|deck|course)=/.test(location.href)) root.own = "";
+  if (/[?&]edit=|(#|%23)(story|deck|course)(=|%3D)/i.test(location.href)) root.own = "";
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
   // On a 404 page, this file can arrive after the app has started.

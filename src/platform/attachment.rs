@@ -8,15 +8,20 @@
 //! It travels in the fragment, which is never sent to the host. The router treats it as part of the page's query, as
 //! the single-file build must. Its value always has a dot, which tells it from a setting with the same key.
 
+use super::query::value_of;
+
 pub const STORY: &str = "story";
 pub const DECK: &str = "deck";
 pub const COURSE: &str = "course";
+pub const KEYS: [&str; 3] = [STORY, DECK, COURSE];
+/// The key in a quiz link for the number of the course's items that it covers.
+pub const UP_TO: &str = "upto";
 /// The query key that opens a lab's story editor. Its value is the id of a draft, or [`NEW_DRAFT`].
 pub const EDIT: &str = "edit";
 pub const NEW_DRAFT: &str = "new";
 
 fn key_and_value(pair: &str) -> Option<(&str, &str)> {
-    pair.split_once('=').filter(|(key, _)| [STORY, DECK, COURSE].contains(key))
+    pair.split_once('=').filter(|(key, _)| KEYS.contains(key))
 }
 
 /// Returns whether a `key=value` pair is an attachment.
@@ -46,10 +51,12 @@ pub fn carried_over(from: &str, query: String) -> String {
 }
 
 /// Returns `query` with the attachments in a URL's fragment. One that was cut off before its dot gets a dot, so that
-/// it is reported and not ignored.
+/// it is reported and not ignored. So does the course of a quiz link that has lost its whole fragment.
 pub fn with_fragment(query: String, fragment: &str) -> String {
     let pairs = fragment.split('&').filter(|pair| key_and_value(pair).is_some());
-    pairs.fold(query, |query, pair| appended(query, pair) + if pair.contains('.') { "" } else { "." })
+    let query = pairs.fold(query, |query, pair| appended(query, pair) + if pair.contains('.') { "" } else { "." });
+    let lacks_course = value_of(&query, UP_TO).is_some() && value(&query, COURSE).is_none();
+    if lacks_course { format!("{query}&{COURSE}=.") } else { query }
 }
 
 fn appended(query: String, pair: &str) -> String {
@@ -72,6 +79,7 @@ mod tests {
         assert_eq!(with_fragment("n=3".to_owned(), "nines"), "n=3");
         assert_eq!(with_fragment(String::new(), "x=1.2&course=own/a.toml"), "course=own/a.toml");
         assert_eq!(with_fragment("n=3".to_owned(), "story=1"), "n=3&story=1.");
+        assert_eq!(with_fragment("upto=3".to_owned(), ""), "upto=3&course=.");
     }
 
     #[test]

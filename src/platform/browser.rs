@@ -11,6 +11,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Document, Element, HtmlAnchorElement, HtmlElement, Node, Url, Window};
 use yew::platform::spawn_local;
 
+use crate::platform::link_repair;
 use crate::platform::local_date::LocalTime;
 
 /// Whether the code runs in a browser. False while prerendering, where there are no animations or events.
@@ -28,22 +29,28 @@ pub fn document() -> Option<Document> {
 /// The URL prefix of the single-file build, which uses hash routing.
 pub const HASH_ROUTE_PREFIX: &str = "#/";
 
+/// Returns the current URL from its path on, [repaired](link_repair), and split before its number sign.
+fn page_and_hash() -> Option<(String, String)> {
+    let location = window()?.location();
+    let mut page =
+        link_repair::repair(&(location.pathname().ok()? + &location.search().ok()? + &location.hash().ok()?));
+    let hash = page.split_off(page.find('#').unwrap_or(page.len()));
+    Some((page, hash))
+}
+
 /// Returns the current URL's path and query string, still encoded.
 pub fn path_and_query() -> Option<(String, String)> {
-    let location = window()?.location();
-    if !is_single_file()? {
-        return Some((location.pathname().ok()?, location.search().ok()?));
-    }
-    let fragment = location.hash().ok()?;
-    let (path, query) = fragment.split_at(fragment.find('?').unwrap_or(fragment.len()));
-    Some((path.to_owned(), query.to_owned()))
+    let (page, hash) = page_and_hash()?;
+    let mut path = if is_single_file()? { hash } else { page };
+    let query = path.split_off(path.find('?').unwrap_or(path.len()));
+    Some((path, query))
 }
 
 /// Returns the current URL's fragment without its number sign. That of the single-file build is its route, and counts as
 /// empty.
 pub fn fragment() -> String {
-    let hash = window().filter(|_| is_single_file() == Some(false)).and_then(|window| window.location().hash().ok());
-    hash.unwrap_or_default().trim_start_matches('#').to_owned()
+    let (_, hash) = page_and_hash().filter(|_| is_single_file() == Some(false)).unwrap_or_default();
+    hash.trim_start_matches('#').to_owned()
 }
 
 /// Returns whether this is the single-file build.

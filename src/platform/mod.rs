@@ -3,6 +3,7 @@
 //! - [`query`], `query_values`, [`permalink`]: the query string, which holds a page's state
 //! - [`route`], [`navigation`], [`embed`]: paths, client-side navigation, and running inside an iframe
 //! - [`attachment`], [`share_request`]: a lecturer's own material in a link, and what a page hands to the Share dialogue
+//! - [`link_repair`]: links that were damaged on their way
 //! - `browser`: fallible wrappers around web-sys
 //! - `loader`: lazy loading of chunks, text bundles and style sheets
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
@@ -16,6 +17,7 @@ pub mod course_path;
 pub mod embed;
 pub(crate) mod file_import;
 pub mod jobs;
+pub mod link_repair;
 pub(crate) mod loader;
 pub mod local_date;
 pub mod navigation;

@@ -14,6 +14,7 @@ const LAYERS: &[&str] = &[
     "content",
     "platform::query",
     "platform::attachment",
+    "platform::link_repair",
     "platform::local_date",
     "platform::browser",
     "platform::query_values",

@@ -24,12 +24,14 @@ use crate::content::TextBundle;
 use crate::pages::card_view::{use_card_keys, use_glossary};
 use crate::pages::due::use_study_scope_with;
 use crate::pages::query_state::use_query_state;
+use crate::platform::attachment::is_attached;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Site, use_site};
+use crate::platform::navigation::{Location, Site, current_location, use_site};
+use crate::platform::route::Route;
 use crate::study::decks::use_decks;
-use crate::study::exam::{ExamConfig, QuestionSet, Report};
+use crate::study::exam::{ExamConfig, QuestionSet, Report, received_link};
 use crate::study::progress::{self, use_progress};
 use crate::study::question::AnswerText;
 
@@ -59,6 +61,7 @@ pub fn ExamPage() -> Html {
     let attempt = use_attempt(&config, &all_topics, questions.clone());
     use_record_reviews(&config, &attempt);
     use_focus(&attempt, reviewed);
+    use_decks_in_address(&site);
     use_card_keys();
     use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
     match &*attempt.current {
@@ -80,6 +83,26 @@ pub fn ExamPage() -> Html {
         }
         Some(_) => html! { <in_progress::ExamPaper {config} handle={attempt.clone()} /> },
     }
+}
+
+/// Returns the absolute URL of an exam, with the decks that came in its link.
+fn exam_url(site: &Site, config: &ExamConfig) -> String {
+    let query = config.to_query();
+    browser::absolute_url(&site.href(&Route::Exam, &received_link::with_decks(&query).unwrap_or(query)))
+}
+
+/// Keeps those decks in the address bar. The router does not learn of them, because it would take them in again.
+#[hook]
+fn use_decks_in_address(site: &Site) {
+    let root = site.root.clone();
+    // After every render, since the router may rewrite the address without changing the query.
+    use_effect(move || {
+        let lacks_decks = |shown: &Location| shown.route == Route::Exam && !shown.query.split('&').any(is_attached);
+        let shown = current_location(&root).filter(lacks_decks);
+        if let Some(query) = shown.and_then(|shown| received_link::with_decks(&shown.query)) {
+            browser::replace_url(&embed::with_options(root.url(&Route::Exam, &query)));
+        }
+    });
 }
 
 /// Tracks whether the user arrived through a shared exam URL. A teacher's own edits also change the URL, but they do

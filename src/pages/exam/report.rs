@@ -116,7 +116,7 @@ fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> 
 
 fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let config = report.config;
-    let link = browser::absolute_url(&site.href(&Route::Exam, &config.to_query()));
+    let link = super::exam_url(site, config);
     let text = report.text(&link);
     let (on_copy, on_copy_link) = (copier(move || name_line() + &text), copier(move || link.clone()));
     let on_print = Callback::from(|_: MouseEvent| browser::print());

@@ -16,7 +16,7 @@ use crate::platform::number::Quantity;
 use crate::platform::query::QueryWarning;
 use crate::platform::query_values::{choice_name, parse_seed};
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, ExamConfig, KINDS, QuestionFilter, QuestionSet};
+use crate::study::exam::{Attempt, ExamConfig, KINDS, QuestionFilter, QuestionSet, received_link};
 use crate::ui::format::pluralise;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -229,10 +229,9 @@ fn seed_field(setup: &ExamSetup) -> Html {
 fn copy_link(setup: &ExamSetup, message: &UseStateSetter<String>) -> Html {
     let (disabled, setup, message) = (setup.n_questions() == Some(0), setup.clone(), message.clone());
     // Only a course's exam link carries a deck.
-    let hidden = setup.config.has_own_deck();
+    let hidden = setup.config.has_own_deck() && received_link::with_decks(&setup.config.to_query()).is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (link, message) =
-            (browser::absolute_url(&setup.site.href(&Route::Exam, &setup.config.to_query())), message.clone());
+        let (link, message) = (super::exam_url(&setup.site, &setup.config), message.clone());
         spawn_local(async move {
             message.set(match browser::copy(&link).await {
                 Ok(()) => "The link is copied: everybody who opens it has this exam.".to_owned(),

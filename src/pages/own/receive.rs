@@ -5,13 +5,13 @@ use yew::prelude::*;
 use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::own_course::items::{Contents, Entry};
-use crate::pages::own_course::links::UP_TO;
 use crate::pages::study_settings::update_settings;
 use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
 use crate::platform::{attachment, browser};
 use crate::study::decks::{DeckCollection, DecksHandle, UserDeck, use_decks};
+use crate::study::exam::received_link;
 use crate::study::own::course::Course;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
@@ -59,6 +59,10 @@ pub fn Receive() -> Html {
                     ));
                 }
                 Route::Quiz => site.replace_query.emit(String::new()),
+                Route::Exam => {
+                    received_link::remember(&site.location.query);
+                    site.replace_query.emit(query);
+                }
                 _ => site.replace_query.emit(query),
             }
         });
@@ -114,7 +118,7 @@ fn store_decks(decks: &DecksHandle, received: &[UserDeck]) {
 /// Makes the course the student's. A quiz link may limit its topics, and give the date of the exam.
 fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str) {
     let mut params = QueryParams::parse(query);
-    let n_entries: Option<usize> = params.take_text(UP_TO).and_then(|text| text.parse().ok());
+    let n_entries: Option<usize> = params.take_text(attachment::UP_TO).and_then(|text| text.parse().ok());
     // Returning to the course's page must not undo the student's later choice of topics.
     let is_new = Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
     Joined::join(&LocalStorage, link, &progress.selected_topics);

@@ -2,15 +2,13 @@
 
 use super::items::{Contents, Entry};
 use crate::content::CARD_EDITION;
+use crate::platform::attachment::UP_TO;
 use crate::platform::route::EXAM_DATE;
 use crate::platform::{attachment, query};
 use crate::study::decks::import::toml;
 use crate::study::exam::ExamConfig;
 use crate::study::own::pack::pack;
 use crate::study::own::sent_deck::for_link;
-
-/// The key in a quiz link for the number of items that it covers.
-pub const UP_TO: &str = "upto";
 
 pub fn course_query(contents: &Contents) -> String {
     format!("{}={}", attachment::COURSE, pack(&contents.sent(for_link).to_file()))

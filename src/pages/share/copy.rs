@@ -4,8 +4,11 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use crate::platform::attachment::is_attached;
 use crate::platform::browser;
 use crate::platform::navigation::Site;
+use crate::study::own::pack::LINK_SAFE;
+use crate::ui::format::format_thousands;
 use crate::ui::widgets::{dynamic_text, placeholder};
 
 const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:";
@@ -41,10 +44,29 @@ pub fn CopyButton(CopyButtonProps { name, text, done, class }: &CopyButtonProps)
     }
 }
 
-/// Renders a link as text that is selected as a whole.
+/// Renders a link as text that is selected as a whole, with a warning if some programs would cut it off.
 pub fn link_field(label: &'static str, url: &str) -> Html {
     let onfocus = Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());
-    html! { <label class="field"><span>{ label }</span><input type="text" readonly=true value={url.to_owned()} {onfocus} /></label> }
+    html! {
+        <>
+            <label class="field"><span>{ label }</span><input type="text" readonly=true value={url.to_owned()} {onfocus} /></label>
+            { length_warning(url) }
+        </>
+    }
+}
+
+fn length_warning(url: &str) -> Html {
+    if url.len() <= LINK_SAFE {
+        return placeholder();
+    }
+    let warning = format!(
+        "This link has {} characters. Outlook, Excel and Google Classroom may cut it off after about {}. Post it on a \
+         course page{}.",
+        format_thousands(url.len() as u64),
+        format_thousands(LINK_SAFE as u64),
+        if url.split(['#', '?', '&']).any(is_attached) { ", or hand out the file or the LMS package" } else { "" }
+    );
+    html! { <p class="notice">{ dynamic_text(warning) }</p> }
 }
 
 /// Renders the warning that a copy of the site on a disk has no address for others.

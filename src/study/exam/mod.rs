@@ -19,6 +19,7 @@ pub mod class_results;
 mod clock;
 mod config;
 mod question_set;
+pub mod received_link;
 mod report;
 mod report_reader;
 mod sampling;

@@ -25,17 +25,20 @@ pub enum Command {
     /// Serve the playground and open it in your browser (the default)
     Serve(ServeArgs),
     /// Run a lab and print the result
-    #[command(after_help = "Examples:\n  faultline report quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
-                            faultline report \"http://127.0.0.1:8080/labs/quorum/?r=1\"")]
+    #[command(after_help = "Examples:\n  faultline report --strict quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
+                            faultline report --strict \"http://127.0.0.1:8080/labs/quorum/?r=1\"")]
     Report {
         /// A lab's id, such as `quorum`, or the URL of a lab
         lab: String,
-        /// The lab's settings and steps, as an unencoded query string
+        /// The lab's settings and steps, as a query string: plain, or encoded as in a link
         #[arg(allow_hyphen_values = true)]
         query: Option<String>,
         /// Print one JSON object, with the lab, query, fingerprint, notes, lines and numeric results
         #[arg(long)]
         json: bool,
+        /// Exit with 2 and print no result if a setting is invalid or unknown, or if `trace=` differs
+        #[arg(long)]
+        strict: bool,
     },
     /// List the settings that an embed can lock and the elements that it can hide
     #[command(visible_alias = "knobs")]
@@ -145,6 +148,7 @@ mod tests {
             lab: lab.into(),
             query: query.map(Into::into),
             json: false,
+            strict: false,
         };
         for (args, expected) in [
             (&[][..], serve(8080, false)),
@@ -169,11 +173,12 @@ mod tests {
     }
 
     #[test]
-    fn the_json_flag_is_never_taken_for_a_query() {
+    fn a_flag_is_never_taken_for_a_query() {
         for position in 1..=3 {
             let mut args = vec!["report", "quorum", "r=1"];
-            args.insert(position, "--json");
-            let expected = Command::Report { lab: "quorum".into(), query: Some("r=1".into()), json: true };
+            args.splice(position..position, ["--json", "--strict"]);
+            let expected =
+                Command::Report { lab: "quorum".into(), query: Some("r=1".into()), json: true, strict: true };
             assert_eq!(parse_args(&args).expect("a valid command line"), expected);
         }
     }

@@ -1,26 +1,44 @@
 //! `faultline report` and `faultline embed-options`: a lab's results and embed options.
 
 use faultline::content::LABS;
-use faultline::labs;
-use faultline::platform::permalink;
+use faultline::labs::{self, LabDescriptor};
 use faultline::platform::query::{self, QueryParams};
+use faultline::platform::{attachment, link_repair, permalink};
 use serde_json::{Value, json};
+
+/// The flags of `faultline report`.
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub json: bool,
+    /// Whether any note is an error.
+    pub strict: bool,
+}
 
 /// Runs a lab and returns its report. Notes about the query go to stderr, or into the JSON.
 ///
 /// Without a `query`, `lab` may also be the URL of a lab.
-pub fn report(lab: &str, query: Option<&str>, as_json: bool) -> Result<String, String> {
-    let (lab, query) = match query {
-        Some(query) => (lab, &*query::encode_query(query)),
-        None => split_url(lab),
-    };
+pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String, String> {
+    let link = link_repair::repair(lab);
+    let (url, fragment) = link.split_once('#').unwrap_or((&link, ""));
+    let (lab, linked_query) = if query.is_some() { (lab, "") } else { split_url(url) };
     let descriptor = labs::descriptor(lab).ok_or_else(|| unknown_lab(lab))?;
+    let query = &query.map_or_else(|| linked_query.to_owned(), |query| encoded(descriptor, query));
     let report = (descriptor.report)(query);
     let trace = QueryParams::parse(query).take_text("trace").filter(|trace| !trace.is_empty());
     let mismatch = trace.and_then(|trace| permalink::mismatch_warning(&trace, &report.fingerprint));
     let warnings = report.warnings.iter().map(ToString::to_string);
-    let notes: Vec<String> = warnings.chain(mismatch.map(|(title, text)| format!("trace: {title}. {text}"))).collect();
-    if !as_json {
+    let mut notes: Vec<String> =
+        warnings.chain(mismatch.map(|(title, text)| format!("trace: {title}. {text}"))).collect();
+    if attachment::value(fragment, attachment::STORY).is_some() {
+        notes.push("story: a link’s own story is not run here; give the `scenario` of one of its steps".to_owned());
+    }
+    if options.strict && !notes.is_empty() {
+        return Err(format!(
+            "the query cannot be run as given. Without --strict, it would run with these notes:\n  {}",
+            notes.join("\n  ")
+        ));
+    }
+    if !options.json {
         notes.iter().for_each(|note| eprintln!("note: {note}"));
         return Ok(format!("{}\nFingerprint: {}", report.text, report.fingerprint));
     }
@@ -37,6 +55,21 @@ pub fn report(lab: &str, query: Option<&str>, as_json: bool) -> Result<String, S
     Ok(object.to_string())
 }
 
+/// Encodes a query from the command line, unless it is encoded already.
+///
+/// A space or a bare `%` shows that it is plain, and an escape that it is encoded. A `+` alone could be either, so it
+/// stands for a space only if the lab then understands more.
+fn encoded(descriptor: &LabDescriptor, text: &str) -> String {
+    let as_plain = query::encode_query(text);
+    let is_escape = |after: &str| after.bytes().take_while(u8::is_ascii_hexdigit).count() >= 2;
+    if text.contains(char::is_whitespace) || !text.split('%').skip(1).all(is_escape) {
+        return as_plain;
+    }
+    let n_warnings = |query: &str| (descriptor.report)(query).warnings.len();
+    let is_encoded = text.contains('%') || text.contains('+') && n_warnings(text) < n_warnings(&as_plain);
+    if is_encoded { text.to_owned() } else { as_plain }
+}
+
 /// Writes a whole number without a fraction, so that typed languages can read a count as an integer.
 fn json_number(value: f64) -> Value {
     if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
@@ -50,7 +83,6 @@ pub fn embed_options(lab: &str) -> Result<String, String> {
 
 /// Splits `https://…/labs/quorum/?r=1`, or any suffix of it that includes the lab's id, into the id and the query.
 fn split_url(url: &str) -> (&str, &str) {
-    let url = url.split_once('#').map_or(url, |(url, _)| url);
     let rest = url.rsplit_once("labs/").map_or(url, |(_, rest)| rest);
     let (lab, query) = rest.split_once('?').unwrap_or((rest, ""));
     (lab.trim_end_matches('/'), query)
@@ -65,19 +97,22 @@ fn unknown_lab(lab: &str) -> String {
 mod tests {
     use super::*;
 
+    const TEXT: Options = Options { json: false, strict: false };
+    const STRICT: Options = Options { json: false, strict: true };
+
     #[test]
     fn a_url_gives_the_same_report_as_its_lab_and_query() {
-        let expected = report("quorum", Some("r=1&do=0 crash r2"), false).expect("a report");
+        let expected = report("quorum", Some("r=1&do=0 crash r2"), TEXT).expect("a report");
         assert_eq!(
-            report("https://example.org/course/labs/quorum/?r=1&do=0+crash+r2", None, false),
+            report("https://example.org/course/labs/quorum/?r=1&do=0+crash+r2", None, TEXT),
             Ok(expected.clone())
         );
-        assert_eq!(report("quorum", None, false), report("quorum", Some(""), false));
-        assert_ne!(report("quorum", None, false), Ok(expected));
+        assert_eq!(report("quorum", None, TEXT), report("quorum", Some(""), TEXT));
+        assert_ne!(report("quorum", None, TEXT), Ok(expected));
     }
 
     fn json_report(url: &str) -> Value {
-        report(url, None, true).expect("a report").parse().expect("valid JSON")
+        report(url, None, Options { json: true, ..TEXT }).expect("a report").parse().expect("valid JSON")
     }
 
     #[test]
@@ -90,7 +125,7 @@ mod tests {
 
     #[test]
     fn the_json_has_the_lines_of_the_text_and_the_query_that_ran() {
-        let (json, text) = (json_report("quorum?w=99&r=1"), report("quorum", Some("r=1"), false).unwrap());
+        let (json, text) = (json_report("quorum?w=99&r=1"), report("quorum", Some("r=1"), TEXT).unwrap());
         assert_eq!((&json["lab"], &json["query"]), (&json!("quorum"), &json!("r=1")));
         assert_eq!(json["notes"].as_array().unwrap().len(), 1);
         assert_eq!(json["lines"], json!(text.rsplit_once('\n').unwrap().0.lines().collect::<Vec<_>>()));
@@ -119,7 +154,37 @@ mod tests {
 
     #[test]
     fn an_unknown_lab_lists_the_known_ones() {
-        let error = report("qorum", None, false).expect_err("no such lab");
+        let error = report("qorum", None, TEXT).expect_err("no such lab");
         assert!(error.contains("`qorum`") && error.contains("quorum"), "{error}");
+    }
+
+    #[test]
+    fn strict_turns_every_note_into_an_error() {
+        for (url, key) in [
+            ("availability?d=a+99%25+>", "d: "),
+            ("quorum?colour=red", "colour: "),
+            ("quorum?r=1&trace=2.aaaaaaa", "trace: "),
+            ("labs/quorum/#story=1.abc", "story: "),
+        ] {
+            assert!(report(url, None, TEXT).is_ok(), "{url}");
+            for json in [false, true] {
+                assert!(report(url, None, Options { json, ..STRICT }).is_err_and(|error| error.contains(key)), "{url}");
+            }
+        }
+        assert_eq!(report("quorum?r=1&amp;w=1", None, STRICT), report("quorum", Some("r=1&w=1"), TEXT));
+    }
+
+    #[test]
+    fn the_query_in_the_json_gives_the_same_report() {
+        for (lab, plain) in [
+            ("availability", "d=a 90% > b 90%"),
+            ("availability", "d=a mttf 100h"),
+            ("quorum", "r=1&do=0 crash r2"),
+            ("quorum", "r=a*b+c*d"),
+        ] {
+            let expected = report(lab, Some(plain), Options { json: true, ..STRICT }).expect(plain);
+            let json: Value = expected.parse().unwrap();
+            assert_eq!(report(lab, json["query"].as_str(), Options { json: true, ..STRICT }), Ok(expected));
+        }
     }
 }

@@ -5,6 +5,7 @@
 
 use super::{COLLECTION, Export, SEED};
 use crate::content::{Card, Topic};
+use crate::platform::number::Numeral;
 use crate::study::practice::NumericQuestion;
 
 const VARIANTS_MAX: usize = 5;
@@ -29,9 +30,24 @@ pub struct BankQuestion {
 }
 
 impl BankQuestion {
-    /// Returns the words that tell students which unit to answer in, or nothing.
+    /// Returns the words that tell students which unit to answer in and how precisely, or nothing.
     pub fn unit_note(&self) -> String {
-        self.number.as_ref().map_or_else(String::new, |(_, _, unit)| format!(" (Answer {unit}.)"))
+        let Some((number, tolerance, unit)) = &self.number else { return String::new() };
+        match n_decimals_needed(number, tolerance) {
+            0 => format!(" (Answer {unit}.)"),
+            1 => format!(" (Answer {unit}. If you round, keep at least 1 decimal place.)"),
+            n => format!(" (Answer {unit}. If you round, keep at least {n} decimal places.)"),
+        }
+    }
+}
+
+/// Returns the number of decimal places from which rounding stays within the tolerance.
+fn n_decimals_needed(number: &str, tolerance: &str) -> usize {
+    // Rounding costs half a unit of the last place. The rest allows for `number` being rounded itself.
+    let errors = std::iter::successors(Some(0.6), |error| Some(error / 10.0));
+    match Numeral::take(tolerance).map(|(numeral, _)| numeral.value.to_f64()) {
+        Some(tolerance) if tolerance > 0.0 => errors.take_while(|error| *error > tolerance).count(),
+        _ => number.split_once('.').map_or(0, |(_, decimals)| decimals.len()),
     }
 }
 
@@ -60,18 +76,21 @@ pub fn questions(export: &Export) -> Vec<BankQuestion> {
     questions
 }
 
-/// Returns a calculation's variants, each with different numbers. Other cards have none.
+/// Returns a calculation's variants, with different numbers and as many different answers as it has. Other cards have none.
 fn variants(card: &'static Card) -> Vec<NumericQuestion> {
     let mut variants: Vec<NumericQuestion> = Vec::new();
+    let mut repeats = Vec::new();
     for variant in (SEED..SEED + SEEDS_MAX).map_while(|seed| NumericQuestion::from_card(card, seed)) {
-        if !variants.contains(&variant) {
+        if variants.iter().all(|known| known.answer_text() != variant.answer_text()) {
             variants.push(variant);
+        } else if !variants.contains(&variant) && !repeats.contains(&variant) {
+            repeats.push(variant);
         }
         if variants.len() == VARIANTS_MAX {
             break;
         }
     }
-    variants
+    variants.into_iter().chain(repeats).take(VARIANTS_MAX).collect()
 }
 
 /// Returns the first words of a card's question.
@@ -119,6 +138,26 @@ mod tests {
             let unit = phrase.strip_prefix("in ").unwrap_or_default().replace("per cent", "%");
             let verdict = variant.check(&format!("{number} {unit}")).map(|(_, verdict)| verdict);
             assert_eq!(verdict, Ok(crate::study::practice::Verdict::Right), "{number} {unit}");
+        }
+    }
+
+    #[test]
+    fn an_answer_that_is_rounded_as_the_note_says_is_within_the_tolerance() {
+        for (number, tolerance, _) in questions(&export(&[])).into_iter().filter_map(|question| question.number) {
+            let exact: f64 = number.parse().unwrap();
+            let rounded: f64 = format!("{exact:.*}", n_decimals_needed(&number, &tolerance)).parse().unwrap();
+            assert!((rounded - exact).abs() <= tolerance.parse().unwrap(), "{rounded} for {number} ± {tolerance}");
+        }
+        assert_eq!(n_decimals_needed("0.1667", "0.001666667"), 3);
+    }
+
+    #[test]
+    fn variants_repeat_an_answer_only_if_there_are_too_few() {
+        for (_, card) in export(&[]).cards {
+            let all = (SEED..SEED + SEEDS_MAX).map_while(|seed| NumericQuestion::from_card(card, seed));
+            let possible: BTreeSet<String> = all.map(|variant| variant.answer_text()).collect();
+            let chosen: BTreeSet<String> = variants(card).iter().map(NumericQuestion::answer_text).collect();
+            assert_eq!(chosen.len(), possible.len().min(VARIANTS_MAX), "{}", card.id);
         }
     }
 }

@@ -53,9 +53,11 @@ mod teachers;
 pub mod thumbnail;
 mod topic;
 mod topic_picker;
+mod work_backup;
 
 use yew::prelude::*;
 
+use self::work_backup::WorkBackupReminder;
 use crate::content::TextBundle;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
@@ -137,7 +139,7 @@ pub fn capacity_calculator_page(route: &Route) -> Option<Html> {
 pub fn user_decks_page(route: &Route) -> Option<Html> {
     match route {
         Route::Deck => Some(
-            html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><decks::DecksPage /></ProgressProvider> },
+            html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><WorkBackupReminder /><decks::DecksPage /></ProgressProvider> },
         ),
         _ => None,
     }
@@ -146,8 +148,12 @@ pub fn user_decks_page(route: &Route) -> Option<Html> {
 /// Renders one of the pages for teachers.
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
-        Route::Teachers => html! { <teachers::TeachersPage /> },
-        Route::OwnCourse | Route::CardExport => html! { <own_course::OwnCoursePage /> },
+        Route::Teachers => {
+            html! { <ProgressProvider><WorkBackupReminder /><teachers::TeachersPage /></ProgressProvider> }
+        }
+        Route::OwnCourse | Route::CardExport => {
+            html! { <ProgressProvider><WorkBackupReminder /><own_course::OwnCoursePage /></ProgressProvider> }
+        }
         Route::ClassResults => html! { <class_results::ClassResultsPage /> },
         Route::EmbedBuilder => html! { <embed_builder::EmbedBuilder /> },
         Route::Embedding => html! { <embedding::EmbeddingPage /> },

@@ -16,6 +16,7 @@ use super::edit::{Edit, EditResult};
 use super::{UserDeck, deck_to_topic};
 use crate::content::{self, Topic};
 use crate::platform::browser::storage::StorageError;
+use crate::study::progress::backup_reminder::request_persistence;
 use crate::study::progress::storage::{DECKS, LocalStorage, Storage, StorageStatus, StoredTexts};
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -35,6 +36,7 @@ pub struct DecksHandle {
 impl DecksHandle {
     /// Adds or replaces a deck and saves it. Its topic is built in a later task, since both are slow for a large deck.
     pub fn put(&self, deck: UserDeck) {
+        request_persistence();
         let rendered = self.collection.deck(&deck.id).cloned();
         self.change(move |collection| replace_seen(collection, rendered.as_ref(), deck.clone()));
         let decks = self.clone();
@@ -70,6 +72,7 @@ impl DecksHandle {
     /// Applies an edit to the deck as currently stored. `rendered` is the page's copy, which is restored if another tab
     /// has removed the deck. The deck's topic reflects the edit after a [`refresh`](Self::refresh).
     pub fn edit(&self, rendered: &UserDeck, edit: Edit) -> EditResult {
+        request_persistence();
         let (rendered, result) = (rendered.clone(), Rc::new(RefCell::new(Ok(""))));
         let outcome = result.clone();
         self.change(move |collection| {

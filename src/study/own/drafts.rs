@@ -12,6 +12,7 @@ use std::cell::RefCell;
 
 use super::hashed_id;
 use crate::platform::browser::storage::{self, StorageError};
+use crate::study::progress::backup_reminder::request_persistence;
 use crate::study::progress::storage::{LocalStorage, Storage, StoredTexts};
 
 /// The start of every draft's key.
@@ -155,7 +156,7 @@ impl Storage for DraftStorage {
     fn write(&self, key: &str, text: &str) -> Result<(), StorageError> {
         DraftStorage::forget_refused(key);
         let keep = |_: &_| REFUSED.with_borrow_mut(|refused| refused.push((key.to_owned(), text.to_owned())));
-        LocalStorage.write(key, text).inspect_err(keep)
+        LocalStorage.write(key, text).inspect(|()| request_persistence()).inspect_err(keep)
     }
 
     fn remove(&self, key: &str) -> Result<(), StorageError> {

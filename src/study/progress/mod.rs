@@ -24,7 +24,7 @@
 //! Progress in labs and lessons is a separate document: see [`activity`].
 
 pub mod activity;
-mod backup_reminder;
+pub mod backup_reminder;
 #[cfg(test)]
 pub mod fault_tests;
 mod provider;

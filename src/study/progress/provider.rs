@@ -23,8 +23,6 @@ use crate::platform::browser::{self, storage};
 
 /// File name of a backup.
 pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";
-/// Storage key for the time at which the student last saved or postponed a backup.
-const BACKED_UP_KEY: &str = "faultline.progress.backed-up";
 
 /// Handle for reading and updating the student's progress.
 #[derive(Clone, PartialEq)]
@@ -44,10 +42,7 @@ impl ProgressHandle {
     /// Records a review and saves it.
     pub fn record(&self, review: Review) {
         if self.progress.reviews().len() + 1 == backup_reminder::PERSIST_AFTER_ANSWERS {
-            // Request persistent storage. The result is ignored, because the reminder checks again in a week.
-            spawn_local(async {
-                browser::request_persistent_storage().await;
-            });
+            backup_reminder::request_persistence();
         }
         self.join(&[review]);
     }
@@ -199,7 +194,7 @@ impl Reducible for State {
                 next.selected_topics = Rc::new(selected_ids);
             }
             Action::BackedUp => {
-                let _ = storage::write(BACKED_UP_KEY, &browser::local_time().at.to_string());
+                let _ = storage::write(backup_reminder::BACKED_UP_KEY, &browser::local_time().at.to_string());
                 next.is_backup_due = Some(false);
             }
             Action::PersistenceChecked { is_backup_due } => next.is_backup_due = Some(is_backup_due),
@@ -262,9 +257,8 @@ fn use_backup_reminder(state: &UseReducerHandle<State>, is_shown: bool) {
     let should_check = is_shown && state.tab.status.is_persisted() && state.is_backup_due.is_none();
     let state = state.clone();
     use_effect_with(should_check, move |should_check| {
-        let backed_up_at = storage::read(BACKED_UP_KEY).ok().flatten().and_then(|at| at.parse().ok());
         if *should_check
-            && backup_reminder::is_due(&state.tab.progress, backed_up_at.unwrap_or(0), browser::local_time().at)
+            && backup_reminder::is_due(&state.tab.progress, backup_reminder::backed_up_at(), browser::local_time().at)
         {
             spawn_local(async move {
                 let is_backup_due = !browser::request_persistent_storage().await;

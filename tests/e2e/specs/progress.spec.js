@@ -118,6 +118,34 @@ test("a week of answers without a backup brings a reminder, unless the browser p
   await expect(note).toBeHidden();
 });
 
+test("an author's work asks for persistent storage, and brings a reminder a week after that is refused", async ({ page }) => {
+  await page.addInitScript(() => {
+    const manager = globalThis.StorageManager?.prototype;
+    if (!manager) return;
+    manager.persist = async () => {
+      document.documentElement.dataset.askedToPersist = "";
+      return false;
+    };
+  });
+  const note = message(page, "Back up your work");
+  await open(page, "teachers/course/");
+  await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");
+  await page.getByLabel("Name of your course").fill("Week 1");
+  await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
+  await expect(note).toBeHidden();
+  await page.clock.setFixedTime(Date.now() + 8 * 24 * 3_600_000);
+  for (const path of ["deck/", "teachers/course/", "teachers/"]) {
+    await open(page, path);
+    await expect(note).toBeVisible();
+  }
+  const download = page.waitForEvent("download");
+  await note.getByRole("button", { name: "Save my work" }).click();
+  expect((await download).suggestedFilename()).toBe("faultline-progress.csv");
+  await expect(note).toBeHidden();
+  await open(page, "teachers/");
+  await expect(note).toBeHidden();
+});
+
 test("answers of version 1 are taken over, right as good and wrong as again", async ({ page }) => {
   const answers = "reliability-planned-maintenance,1764000000000,yes,\n";
   await seedStorage(page, KEY, HEAD_1 + answers);

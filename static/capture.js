@@ -133,6 +133,23 @@ function fixedWidth(width) {
   return width > 0 ? { textLength: round(width), lengthAdjust: "spacingAndGlyphs" } : {};
 }
 
+/**
+ * Gives a copy its dashes in real lengths, because resvg and librsvg ignore `pathLength`.
+ * @param {SVGGeometryElement} shape
+ * @param {Element} copy
+ */
+function scaleDashes(shape, copy) {
+  const scale = shape.getTotalLength() / shape.pathLength.baseVal;
+  if (!Number.isFinite(scale)) return;
+  copy.removeAttribute("pathLength");
+  for (const name of ["stroke-dasharray", "stroke-dashoffset"]) {
+    const lengths = getComputedStyle(shape).getPropertyValue(name);
+    if (lengths === "none") continue;
+    const scaled = lengths.split(/[ ,]+/).map((length) => round(Number.parseFloat(length) * scale));
+    copy.setAttribute(name, scaled.join(" "));
+  }
+}
+
 /** The same element without the page: what the style sheet said of it becomes attributes. `outer` is said already. */
 function standalone(element, outer) {
   const style = getComputedStyle(element);
@@ -152,6 +169,7 @@ function standalone(element, outer) {
       copy.removeAttribute(name);
     }
   }
+  if (element.hasAttribute("pathLength")) scaleDashes(element, copy);
   for (const name of LINKED) {
     const value = style.getPropertyValue(name);
     if (value && value !== "none") copy.setAttribute(name, value);

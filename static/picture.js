@@ -18,6 +18,7 @@ const PIXELS_MAX = 8_192;
 /** The size of a hidden frame, which gives a lab its wide picture on any device. */
 const FRAME = { width: 1_280, height: 800 };
 const FRAME_TIMEOUT_MS = 30_000;
+const NO_FRAME = "the lab did not open in a frame, which needs a web server that does not send X-Frame-Options: DENY";
 const POLL_MS = 150;
 const SVG_PREFIX = "data:image/svg+xml;charset=utf-8,";
 /** What is said where a frame cannot know whether its host lets it save. */
@@ -109,9 +110,11 @@ async function settled(frame) {
   while (performance.now() < deadline) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     const page = frame.contentDocument;
-    const isBusy = page?.querySelector("main progress, [data-stale], .checks[aria-busy=true]") || page?.fonts.status !== "loaded";
-    const now = page?.querySelector(".take button[name=report]") && !isBusy ? page.querySelector(".bench")?.innerHTML : "";
-    if (page && now && now === before) return page;
+    // A frame that is still loading has an empty document. One that was refused has none that can be read.
+    if (!page) throw new Error(NO_FRAME);
+    const isBusy = page.querySelector("main progress, [data-stale], .checks[aria-busy=true]") || page.fonts.status !== "loaded";
+    const now = page.querySelector(".take button[name=report]") && !isBusy ? page.querySelector(".bench")?.innerHTML : "";
+    if (now && now === before) return page;
     before = now ?? "";
   }
   throw new Error("the page did not load");

@@ -76,6 +76,7 @@ async function findings(named) {
   const policy = header("page", "content-security-policy") ?? "";
   const missing = forbidden(policy);
   const isShown = !header("page", "x-frame-options") && !/frame-ancestors/i.test(policy);
+  const deniesOwnFrames = /deny/i.test(header("page", "x-frame-options") ?? "") || /frame-ancestors\s+'none'/i.test(policy);
   const isOpen = TYPES.every(([what]) => what === "page" || header(what, "access-control-allow-origin") === "*");
   const packed = (await fetch(PROBE, { cache: "no-store" })).headers.get("content-encoding");
   const lost = await head(NOWHERE);
@@ -85,6 +86,7 @@ async function findings(named) {
     ["Programs (WebAssembly)", runsPrograms() ? "allowed" : "forbidden", !runsPrograms() && POLICY],
     ["Policy of the host", policy || "none: each page has its own", missing.length > 0 && `Allow ${missing.join(", ")}`],
     ...types,
+    ["Previews and worksheet pictures", deniesOwnFrames ? "forbidden" : "allowed", deniesOwnFrames && "X-Frame-Options: SAMEORIGIN and frame-ancestors 'self', or neither"],
     ["Labs in other sites", isShown ? "allowed" : "forbidden", !isShown && "Leave out X-Frame-Options and frame-ancestors"],
     ["Labs in frames with a sandbox", isOpen ? "allowed" : "forbidden", !isOpen && "Access-Control-Allow-Origin: *"],
     ["Compression", packed ?? "none", !packed && "Content-Encoding: gzip for text and .wasm"],

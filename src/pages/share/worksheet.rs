@@ -58,7 +58,8 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     let progress = match () {
         () if drawn.len() < tasks.len() => "Drawing the pictures …",
         () if drawn.iter().any(Option::is_none) => {
-            "Some pictures could not be drawn here. Open the lab on a web server, by itself."
+            "Some pictures could not be drawn here. Open the lab by itself, on a web server that does not send \
+             “X-Frame-Options: DENY” or “frame-ancestors 'none'”."
         }
         () => "",
     };

@@ -7,9 +7,10 @@ test("a host is told which headers would help", async ({ page, site, complaints 
   complaints.allow(/404|wasm-eval/);
   const policy = "default-src 'self'; frame-ancestors 'none'";
   await page.goto(`${await site({ "content-security-policy": policy })}host.html`);
-  await expect(page.getByRole("status")).toHaveText(/^\d+ of 12 things could be better\.$/);
+  await expect(page.getByRole("status")).toHaveText(/^\d+ of 13 things could be better\.$/);
   await expect(change(page, "Programs (WebAssembly)")).toContainText("'wasm-unsafe-eval'");
   await expect(change(page, "Policy of the host")).toHaveText("Allow script-src 'wasm-unsafe-eval', img-src data:, img-src blob:");
+  await expect(change(page, "Previews and worksheet pictures")).toContainText("SAMEORIGIN");
   await expect(change(page, "Labs in other sites")).toContainText("frame-ancestors");
   await expect(change(page, "Labs in frames with a sandbox")).toHaveText("Access-Control-Allow-Origin: *");
   await expect(change(page, "Type of .js")).toHaveText("✓ nothing");

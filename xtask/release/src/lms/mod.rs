@@ -43,6 +43,8 @@ use zip::ZipPool;
 
 /// The route of the protocol editor.
 const EDITOR_ROUTE: &str = "write/";
+/// The page that plays a lecturer's deck.
+const DECK_PAGE: &str = "cards/index.html";
 /// The player's HTML template.
 const LAUNCH_TEMPLATE: &str = "course.html";
 /// The directory of the player's other files within a package.
@@ -143,6 +145,10 @@ impl Packager<'_> {
             }
             generated.push((item.launch_file(), self.launch_page(standard, item, &shared)?.into_bytes()));
         }
+        if package.is_base_of_own_courses() {
+            let paths = first_load::reachable_files(self.site, DECK_PAGE, Scope::IncludingLazy)?;
+            shared.extend(self.add_to_pool(paths)?);
+        }
         let (name, text) = manifest::render(standard, package, &shared);
         generated.insert(0, (name.to_owned(), text.into_bytes()));
         self.pool.archive(&generated, &shared)
@@ -176,6 +182,13 @@ impl Packager<'_> {
             "content bundles are missing for {}: see the `words` lines of its listing",
             course.id
         );
+        let package_paths = self.add_to_pool(paths)?;
+        self.files_by_course.insert(course.id.clone(), package_paths.clone());
+        Ok(package_paths)
+    }
+
+    /// Adds files of the site to the pool. Returns their paths within a package.
+    fn add_to_pool(&mut self, paths: impl IntoIterator<Item = String>) -> Result<BTreeSet<String>> {
         let mut package_paths = BTreeSet::new();
         for path in paths {
             let bytes = files::read(&self.site.join(&path))?;
@@ -183,7 +196,6 @@ impl Packager<'_> {
             self.pool.add(&path, &bytes)?;
             package_paths.insert(path);
         }
-        self.files_by_course.insert(course.id.clone(), package_paths.clone());
         Ok(package_paths)
     }
 

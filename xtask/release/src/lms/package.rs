@@ -20,6 +20,13 @@ pub struct Package<'a> {
     pub items: Vec<Item<'a>>,
 }
 
+impl Package<'_> {
+    /// Returns whether `static/package.js` starts from this package: the one with an item for each topic.
+    pub fn is_base_of_own_courses(&self) -> bool {
+        self.name_suffix.is_empty()
+    }
+}
+
 /// A launch page that the LMS tracks: a SCO in SCORM, an assignable unit in cmi5.
 pub struct Item<'a> {
     pub id: &'a str,

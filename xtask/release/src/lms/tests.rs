@@ -33,6 +33,7 @@ fn site() -> TempDir {
         ("topics/cap/index.html", page("a.css")),
         ("topics/traffic/index.html", page("a.css")),
         ("cards/cap/index.html", page("a.css")),
+        ("cards/index.html", "<link href=\"../assets/a.css\">".to_owned()),
         ("labs/cap/index.html", page("boot.js")),
         ("labs/quorum/index.html", page("lab.css")),
         ("glossary/index.html", "<a href=\"../packages/faultline-scorm12-all-topics.zip\">a download</a>".to_owned()),
@@ -136,6 +137,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
     assert_eq!(paths, expected);
     let complete = entries(&packages["faultline-scorm12.zip"]);
     assert!(complete.contains_key("cap.html") && complete.contains_key("traffic.html"));
+    assert!(complete.contains_key("site/cards/index.html"), "a lecturer's deck needs it");
     assert!(!complete.contains_key("site/labs/quorum/index.html"), "no topic links to it");
 }
 

@@ -22,7 +22,7 @@ pub fn choice_order(question: &Exercise) -> Vec<usize> {
 /// Renders a sentence, followed in bold by a question or task unless that is empty.
 pub fn say_and_ask(sentence: &str, ask: &str) -> Html {
     html! {
-        <p class="say" tabindex="-1">
+        <p class="say" tabindex="-1" dir="auto">
             { with_terms(sentence) }{ " " }<strong class="ask" hidden={ask.is_empty()}>{ with_terms(ask) }</strong>
         </p>
     }
@@ -44,7 +44,7 @@ pub fn choice_buttons(question: &Exercise, on_move: &Callback<Move>) -> Vec<Html
                 on_move.emit(Move::Answer(Some(choice)));
             }
         });
-        html! { <button type="button" class="guess" {onclick}>{ dynamic_text(question.choices()[choice].clone()) }</button> }
+        html! { <button type="button" class="guess" dir="auto" {onclick}>{ dynamic_text(question.choices()[choice].clone()) }</button> }
     };
     choice_order(question).into_iter().map(button).collect()
 }

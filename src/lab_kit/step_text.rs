@@ -119,7 +119,7 @@ impl StepView<'_> {
 fn answered(question: &Exercise, choice: Option<usize>, has_played: bool) -> Html {
     html! {
         <>
-            <p class="asked">{ dynamic_text(question.ask.clone()) }</p>
+            <p class="asked" dir="auto">{ dynamic_text(question.ask.clone()) }</p>
             { for choice.map(|choice| verdict(question, choice, has_played)) }
         </>
     }

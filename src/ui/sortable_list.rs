@@ -42,7 +42,7 @@ pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Htm
         html! {
             <li key={position} {onkeydown}>
                 <span class="grip" aria-hidden="true"></span>
-                <span class="step-text">{ definition(text) }</span>
+                <span class="step-text" dir="auto">{ definition(text) }</span>
                 { tool(up, "Alt+ArrowUp", "up", "↑") }
                 { tool(down, "Alt+ArrowDown", "down", "↓") }
             </li>

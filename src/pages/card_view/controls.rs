@@ -31,7 +31,7 @@ pub fn answer_controls(controls: AnswerControls) -> Html {
                     <li key={index}>
                         <button type="button" class="choice" aria-keyshortcuts={letter(index)} aria-pressed={is_chosen}
                             onclick={on_change.reform(move |_: MouseEvent| Some(Response::Choice(choice)))}>
-                            <span>{ definition(&displayed(question.choice_text(choice), None)) }</span>
+                            <span dir="auto">{ definition(&displayed(question.choice_text(choice), None)) }</span>
                         </button>
                     </li>
                 }

@@ -31,7 +31,7 @@ pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {
 /// Renders a card's explanation.
 pub fn why(card: &Card, numeric: Option<&NumericQuestion>) -> Html {
     let why = explanation(card, numeric);
-    html! { <p class="why" hidden={why.is_empty()}><b hidden={card.why.is_empty()}>{ "Why: " }</b>{ rich_text(&why) }</p> }
+    html! { <p class="why" hidden={why.is_empty()}><b hidden={card.why.is_empty()}>{ "Why: " }</b><bdi>{ rich_text(&why) }</bdi></p> }
 }
 
 /// Renders what the student said beside the correct answer.
@@ -59,7 +59,7 @@ fn choice_rows(question: &Question, order: &[usize], chosen: Option<usize>) -> H
         html! {
             <li key={index}>
                 <button type="button" class={classes!("choice", class)} data-key={letter(index)} disabled=true>
-                    <span>{ definition(&displayed(question.choice_text(choice), None)) }</span>
+                    <span dir="auto">{ definition(&displayed(question.choice_text(choice), None)) }</span>
                     <span class="mark">{ mark }</span>
                 </button>
             </li>

@@ -72,7 +72,7 @@ pub fn CardFrame(props: &CardFrameProps) -> Html {
         <article {class} aria-label={&props.name}>
             <div class="card-text">
                 <p class="card-place">{ format!("{} · {topic}", kind_name(&card.kind)) }</p>
-                <h2 class="prompt" tabindex="-1">{ prompt_view(&prompt, if phase == Phase::Exam { definition } else { rich_text }) }</h2>
+                <h2 class="prompt" tabindex="-1" dir="auto">{ prompt_view(&prompt, if phase == Phase::Exam { definition } else { rich_text }) }</h2>
                 <div class="card-answer"><div>{ props.children.clone() }</div>{ stage.links() }</div>
             </div>
             <div class="card-actions">{ props.actions.clone() }</div>

@@ -44,7 +44,7 @@ pub fn ordering_result(steps: &[&[Inline]], order: &[usize]) -> Html {
         };
         html! {
             <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>
-                <span class="step-text">{ definition(text) }</span><span class="mark">{ mark }</span>
+                <span class="step-text" dir="auto">{ definition(text) }</span><span class="mark">{ mark }</span>
             </li>
         }
     };

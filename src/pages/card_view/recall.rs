@@ -28,7 +28,7 @@ pub fn model_answer(card: &Card, notes: &str, ticked: &UseStateHandle<Vec<usize>
         });
         html! {
             <label key={index} class="choice point" data-key={letter(index)}>
-                <span>{ definition(point) }</span>
+                <span dir="auto">{ definition(point) }</span>
                 <input type="checkbox" checked={is_ticked} aria-keyshortcuts={letter(index)} {onchange} />
             </label>
         }
@@ -39,7 +39,7 @@ pub fn model_answer(card: &Card, notes: &str, ticked: &UseStateHandle<Vec<usize>
         <div class="model-answer" role="status">
             <p class="own-notes" hidden={notes.trim().is_empty()}><b>{ "You wrote: " }</b>{ notes.trim() }</p>
             if points.is_empty() {
-                <p class="choice point right">{ rich_text(&answer) }</p>
+                <p class="choice point right" dir="auto">{ rich_text(&answer) }</p>
             } else {
                 <p class="hint">{ "Model answer: tick the points you made." }</p>
                 { for points.iter().enumerate().map(point) }

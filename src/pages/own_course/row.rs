@@ -34,7 +34,7 @@ pub fn row(index: usize, entry: &Entry, detail: Html) -> Html {
         <>
             <i>{ index + 1 }</i>
             <div class="course-picture">{ picture }</div>
-            <div class="course-text"><h3>{ entry.title().to_owned() }</h3><p>{ detail }</p></div>
+            <div class="course-text"><h3><bdi>{ entry.title().to_owned() }</bdi></h3><p>{ detail }</p></div>
         </>
     }
 }

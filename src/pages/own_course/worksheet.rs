@@ -45,7 +45,7 @@ fn entry(card: &'static Card, has_answers: bool) -> Html {
     let steps = export::steps(card);
     let step = |(_, text): &(usize, &'static [Inline])| html! { <li>{ definition(text) }</li> };
     html! {
-        <li key={card.id.clone()}>
+        <li key={card.id.clone()} dir="auto">
             <p>{ render_text(&card.prompt) }</p>
             <ol type="A" hidden={order.is_empty()}>{ for order.iter().map(choice) }</ol>
             <ul hidden={steps.is_empty()}>{ for steps.iter().map(step) }</ul>

@@ -49,7 +49,7 @@ fn choices(editor: &Editor, step: &StoryStep) -> Html {
         html! {
             <span>
                 <input type="radio" name="correct" aria-label={format!("Choice {} is correct", nth + 1)} checked={right} {onchange} />
-                <input type="text" aria-label={format!("Choice {}", nth + 1)} placeholder="Add a choice"
+                <input type="text" dir="auto" aria-label={format!("Choice {}", nth + 1)} placeholder="Add a choice"
                     maxlength={CHOICE_MAX.max(choice.chars().count()).to_string()} value={choice.clone()} {oninput} />
             </span>
         }

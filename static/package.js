@@ -5,6 +5,7 @@
 // replaces that package's launch pages and the items of its manifest, and adds the lecturer's stories and decks as
 // files. The lecturer's text goes into the pages and the manifest only through the DOM, and so stays text.
 
+import { longestState, STATE_MAX } from "./course/state-format.js";
 import { strFromU8, strToU8, unzipSync, zipSync } from "./fflate.js";
 
 /**
@@ -26,14 +27,16 @@ import { strFromU8, strToU8, unzipSync, zipSync } from "./fflate.js";
  * @property {Unit[]} units
  */
 
+/** @typedef {import("./course/state-format.js").Item} Item */
 /** @typedef {Record<string, Uint8Array>} Files */
 
 const LAUNCH_PAGE = /^[^/]+\.html$/;
+const OTHER_VERSION = "this page and the site’s packages are from different versions. Reload the page, and try again";
 const REVOKE_DELAY_MS = 10_000;
 
 /** @param {URL} url */
 async function download(url) {
-  const response = await fetch(url).catch(() => undefined);
+  const response = await fetch(url, { cache: "no-cache" }).catch(() => undefined);
   if (!response) throw new Error("the network did not answer");
   if (!response.ok) throw new Error(`the server answered with status ${response.status} for ${url.pathname}`);
   return new Uint8Array(await response.arrayBuffer());
@@ -129,6 +132,21 @@ function rewriteCmi5(manifest, { id, title }, items) {
 }
 
 /**
+ * Throws if an LMS could not keep all of a student's answers, and says which choice would let it.
+ * @param {Unit[]} items
+ * @param {Unit[]} units
+ * @param {string} standard
+ */
+function checkRoom(items, units, standard) {
+  /** @type {(items: Unit[], standard: string) => boolean} */
+  const fit = (items, standard) => items.every((item) => longestState(/** @type {Item} */ (item)) <= STATE_MAX[standard]);
+  if (fit(items, standard)) return;
+  const fixes = [fit(items, "scorm2004") && "the format SCORM 2004", fit(units, standard) && "a score for each item"];
+  const fix = fixes.filter(Boolean).join(", or ") || "the format SCORM 2004 and a score for each item";
+  throw new Error(`this format has no room for a student’s answers to so many cards. Choose ${fix}`);
+}
+
+/**
  * Returns the files of the course's package.
  * @param {Request} request
  */
@@ -142,16 +160,18 @@ async function packageFiles(request) {
   const units = [];
   for (const { file, ...unit } of request.units) {
     if (file === undefined) {
+      if (!base[`${unit.id}.html`]) throw new Error(OTHER_VERSION);
       units.push(JSON.parse(find(parse(base[`${unit.id}.html`], "text/html"), "#course").textContent ?? ""));
       continue;
     }
     units.push(unit);
     files[`site/own/${unit.id}.toml`] = strToU8(file);
     const page = `${unit.steps?.[0].page}index.html`;
-    files[`site/${page}`] ??= await download(new URL(page, root));
+    if (!base[`site/${page}`]) throw new Error(OTHER_VERSION);
   }
   const added = Object.keys(files).filter((path) => !(path in base));
   const items = isCombined ? [{ id, title, units }] : units;
+  checkRoom(items, units, standard);
   for (const item of items) files[`${item.id}.html`] = launchPage(template, { ...item, standard });
 
   const name = standard === "cmi5" ? "cmi5.xml" : "imsmanifest.xml";

@@ -12,8 +12,6 @@ use super::lock;
 pub struct OwnStory {
     /// The id under which the student's progress notes that it is finished.
     pub id: String,
-    /// Whether the student follows a lecturer's course, to which its end leads back.
-    pub has_course: bool,
     pub title: String,
     /// Who says that they wrote it, or empty.
     pub by: String,

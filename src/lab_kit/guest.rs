@@ -40,6 +40,17 @@ pub struct Shared {
     pub events: Option<Rc<dyn Fn(Tick) -> LiveEvents>>,
     /// Returns the highest value of each of a live run's counters if it plays on and nobody touches it.
     pub unaided_counts: Option<Rc<dyn Fn() -> Counts>>,
+    /// Runs another live run of the lab.
+    pub replay: Option<Replay>,
+}
+
+/// Runs the live run in a query, and lists its requests that end after a time. Fails if the query is invalid.
+pub type Replay = fn(query: &str, since: Tick) -> Result<ReplayedRun, String>;
+
+/// The result of a [`Replay`].
+pub struct ReplayedRun {
+    pub permalink: String,
+    pub requests: Vec<LiveRequest>,
 }
 
 /// Counters by their names.
@@ -82,7 +93,13 @@ pub struct LiveRequest {
 impl Shared {
     /// Creates the description of a run that is not live.
     pub fn new(permalink: impl Fn() -> String + 'static, report: impl Fn() -> String + 'static) -> Shared {
-        Shared { permalink: Rc::new(permalink), report: Rc::new(report), events: None, unaided_counts: None }
+        Shared {
+            permalink: Rc::new(permalink),
+            report: Rc::new(report),
+            events: None,
+            unaided_counts: None,
+            replay: None,
+        }
     }
 }
 

@@ -10,10 +10,8 @@ use super::layout::LabLayout;
 use super::page_state::{Mode, Move, Phase};
 use super::step_text::StepView;
 use crate::content::Exercise;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
 use crate::ui::icon::{self, icon};
-use crate::ui::next_link::story_links;
+use crate::ui::next_link::{course_link, follows_course, story_links};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
@@ -31,9 +29,8 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
             (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
         Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
-        _ if layout.own_story.is_some_and(|own| own.has_course) => {
-            let back = html! { <Link to={Route::Course} class="button primary">{ "Go on with your course" }</Link> };
-            (summary(layout), vec![back, layout.move_button("", EXPLORE, Move::Explore)])
+        _ if layout.own_story.is_some() && follows_course() => {
+            (summary(layout), vec![course_link("button primary"), layout.move_button("", EXPLORE, Move::Explore)])
         }
         _ if layout.own_story.is_some() => {
             (summary(layout), vec![layout.move_button("primary", EXPLORE, Move::Explore)])
@@ -94,7 +91,7 @@ pub fn summary(layout: &LabLayout) -> Html {
     html! {
         <div class="learned">
             <h2>{ dynamic_text(if sentences.len() == 0 { THE_END } else { LEARNED }) }</h2>
-            <ol hidden={sentences.len() == 0}>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
+            <ol hidden={sentences.len() == 0}>{ for sentences.map(|sentence| html! { <li dir="auto">{ with_terms(sentence) }</li> }) }</ol>
         </div>
     }
 }

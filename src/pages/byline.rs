@@ -14,3 +14,12 @@ pub fn byline(verb: &str, by: &str) -> Html {
         </p>
     }
 }
+
+/// Renders "By …", for slides, paper and packages, where students know whose story it is.
+pub fn credit(by: &str) -> Html {
+    let text = match by {
+        "" => html! { { "Made with Faultline’s story editor" } },
+        _ => html! { <>{ "By " }<bdi>{ by.to_owned() }</bdi></> },
+    };
+    html! { <p class="byline story-credit">{ icon(icon::PEN) }<span class="sender">{ text }</span></p> }
+}

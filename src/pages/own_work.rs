@@ -9,10 +9,11 @@ use crate::platform::file_import::{self, plain_text};
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
 use crate::platform::{attachment, browser, query};
+use crate::study::decks::SAVED_BYTES_MAX;
 use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{Draft, DraftStorage};
+use crate::study::own::drafts::DraftStorage;
 use crate::study::own::hashed_id;
-use crate::study::own::pack::TEXT_MAX;
+use crate::study::own::story_file::Story;
 use crate::ui::icon::{self, icon};
 
 pub fn now() -> u64 {
@@ -24,16 +25,9 @@ pub fn new_id() -> String {
     hashed_id(&format!("{} {:?}", now(), browser::new_seed()))
 }
 
-/// Stores a story or course as a draft, unless it is one already. Returns its id.
-pub fn save_as_draft<T: Document>(document: &T) -> String {
-    save_with_id(document, "")
-}
-
-/// Like [`save_as_draft`], under `id` if that is free.
-pub fn save_with_id<T: Document>(document: &T, id: &str) -> String {
-    let draft = Draft { id: id.to_owned(), saved_at: now(), note: String::new(), text: document.to_text() };
-    // If storage refuses it, it lasts until the page is closed, and its editor says so.
-    T::KIND.add(&DraftStorage, draft, "a copy").0
+/// Stores a story as a draft, unless it is one already. Returns the draft's id.
+pub fn save_as_draft(story: &Story) -> String {
+    story.store(&DraftStorage, &story.id, now())
 }
 
 /// Returns the location of the story editor with this draft.
@@ -53,8 +47,7 @@ pub fn file_button(name: &'static str, on_text: Callback<Result<String, String>>
         let (Some(file), on_text) = (field.files().and_then(|files| files.get(0)), on_text.clone()) else { return };
         field.set_value("");
         spawn_local(async move {
-            // UTF-16 takes two bytes for most characters.
-            if file.size() > (2 * TEXT_MAX) as f64 {
+            if file.size() > SAVED_BYTES_MAX as f64 {
                 return on_text.emit(Err(format!("{} is too large for a story or a course.", file.name())));
             }
             let text = file_import::read_bytes(&file).await.map(|bytes| plain_text(&bytes)).unwrap_or_default();
@@ -72,7 +65,7 @@ pub fn title_field(label: &'static str, value: &str, chars_max: usize, on_input:
     let oninput = on_input.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     html! {
         <label class="title-field">
-            <input type="text" aria-label={label} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
+            <input type="text" dir="auto" aria-label={label} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
             { icon(icon::PEN) }
         </label>
     }

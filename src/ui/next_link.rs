@@ -4,13 +4,28 @@ use yew::prelude::*;
 
 use super::icon::{self, icon};
 use crate::content;
-use crate::platform::course_path;
 use crate::platform::navigation::Link;
-use crate::platform::query;
 use crate::platform::route::{ROUND_KEY, Route};
+use crate::platform::{browser, course_path, embed, query};
+use crate::study::own::joined::Joined;
+use crate::study::progress::storage::LocalStorage;
+
+/// Returns whether the student follows a lecturer's course, which has its own order of topics.
+pub fn follows_course() -> bool {
+    browser::IS_BROWSER && !embed::is_embedded() && Joined::exists(&LocalStorage)
+}
+
+/// Renders the link back to a lecturer's course.
+pub fn course_link(class: &'static str) -> Html {
+    html! { <Link to={Route::Course} {class}>{ "Go on with your course" }</Link> }
+}
 
 /// Renders a link to the step of the course that follows `current`, or to the course page if nothing follows.
 pub fn next_link(current: &Route) -> Html {
+    // Its cards end a topic.
+    if matches!(current, Route::TopicCards(_)) && follows_course() {
+        return course_link("button primary");
+    }
     let to = course_path::next(current).unwrap_or(Route::Course);
     let text = format!("Next: {}", course_path::label(&to));
     html! { <Link {to} class="button primary">{ text }{ icon(icon::ARROW) }</Link> }
@@ -27,6 +42,9 @@ pub fn story_links(lab: &str) -> Vec<Html> {
 
 /// Renders a link to the lab or lesson that follows a lab's story.
 pub fn after_story_link(lab: &str, class: &'static str) -> Html {
+    if follows_course() {
+        return course_link(class);
+    }
     let (to, text) = course_path::after_story(lab);
     html! { <Link {to} {class}>{ text }</Link> }
 }

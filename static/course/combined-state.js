@@ -1,5 +1,6 @@
 // @ts-check
-// The saved state of a package that combines all topics, or all challenges, into one LMS item.
+// The saved state of a package that combines all topics, or all challenges, into one LMS item, and of a lecturer's
+// own story or deck.
 //
 //   2;unit=cap;at=cards/cap/?card=what-is-c;cap=Qx7_b2Lk.9fTe.m0Aa;quorums=.Zr4w.
 //   2;unit=wait-for-two;at=write/;wait-for-two=h3Kd..;program=wait-for-two:c=wait-for-two&p=function+write…
@@ -14,7 +15,7 @@ import { fresh } from "./state.js";
  * @typedef {object} Unit
  * @property {string} id
  * @property {{ path: string }[]} steps
- * @property {[id: string, isAutoGraded: boolean][]} cards
+ * @property {[id: string, isAutoGraded: boolean, formerId?: string | null][]} cards
  */
 
 /**
@@ -29,6 +30,7 @@ import { fresh } from "./state.js";
  */
 
 const VERSION = "2";
+const HASH_LENGTH = 4;
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /**
@@ -46,18 +48,24 @@ export function combinedFormat(units) {
 
 /**
  * Serialises a state in at most `max` characters. Programs come last, and those that do not fit are left out.
+ * If the rest is still too long, so are the oldest answers.
  * @param {Unit[]} units
  * @param {State} state
  * @param {number} max
+ * @returns {string}
  */
 function write(units, state, max) {
   const flags = [state.isDone && "done", state.isPassed && "passed"];
   const position = [state.unit && `unit=${state.unit}`, state.at && `at=${state.at}`];
   const progress = units.map((unit) => writeUnit(unit, state));
   const programs = [...state.programs].map(([id, query]) => `program=${id}:${query.replaceAll(";", "%3B")}`);
-  let text = VERSION;
-  for (const part of [...flags, ...position, ...progress, ...programs]) {
-    if (part && text.length + 1 + part.length <= max) text += `;${part}`;
+  let text = [VERSION, ...flags, ...position, ...progress].filter(Boolean).join(";");
+  if (text.length > max && state.answers.size > 0) {
+    const nDropped = Math.ceil((text.length - max) / HASH_LENGTH);
+    return write(units, { ...state, answers: new Map([...state.answers].slice(0, -nDropped)) }, max);
+  }
+  for (const part of programs) {
+    if (text.length + 1 + part.length <= max) text += `;${part}`;
   }
   return text;
 }
@@ -68,13 +76,13 @@ function write(units, state, max) {
  * @param {State} state
  */
 function writeUnit({ id, steps, cards }, { answers, seen }) {
-  const ids = cards.map(([card]) => card);
+  const hashes = [...cardHashes(cards)];
   const lists = [
-    ids.filter((card) => answers.get(card) === true),
-    ids.filter((card) => answers.get(card) === false),
-    steps.map(({ path }) => path).filter((path) => seen.includes(path)),
+    hashes.filter(([card]) => answers.get(card) === true).map(([, short]) => short),
+    hashes.filter(([card]) => answers.get(card) === false).map(([, short]) => short),
+    steps.map(({ path }) => path).filter((path) => seen.includes(path)).map(hash),
   ];
-  return lists.flat().length ? `${id}=${lists.map((list) => list.map(hash).join("")).join(".")}` : "";
+  return lists.flat().length ? `${id}=${lists.map((list) => list.join("")).join(".")}` : "";
 }
 
 /**
@@ -112,12 +120,30 @@ function read(units, text) {
  */
 function readUnit({ steps, cards }, text, state) {
   const [known, unknown, seen] = text.split(".").map((list) => new Set(list.match(/.{4}/g)));
-  for (const [id] of cards) {
-    if (known.has(hash(id))) state.answers.set(id, true);
-    else if (unknown?.has(hash(id))) state.answers.set(id, false);
+  const hashes = cardHashes(cards);
+  const inUse = new Set(hashes.values());
+  for (const [id, , formerId] of cards) {
+    const earlier = [hash(id), secondHash(id), hash(formerId ?? id)].filter((short) => !inUse.has(short));
+    const saved = [hashes.get(id) ?? "", ...earlier].find((short) => known.has(short) || unknown?.has(short));
+    if (saved) state.answers.set(id, known.has(saved));
   }
   const visited = steps.map(({ path }) => path).filter((path) => seen?.has(hash(path)));
   state.seen = [...new Set([...state.seen, ...visited])];
+}
+
+/**
+ * Returns the hash of each card by its id. Two cards of a large deck can have the same one, and both then use another.
+ * @param {Unit["cards"]} cards
+ */
+function cardHashes(cards) {
+  const counts = new Map();
+  for (const short of cards.map(([id]) => hash(id))) counts.set(short, (counts.get(short) ?? 0) + 1);
+  return new Map(cards.map(([id]) => [id, counts.get(hash(id)) > 1 ? secondHash(id) : hash(id)]));
+}
+
+/** @param {string} id */
+function secondHash(id) {
+  return hash(`${id}:${id}`);
 }
 
 /**

@@ -60,7 +60,7 @@ function go(next, query = "", hash = "") {
     state.at = `${step.path}?${query}`;
     shownAt = performance.now();
   } else {
-    state.at = step.path;
+    state.at = storyPlace(query) ?? step.path;
     // A program is where the student has left it.
     if (step.kind === "task") query = state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`;
   }
@@ -82,6 +82,23 @@ function open(path, query, title, hash = "") {
   frame.src = address.href;
   frame.addEventListener("load", on_load);
   document.querySelector("main").append(frame);
+}
+
+/** Returns the id of the card for the step of a lecturer's story that has this number. */
+const storyCard = (number) => `${unit.id}-step-${step.stepIds[number - 1]}`;
+
+/** Returns the place to save for a query that opens a story's step, or null. A lecturer's steps go by their ids. */
+function storyPlace(query) {
+  const number = new URLSearchParams(query).get("step");
+  if (!["story", "lab"].includes(step.kind) || !/^(\d{1,2}|summary)$/.test(number)) return null;
+  return `${step.path}?step=${step.stepIds?.[number - 1] ?? number}`;
+}
+
+/** Returns the query that reopens a saved place. If a story's step has been deleted, the story starts again. */
+function resumeQuery({ stepIds }, query) {
+  if (!stepIds || query === "step=summary") return query;
+  const index = stepIds.indexOf(new URLSearchParams(query).get("step"));
+  return index < 0 ? "" : `step=${index + 1}`;
 }
 
 const presentCard = () => (step.kind === "cards" ? state.at.split("?card=")[1] : null);
@@ -148,7 +165,7 @@ function see() {
 
 /** A card was answered. */
 function take(data) {
-  const id = (step.kind === "story" ? `${unit.id}-` : "") + text(data, "card");
+  const id = step.kind === "story" ? storyCard(text(data, "card").replace("step-", "")) : text(data, "card");
   if (!cardIds.includes(id)) return;
   const rating = text(data, "rating");
   const isOwnMark = own(data, "correct", "boolean") === undefined;
@@ -172,7 +189,7 @@ function take(data) {
 /** A goal of a lab was reached, or a challenge solved. */
 function reach(goal, nth) {
   if (step.kind === "task") return solve(goal);
-  if (step.kind === "story" && nth) return solve(`${unit.id}-step-${nth}`);
+  if (step.kind === "story" && nth) return solve(storyCard(nth));
   const id = `goal-${step.path.replace(/[^a-z0-9]+/g, "-").replace(/-$/, "")}`;
   const [given, seconds] = [goal || "reached", (performance.now() - shownAt) / 1000];
   changed({ id, kind: "goal", isOwnMark: true, given, expected: "", isRight: true, seconds, when: new Date() });
@@ -186,12 +203,18 @@ function solve(id) {
   changed({ id, kind: step.kind === "story" ? "goal" : "task", isOwnMark: false, given, expected: given, isRight: true, seconds, when: new Date() });
 }
 
-/** The frame went to another card by itself, or the student has written something. */
+/** The frame went to another card or story step by itself, or the student has written something. */
 function follow(query) {
   if (query.length > QUERY_MAX) return;
   if (step.kind === "task") {
     if (course.units) state.programs = new Map([[unit.id, query], ...state.programs]).set(unit.id, query);
     else state.work = query;
+    return changed();
+  }
+  // A link may have opened another lab in this step's frame.
+  const place = frame.src.startsWith(new URL(step.page ?? step.path, SITE).href) && storyPlace(query);
+  if (place && place !== state.at) {
+    state.at = place;
     return changed();
   }
   const card = new URLSearchParams(query).get("card");
@@ -361,7 +384,7 @@ async function start() {
   const [path, query] = state.at.split("?");
   enter(units.find(({ id }) => id === state.unit) ?? units[0]);
   const last = unit.steps.find((each) => each.path === path);
-  go(last ?? unit.steps[0], query ?? "");
+  go(last ?? unit.steps[0], last ? resumeQuery(last, query ?? "") : "");
 }
 
 start();

@@ -3,22 +3,23 @@
 // Until the system has taken everything, the state is kept in the browser as well, under the student's name there, so
 // that closing the page loses nothing. Without a system it is kept there alone.
 
-import { combinedFormat } from "./combined-state.js";
 import * as scorm from "./scorm.js";
 import * as states from "./state.js";
+import { stateFormat } from "./state-format.js";
 import * as xapi from "./xapi.js";
 
 /** A first answer is sent at once; those that follow closely go together, and with them where the student is. */
 const COMMIT_MS = 5_000;
 /** How often a single answer is told that the system refuses; the score and the state hold it anyway. */
 const TRIES_MAX = 3;
-/** The suffix of the storage key for programs that do not fit into the saved state. */
+/** The suffix of the storage key for programs and answers that do not fit into the saved state. */
 const PROGRAMS = ".programs";
 
 const KEPT_HERE = "Your answers are kept in this browser.";
 const OVER =
   "Your session ended when this page was closed or reloaded. Open the page from your course again. Until then your " +
   "answers are kept in this browser.";
+const FULL = "The course system has no room for all your answers. The rest are kept in this browser, so go on in this one.";
 const REVIEW =
   "You are looking back: nothing that you do here is reported or kept. To improve your score, go back to your course " +
   "and start a new attempt.";
@@ -32,6 +33,7 @@ export class Reporter {
   #answers = []; // that are not told yet
   #isLate = false; // whether answers of an earlier visit are not told yet
   #isWhole = true; // whether the last report was taken as a whole
+  #isFull = false; // whether the last report had no room for some answers
   #timer = null;
   #answeredAt = -Infinity; // when an answer was sent at once
   #on_trouble;
@@ -39,7 +41,7 @@ export class Reporter {
   /** `on_trouble` is given a sentence, or nothing once all is well again. */
   constructor(course, on_trouble) {
     this.#course = course;
-    this.#format = course.units ? combinedFormat(course.units) : states;
+    this.#format = stateFormat(course);
     this.#on_trouble = on_trouble;
   }
 
@@ -100,7 +102,7 @@ export class Reporter {
       return this.#say(error);
     }
     if (this.#link && this.#isWhole) {
-      this.#on_trouble("");
+      this.#on_trouble(this.#isFull ? FULL : "");
       this.#isLate = false;
       this.#keep(null);
     }
@@ -123,10 +125,15 @@ export class Reporter {
 
   #saveTo(link, state, judged) {
     const kept = this.#format.write(state, link.suspendMax);
-    // Programs that the LMS has no room for stay in this browser.
-    const { programs: saved } = this.#format.read(kept);
-    const programs = new Map([...state.programs].filter(([id]) => !saved.has(id)));
-    this.#keep(programs.size ? this.#format.write({ ...states.fresh(), programs }, Infinity) : null, PROGRAMS);
+    // Programs and answers that the LMS has no room for stay in this browser.
+    const saved = this.#format.read(kept);
+    const whole = this.#format.read(this.#format.write(state, Infinity));
+    const programs = new Map([...state.programs].filter(([id]) => !saved.programs.has(id)));
+    const answers = new Map([...whole.answers].filter(([id]) => !saved.answers.has(id)));
+    const rest = { ...states.fresh(), programs, answers };
+    this.#keep(programs.size || answers.size ? this.#format.write(rest, Infinity) : null, PROGRAMS);
+    this.#isFull = answers.size > 0;
+    if (this.#isFull) this.#on_trouble(FULL);
     link.save({ kept, at: state.at, judged });
   }
 

@@ -5,6 +5,8 @@
 //
 // Sources: SCORM 1.2 Run-Time Environment (ADL 2001); SCORM 2004 4th Edition RTE (ADL 2009).
 
+import { STATE_MAX } from "./state-format.js";
+
 /** A failure whose message is the end of the sentence "The course system …". */
 export class Trouble extends Error {}
 
@@ -37,7 +39,9 @@ const MINUS = /(?<![\p{L}\p{N}])[-−–](?=[\p{N}.])/gu;
 /** A text as an identifier, which is what a choice is to SCORM 2004. Moodle takes no hyphen in one. */
 function slug(text) {
   const named = text.replace(MINUS, " minus ").replace(/[<>≤≥≠+]/g, (sign) => ` ${SIGNS[sign]} `);
-  const plain = named.normalize("NFKD").toLowerCase().replace(/[^a-z0-9]+/g, "_");
+  // A letter of another script is written as its code point.
+  const spelt = named.normalize("NFKD").toLowerCase().replace(/(?![a-z0-9])[\p{L}\p{N}]/gu, (letter) => `u${letter.codePointAt(0).toString(16)}`);
+  const plain = spelt.replace(/[^a-z0-9]+/g, "_");
   return plain.slice(0, 250).replace(/^_+|_+$/g, "") || "none";
 }
 
@@ -56,7 +60,7 @@ const SCORM_12 = {
     exit: "cmi.core.exit",
     time: "cmi.core.session_time",
   },
-  suspendMax: 4096,
+  suspendMax: STATE_MAX.scorm12,
   locationMax: 255,
   textMax: 255,
   span: span12,
@@ -91,7 +95,7 @@ const SCORM_2004 = {
     exit: "cmi.exit",
     time: "cmi.session_time",
   },
-  suspendMax: 64000,
+  suspendMax: STATE_MAX.scorm2004,
   locationMax: 1000,
   span: span2004,
   mastery: (text) => (text === "" ? "" : Number(text) * 100),
@@ -106,12 +110,14 @@ const SCORM_2004 = {
   interaction: ({ id, kind, isOwnMark, given, expected, isRight, seconds, when }) => {
     const isChoice = !isOwnMark && ["choice", "prediction"].includes(kind);
     const [said, type] = isChoice ? [slug, "choice"] : [(text) => text.slice(0, 4000), "other"];
+    // Two choices can still differ only in their signs, or after the length limit.
+    const looksRight = isChoice && !isRight && said(given) === said(expected);
     return [
       ["id", id],
       ["type", type],
       ["timestamp", `${when.toISOString().slice(0, 22)}Z`], // without hundredths no zone may follow,
       ...(expected ? [["correct_responses.0.pattern", said(expected)]] : []),
-      ["learner_response", said(given)],
+      ["learner_response", said(looksRight ? `other ${given}` : given)],
       ["result", isRight ? "correct" : "incorrect"],
       ["latency", span2004(seconds)],
     ];

@@ -9,7 +9,7 @@
 const VERSION = "1";
 /** What an id or a path may consist of; everything else is no part of a state. */
 const ANSWER = /^([a-z0-9][a-z0-9-]*)([+-])$/;
-const PATH = /^[a-z0-9_/-]+(\?card=[a-z0-9-]+)?$/;
+const PATH = /^[a-z0-9_/-]+(\?(card|step)=[a-z0-9-]+)?$/;
 
 export function fresh() {
   return { unit: "", at: "", work: "", programs: new Map(), seen: [], isDone: false, isPassed: false, answers: new Map() };

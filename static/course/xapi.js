@@ -9,6 +9,7 @@
 // Sources: cmi5 Quartz (AICC and ADL 2016), sections 8 to 10; xAPI 1.0.3.
 
 import { Trouble } from "./scorm.js";
+import { STATE_MAX } from "./state-format.js";
 import { fetchRight, Store } from "./store.js";
 
 const VERBS = "http://adlnet.gov/expapi/verbs/";
@@ -52,8 +53,7 @@ class Session {
     this.#given = given;
   }
 
-  /** A document of one student and one topic can be long; some stores stop here. */
-  suspendMax = 64000;
+  suspendMax = STATE_MAX.cmi5;
 
   /** Opens the session; what the store knows of the student. `isOver` if this launch has had its session. */
   async start() {

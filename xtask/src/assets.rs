@@ -17,7 +17,7 @@ use std::{collections::BTreeMap, path::Path};
 const ASSETS_DIR: &str = "assets";
 /// The source directory of files that keep their names.
 const ROOT_FILES_DIR: &str = "static/root/";
-/// The source directory of the LMS packages' player, which is not part of the site.
+/// The source directory of the LMS packages' player, of which the site has only what it imports.
 const LMS_PLAYER_DIR: &str = "static/course/";
 const TEMPLATE: &str = "index.html";
 /// The template attribute that receives the size of the main module.

@@ -28,6 +28,7 @@ fn story_step(step: &StoryStep, query: &str) -> Exercise {
         controls: words(&step.control),
         locked: words(&step.lock),
         other_values: step.enough.clone(),
+        hint: prose(&step.hint),
         solution: step.solution.as_deref().map(one_line),
         takeaway: prose(&step.then),
         next: prose(&step.next),

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::term_links::strip_terms;
+
 /// Something that a lab shows or asks.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Exercise {
@@ -227,6 +229,15 @@ impl LabExercises {
     /// Returns the goals, easiest first.
     pub fn goals(&self) -> impl DoubleEndedIterator<Item = &Exercise> + Clone {
         self.challenges.iter().filter(|challenge| challenge.is_goal())
+    }
+
+    /// Returns the condition of a story's goal that counts events, in the words of the challenge with the same count.
+    /// Returns `None` if the step's own text has those words.
+    pub fn count_condition(&self, step: &Exercise) -> Option<String> {
+        let Answer::Count { .. } = step.answer else { return None };
+        let challenge = self.goals().find(|goal| goal.answer == step.answer)?;
+        let condition = strip_terms(&challenge.prompt);
+        (!strip_terms(&step.prompt).contains(&condition)).then_some(condition)
     }
 
     /// Serialises the exercises with postcard.

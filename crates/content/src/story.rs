@@ -14,6 +14,12 @@ pub const N_STEPS_MAX: usize = 8;
 pub struct Story {
     /// The lab's id.
     pub lab: Spanned<String>,
+    /// The id of a lecturer's own story, under which students' progress is kept.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub id: String,
+    /// The hash of its text, by which students' progress knew the story before it had an id.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub former_id: String,
     /// The name of a lecturer's own story.
     #[serde(default, skip_serializing_if = "is_default")]
     pub title: String,
@@ -41,6 +47,11 @@ pub struct Story {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoryStep {
+    /// In a lecturer's own story, the id under which an LMS keeps the answer.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub id: String,
+    /// The step's number, by which an LMS kept the answer before the step had an id.
+    pub former_number: Option<usize>,
     /// The caption or question.
     #[serde(default, skip_serializing_if = "is_default")]
     pub say: String,
@@ -81,6 +92,9 @@ pub struct StoryStep {
     /// The keys of the settings that the student cannot change during a goal, separated by spaces.
     #[serde(default, skip_serializing_if = "is_default")]
     pub lock: String,
+    /// In a lecturer's own story, a nudge towards the goal that students can ask for.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub hint: String,
     /// A query string that meets `goal`.
     pub solution: Option<String>,
     /// The question or task that follows `say`, in a step with `choices`, `outcomes` or a `goal`.
@@ -217,8 +231,18 @@ pub struct NumberAnswer {
 impl Story {
     /// Creates a story without steps.
     pub fn new(lab: &str, title: String) -> Story {
-        let (by, play, play_scenario, learned, listed, steps) = Default::default();
-        Story { lab: Spanned::new(0..0, lab.to_owned()), title, by, play, play_scenario, learned, listed, steps }
+        Story {
+            lab: Spanned::new(0..0, lab.to_owned()),
+            id: String::new(),
+            former_id: String::new(),
+            title,
+            by: String::new(),
+            play: String::new(),
+            play_scenario: String::new(),
+            learned: Vec::new(),
+            listed: Vec::new(),
+            steps: Vec::new(),
+        }
     }
 }
 

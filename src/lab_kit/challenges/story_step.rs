@@ -16,6 +16,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::embed;
 use crate::study::typed_number::{is_correct, unit};
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
 
 /// The number that the student has typed last, and what is wrong with it.
@@ -62,22 +63,46 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
                 (Some(_), Some(said)) => (Some(false), format!("You said {said}. Correct: {answer}.")),
                 _ => (None, format!("Correct: {answer}.")),
             };
-            html! { <div class="answered"><p class="asked">{ dynamic_text(step.ask.clone()) }</p>{ verdict_line(is_right, text) }</div> }
+            html! { <div class="answered"><p class="asked" dir="auto">{ dynamic_text(step.ask.clone()) }</p>{ verdict_line(is_right, text) }</div> }
         }
         (_, Phase::Attempt { is_reached, .. }) if step.is_free_goal() => {
-            html! { <div>{ checks(judgement, is_pending) }{ pips(judgement, is_reached) }{ for judgement.count.filter(|_| !is_reached).map(|_| how_to_count(layout)) }</div> }
+            html! {
+                <div key={index}>
+                    { checks(judgement, is_pending) }
+                    <div>{ for count_condition(layout, step).filter(|_| !is_reached) }</div>
+                    { pips(judgement, is_reached) }
+                    <div>{ for judgement.count.filter(|_| !is_reached).map(|_| how_to_count(layout, step)) }</div>
+                    <div class="goal-help">{ for layout.own_story.filter(|_| !is_reached).map(|_| help(step)) }</div>
+                </div>
+            }
         }
         _ => placeholder(),
     }
 }
 
+/// Renders what a goal counts, unless its task says so.
+fn count_condition(layout: &LabLayout, step: &Exercise) -> Option<Html> {
+    let condition = layout.exercises.count_condition(step)?;
+    Some(html! { <p class="goal-condition">{ dynamic_text(format!("Goal: {condition}")) }</p> })
+}
+
+/// Renders the author's hint and solution, each folded away.
+fn help(step: &Exercise) -> Html {
+    let folded = |name: &'static str, text: &str| {
+        html! { <details name="goal-help" hidden={text.is_empty()}><summary>{ name }</summary><p dir="auto">{ with_terms(text) }</p></details> }
+    };
+    html! { <>{ folded("Hint", &step.hint) }{ folded("Solution", &step.takeaway) }</> }
+}
+
 /// Renders how to go about a goal that counts what happens in a live run.
-fn how_to_count(layout: &LabLayout) -> Html {
+fn how_to_count(layout: &LabLayout, step: &Exercise) -> Html {
+    let are_faults_locked = step.locked.iter().any(|key| key == "do");
     let paused = layout.playhead().filter(|playhead| !playhead.is_playing);
     let on_run = paused.map(|playhead| Callback::from(move |_: MouseEvent| playhead.toggle()));
     html! {
         <p class="hint how-to-count">
-            { "Only what happens from now on counts. You may restart a server that is down. " }
+            { "Only what happens from now on counts. " }
+            <span hidden={are_faults_locked}>{ "You may repair links and restart servers. " }</span>
             <button type="button" class="plain" hidden={on_run.is_none()} onclick={on_run}>{ "Let the run go on" }</button>
         </p>
     }

@@ -7,8 +7,9 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use crate::content::strip_terms;
-use crate::lab_kit::guest::{LiveAction, LiveEvents, LiveRequest};
-use crate::lab_kit::live::LiveLab;
+use crate::lab_kit::guest::{LiveAction, LiveEvents, LiveRequest, ReplayedRun};
+use crate::lab_kit::live::{LiveLab, fingerprint};
+use crate::lab_kit::sim::live_params::{config_at, phases};
 use crate::viz::cluster::actions::{UserAction, UserActionKind, name_action};
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel};
 use crate::viz::names::Names;
@@ -26,6 +27,23 @@ pub fn live_events<C: LiveLab>(config: &C, run: &ClusterRun, since: Tick) -> Liv
     let is_request = |action: &UserAction| matches!(action.kind, UserActionKind::Step(Action::Ask(_)));
     let actions = run.actions.iter().filter(|action| action.at > since && !is_request(action));
     LiveEvents { actions: actions.map(action).collect(), requests: requests(&run.model, since, run.stale_from) }
+}
+
+/// The lab's [`crate::lab_kit::guest::Replay`].
+pub fn replay<C: LiveLab>(query: &str, since: Tick) -> Result<ReplayedRun, String> {
+    let (config, warnings) = C::from_query(query);
+    if let Some(warning) = warnings.first() {
+        return Err(format!("{}: {}", warning.key, warning.message));
+    }
+    for step in &config.scenario().steps {
+        if step.unknown_replica(config_at(&config, step.at).n_replicas()).is_some() {
+            return Err("it acts on a server that would no longer exist".to_owned());
+        }
+    }
+    let until = config.scenario().live.until.unwrap_or_default();
+    let model = C::simulate(&phases(&config), until);
+    let permalink = config.to_permalink_query(&fingerprint(&config));
+    Ok(ReplayedRun { permalink, requests: requests(&model, since, until + Tick(1)) })
 }
 
 fn name_change<C: LiveLab>(key: &str, value: &str) -> String {

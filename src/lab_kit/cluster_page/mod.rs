@@ -4,7 +4,7 @@
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
 pub mod dispatch;
-mod events;
+pub(crate) mod events;
 pub(crate) mod history_strip;
 mod live_sections;
 mod replay_notice;

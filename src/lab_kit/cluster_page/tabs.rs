@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::scenario::Step;
 use yew::prelude::*;
 
-use super::events::live_events;
+use super::events::{live_events, replay};
 use super::live_sections;
 use crate::content::Exercise;
 use crate::lab_kit::challenges::Judge;
@@ -63,6 +63,7 @@ impl<C: LiveLab> SimPage<C> {
         let mut shared = Shared::new(move || page.permalink_query(), report);
         if let Some(LivePart { config, run, .. }) = self.live.clone() {
             shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
+            shared.replay = Some(replay::<C>);
             shared.unaided_counts =
                 Some(Rc::new(move || ahead.live_config().iter().flat_map(unaided_counts).collect()));
         }

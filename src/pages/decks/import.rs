@@ -6,7 +6,9 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
-use crate::study::decks::{self, BYTES_MAX, DeckCollection, DecksHandle, ImportError, ParsedDeck, TITLE_MAX, UserDeck};
+use crate::study::decks::{
+    self, DeckCollection, DecksHandle, ImportError, ParsedDeck, SAVED_BYTES_MAX, TITLE_MAX, UserDeck,
+};
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{button, hint, message, placeholder};
 
@@ -98,9 +100,9 @@ pub fn import_deck(
 }
 
 async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
-    // UTF-16 text takes twice as many bytes.
-    if source.blob.size() > 2.0 * BYTES_MAX as f64 {
-        return Err(ImportBlocked::Invalid("It is larger than 1 MB. Put its cards into several files."));
+    // The parser of each format has a limit of its own.
+    if source.blob.size() > SAVED_BYTES_MAX as f64 {
+        return Err(ImportBlocked::Invalid("It is too large for a deck. Put its cards into several files."));
     }
     let importers = file_import::load_importers().await?;
     let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await).await?;

@@ -118,9 +118,10 @@ fn deck_view(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckA
     } else {
         actions(deck, decks, action)
     };
+    let title = decks.collection.distinct_title(deck);
     html! {
-        <section aria-label={deck.title.clone()}>
-            <h2>{ &deck.title }</h2>
+        <section aria-label={title.clone()}>
+            <h2>{ title }</h2>
             <p class="soft">{ if n == 1 { "1 card".to_owned() } else { format!("{} cards", format_thousands(n as u64)) } }</p>
             { actions }
         </section>

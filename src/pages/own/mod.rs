@@ -3,6 +3,7 @@
 //!
 //! The app shell loads this chunk only for such a link.
 
+pub mod link_contents;
 mod receive;
 mod story_player;
 mod student_course;
@@ -16,7 +17,8 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::truncate;
 use crate::platform::route::Route;
 use crate::platform::{attachment, browser};
-use crate::study::own::pack::{Source, TEXT_MAX, unpack};
+use crate::study::decks::SAVED_BYTES_MAX;
+use crate::study::own::pack::{Source, unpack};
 use crate::study::progress::ProgressProvider;
 use crate::ui::lazy::{lazy_view, use_lazy_if};
 use crate::ui::widgets::message;
@@ -83,7 +85,7 @@ async fn read_all(root: &str, attachments: &[(&str, String)]) -> Result<Vec<Stri
         texts.push(match unpack(value, noun)? {
             Source::Text(text) => text,
             Source::File(path) => match fetch_text(&browser::absolute_url(&format!("{root}{path}"))).await {
-                Ok(text) if text.len() <= TEXT_MAX => text,
+                Ok(text) if text.len() <= SAVED_BYTES_MAX => text,
                 Ok(_) => return Err(format!("The file “{}” is too large for a {noun}.", truncate(&path))),
                 Err(why) => return Err(format!("The file “{}” could not be fetched: {why}.", truncate(&path))),
             },

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::link_contents::{LinkContents, is_hosted};
 use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::own_course::items::{Contents, Entry};
@@ -11,23 +12,13 @@ use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
 use crate::platform::{attachment, browser};
-use crate::study::decks::{DeckCollection, DecksHandle, UserDeck, use_decks};
-use crate::study::own::course::Course;
-use crate::study::own::draft_tab::Document;
+use crate::study::decks::use_decks;
 use crate::study::own::joined::Joined;
-use crate::study::own::sent_deck;
-use crate::study::progress::activity::use_activity;
+use crate::study::own::story_ids::{former_progress_id, progress_id};
+use crate::study::progress::activity::{Activity, Kind, record, use_activity};
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{ProgressHandle, StorageStatus, use_progress};
 use crate::study::scheduler::Day;
-
-/// What a link holds.
-#[derive(PartialEq)]
-struct Received {
-    decks: Vec<UserDeck>,
-    /// The course, with the value of its attachment.
-    course: Option<(Contents, String)>,
-}
 
 #[component]
 pub fn Receive() -> Html {
@@ -35,21 +26,31 @@ pub fn Receive() -> Html {
     let activity = use_activity();
     let attachments = attachments(&site.location.query);
     let texts = use_attachments(attachments.clone());
-    let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(|texts| parse(&attachments, &texts))));
+    let [page_query, _] = attachment::split(&site.location.query);
+    let parse = |texts: Vec<String>| LinkContents::parse(&attachments, &texts, &page_query);
+    let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(parse)));
+    let joined = use_state(|| None::<Contents>);
     let is_loaded = *progress.status != StorageStatus::NotLoaded && decks.status != StorageStatus::NotLoaded;
     let is_course_page = site.location.route == Route::Course;
     {
         let (site, progress, received) = (site.clone(), progress.clone(), received.clone());
+        let set_joined = joined.setter();
+        let activity = activity.clone();
         use_effect_with(is_loaded && received.is_some(), move |is_ready| {
             let (true, Some(Ok(received))) = (*is_ready, &*received) else { return };
             let pairs = site.location.query.split('&').filter(|pair| !attachment::is_own(pair));
             let query = pairs.collect::<Vec<_>>().join("&");
-            store_decks(&decks, &received.decks);
-            received.course.iter().for_each(|(contents, link)| join(&progress, contents, link, &query));
+            let mut received = received.clone();
+            let deck_ids = decks.update(|decks| received.store(&LocalStorage, decks));
+            if let Some((contents, link)) = &received.course {
+                join(&progress, contents, link, &query);
+                carry_over_stories(contents, &activity);
+                set_joined.set(Some(contents.clone()));
+            }
             match site.location.route {
                 Route::Course if received.course.is_some() => {}
-                Route::Cards if query.is_empty() && received.decks.len() == 1 => {
-                    site.replace_query.emit(query::write(&[(attachment::DECK, received.decks[0].id.clone())]));
+                Route::Cards if query.is_empty() && deck_ids.len() == 1 => {
+                    site.replace_query.emit(query::write(&[(attachment::DECK, deck_ids[0].clone())]));
                 }
                 Route::Quiz if received.course.is_some() => {
                     site.replace_query.emit(query::with_value(
@@ -63,11 +64,9 @@ pub fn Receive() -> Html {
             }
         });
     }
-    match &*received {
-        Some(Err(error)) => failure(&site.location.route, error),
-        Some(Ok(Received { course: Some((contents, _)), .. })) if is_course_page => {
-            student_course(&site, &progress, &activity, contents)
-        }
+    match (&*received, &*joined) {
+        (Some(Err(error)), _) => failure(&site.location.route, error),
+        (_, Some(contents)) if is_course_page => student_course(&site, &progress, &activity, contents),
         _ => waiting(),
     }
 }
@@ -79,35 +78,16 @@ fn attachments(query: &str) -> Vec<(&'static str, String)> {
     decks.map(|value| (attachment::DECK, value)).chain(course).map(|(key, value)| (key, value.to_owned())).collect()
 }
 
-fn parse(attachments: &[(&str, String)], texts: &[String]) -> Result<Received, String> {
-    let mut received = Received { decks: Vec::new(), course: None };
-    for ((key, link), text) in attachments.iter().zip(texts) {
-        if *key == attachment::DECK {
-            received.decks.push(sent_deck::received(sent_deck::parse(text)?));
-            continue;
+/// Notes the stories that the student finished before they had ids under those ids, which outlast any edit.
+fn carry_over_stories(contents: &Contents, activity: &Activity) {
+    let is_noted = |id: &str| activity.contains(Kind::Story, id, "");
+    for entry in &contents.entries {
+        if let Entry::Story { story, .. } = entry
+            && is_noted(&former_progress_id(story))
+            && !is_noted(&progress_id(story))
+        {
+            record(Kind::Story, &progress_id(story), "");
         }
-        let mut contents = Contents::from_file(&Course::parse(text)?)?;
-        for entry in &mut contents.entries {
-            if let Entry::Deck(deck) = entry {
-                received.decks.push(sent_deck::received(deck.clone()));
-                deck.id.clone_from(&received.decks[received.decks.len() - 1].id);
-            }
-        }
-        received.course = Some((contents, link.clone()));
-    }
-    Ok(received)
-}
-
-fn store_decks(decks: &DecksHandle, received: &[UserDeck]) {
-    let mut collection = DeckCollection::default();
-    // The student may have edited a deck that an earlier visit stored.
-    received
-        .iter()
-        .filter(|deck| decks.collection.deck(&deck.id).is_none())
-        .for_each(|deck| collection.put(deck.clone()));
-    if !collection.decks().is_empty() {
-        // Without storage they last until the page is closed, and the pages that ask cards say so.
-        let _ = decks.restore(collection);
     }
 }
 
@@ -118,9 +98,11 @@ fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str)
     // Returning to the course's page must not undo the student's later choice of topics.
     let is_new = Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
     Joined::join(&LocalStorage, link, &progress.selected_topics);
+    let all_topics: Vec<String> = contents.distinct().filter_map(Entry::topic_id).collect();
+    let has_changed = is_hosted(link) && Joined::note_topics(&LocalStorage, &all_topics);
     let entries = contents.entries.iter().take(n_entries.unwrap_or(usize::MAX));
     let topics: Vec<String> = entries.filter_map(Entry::topic_id).collect();
-    if (is_new || n_entries.is_some()) && !topics.is_empty() {
+    if (is_new || has_changed || n_entries.is_some()) && !topics.is_empty() {
         progress.set_selected_topics(topics);
     }
     let is_upcoming = |day: &Day| *day > browser::local_time().day();

@@ -6,17 +6,15 @@ use yew::prelude::*;
 use super::{LabView, failure, use_attachments, waiting};
 use crate::content::{self, Lab, OwnStory, TextBundle};
 use crate::lab_kit::guest::Guest;
-use crate::pages::byline::byline;
+use crate::pages::byline::{byline, credit};
 use crate::pages::own_work::{edit_location, save_as_draft};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{attachment, browser, embed};
 use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::joined::Joined;
+use crate::study::own::drafts::{Draft, DraftStorage, Kind};
 use crate::study::own::story_file::{self, check, compile, finished};
-use crate::study::progress::storage::LocalStorage;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::Definitions;
 
@@ -61,14 +59,20 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
         (_, Some((story, (own, draft)))) => html! {
             <div class="page lab own-story">
                 <header class="lab-head">
-                    <h1 tabindex="-1">{ own.title.as_str() }</h1>
+                    <h1 tabindex="-1" dir="auto">{ own.title.as_str() }</h1>
                     <p>{ lab.title }</p>
                     <nav aria-label="This story">
                         { edit_button(&site, lab, story, draft.clone()) }
                         <Link to={Route::Lab(lab)}>{ "Faultline’s own story" }</Link>
                     </nav>
                 </header>
-                { byline("Written", &own.by) }
+                if embed::is_in_package() {
+                    { credit(&own.by) }
+                } else {
+                    // The style sheet shows the second in place of the first on slides and on paper.
+                    { byline("Written", &own.by) }
+                    { credit(&own.by) }
+                }
                 <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
                 <Definitions />
             </div>
@@ -81,14 +85,17 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
 fn leaked(lab: &Lab, story: &Story, link: &str) -> &'static OwnStory {
     let topic = content::topic_of_lab(lab.id).map_or("", |topic| topic.id);
     let terms: Vec<_> = content::terms().iter().filter(|term| term.topics.iter().any(|id| id == topic)).collect();
-    let has_course = Joined::load(&LocalStorage).is_some() && !embed::is_embedded();
-    Box::leak(Box::new(OwnStory { has_course, ..compile(story, link.to_owned(), &terms) }))
+    Box::leak(Box::new(compile(story, link.to_owned(), &terms)))
 }
 
 /// Returns the id of the draft in this browser that `story` was made from.
 fn draft_of(story: &Story) -> Option<String> {
-    let is_source = |text: &str| Story::parse(text).is_ok_and(|draft| finished(&draft) == *story);
-    DraftStorage::list(Kind::Story).into_iter().find(|draft| is_source(&draft.text)).map(|draft| draft.id)
+    let is_source = |draft: &Draft| {
+        let mut story = story.clone();
+        story.identify(&draft.id);
+        Story::parse_as(&draft.text, &draft.id).is_ok_and(|source| finished(&source) == story)
+    };
+    DraftStorage::list(Kind::Story).into_iter().find(is_source).map(|draft| draft.id)
 }
 
 fn edit_button(site: &Site, lab: &'static Lab, story: &Story, draft: Option<String>) -> Html {

@@ -14,7 +14,7 @@ use crate::study::decks;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
 use crate::study::own::pack::pack;
-use crate::study::own::story_file::progress_id;
+use crate::study::own::story_ids::{former_progress_id, progress_id};
 use crate::study::progress::ProgressHandle;
 use crate::study::progress::activity::{Activity, Kind};
 use crate::study::progress::storage::LocalStorage;
@@ -42,7 +42,7 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
     let quiz = html! { <Link to={Route::Quiz} class="button">{ dynamic_text(quiz_label(contents, &progress.selected_topics)) }</Link> };
     html! {
         <div class="page student-course">
-            <header class="page-intro"><h1 tabindex="-1">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
+            <header class="page-intro"><h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
             { byline("Put together", "") }
             <h2 class="hidden-name">{ "Contents" }</h2>
             <ol class="course-list">{ for contents.entries.iter().enumerate().map(item) }</ol>
@@ -56,7 +56,7 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
 
 /// Names the quiz with its number of cards, which a quiz link or the student may have limited to `selected` topics.
 fn quiz_label(contents: &Contents, selected: &[String]) -> String {
-    let chosen = contents.entries.iter().filter(|entry| entry.topic_id().is_some_and(|id| selected.contains(&id)));
+    let chosen = contents.distinct().filter(|entry| entry.topic_id().is_some_and(|id| selected.contains(&id)));
     let (n_chosen, n_cards) = (chosen.map(Entry::n_cards).sum::<usize>(), contents.n_cards());
     let part = if (1..n_cards).contains(&n_chosen) { format!("{n_chosen} of ") } else { String::new() };
     format!("Quiz: {part}{}", pluralise(n_cards, "card"))
@@ -70,7 +70,10 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
             let labs = course_path::labs_of(topic).map(|lab| activity.lab(lab).is_finished);
             labs.chain([activity.has_read(topic)]).collect()
         }
-        Entry::Story { story, .. } => vec![activity.contains(Kind::Story, &progress_id(story), "")],
+        Entry::Story { story, .. } => {
+            let ids = [progress_id(story), former_progress_id(story)];
+            vec![ids.iter().any(|id| activity.contains(Kind::Story, id, ""))]
+        }
         Entry::Deck(deck) => {
             let topic = format!("{}{}", decks::PREFIX, deck.id);
             let counts = saved.progress.count(content::card_ids(&topic).iter().copied());

@@ -87,7 +87,7 @@ fn own(course: &CourseHandle, decks: &DeckCollection) -> (Html, Html) {
         option(
             course,
             Item::SavedDeck(deck.id.clone()),
-            deck.title.clone(),
+            decks.distinct_title(deck),
             format!("Deck · {}", pluralise(deck.cards.len(), "card")),
         )
     });

@@ -16,7 +16,7 @@ use crate::platform::query::with_value;
 use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
-use crate::study::decks::{StorageStatus, use_decks};
+use crate::study::decks::{DecksHandle, StorageStatus};
 use crate::study::export::{Export, Format};
 use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
@@ -66,12 +66,12 @@ const OUTPUTS: [Output; 5] = [
 #[derive(Properties, PartialEq)]
 pub struct CardExportProps {
     pub contents: Contents,
+    pub decks: DecksHandle,
 }
 
 #[component]
-pub fn CardExport(CardExportProps { contents }: &CardExportProps) -> Html {
+pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html {
     let site = use_site();
-    let decks = use_decks();
     let mut all_topics = decks.all_topics();
     let of_course = contents.topics_among(&all_topics);
     all_topics.sort_by_key(|topic| of_course.iter().position(|own| own == topic).unwrap_or(usize::MAX));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::card_export::CardExport;
 use super::embedded_cards::EmbeddedCards;
 use super::items::{Contents, Entry};
-use super::links::{course_query, exam_query, quiz_query};
+use super::links::{can_be_unpacked, course_query, exam_query, quiz_query};
 use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::content::{CARD_EDITION, TextBundle};
@@ -16,7 +16,7 @@ use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
+use crate::study::decks::DecksHandle;
 use crate::study::exam::{ExamConfig, QuestionSet};
 use crate::study::own::course::HandoutSettings;
 use crate::study::own::pack::LINK_MAX;
@@ -35,10 +35,11 @@ pub struct HandoutsProps {
     pub contents: Contents,
     /// Why the course cannot be handed out yet.
     pub problem: Option<String>,
+    pub decks: DecksHandle,
 }
 
 #[component]
-pub fn Handouts(HandoutsProps { course, contents, problem }: &HandoutsProps) -> Html {
+pub fn Handouts(HandoutsProps { course, contents, problem, decks }: &HandoutsProps) -> Html {
     let site = use_site();
     let query = use_memo(contents.clone(), course_query);
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
@@ -53,9 +54,9 @@ pub fn Handouts(HandoutsProps { course, contents, problem }: &HandoutsProps) -> 
             <div>
                 { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, &query))) }
                 { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm course={course.clone()} contents={contents()} query={(*query).clone()} /> })) }
-                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm course={course.clone()} contents={contents()} /> })) }
-                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} /> }) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm id={course.id.clone()} contents={contents()} {blocker} /> }) }
+                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm course={course.clone()} contents={contents()} decks={decks.clone()} /> })) }
+                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} decks={decks.clone()} /> }) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm course={course.clone()} contents={contents()} {blocker} /> }) }
             </div>
         </section>
     }
@@ -74,7 +75,7 @@ fn handout(name: &'static str, about: &'static str, open: bool, form: Html) -> H
 fn link(site: &Site, route: &Route, query: &str, [label, copy, open]: [&'static str; 3]) -> Html {
     let href = site.href(route, query);
     let url = browser::absolute_url(&href);
-    if url.len() > LINK_MAX {
+    if url.len() > LINK_MAX || !can_be_unpacked(query) {
         return error_message(TOO_LONG);
     }
     html! {
@@ -90,7 +91,7 @@ fn course_link(site: &Site, query: &str) -> Html {
     html! {
         <>
             { link(site, &Route::Course, query, ["Course link", "Copy link", "See it as a student"]) }
-            { hint("The link includes your own stories and decks. If you change the list, send a new link.") }
+            { hint("The link includes your own stories and decks. After a change, send the new link. Students keep their progress.") }
         </>
     }
 }
@@ -132,9 +133,9 @@ fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
 
 /// Counts the course's questions that an exam with `config` could ask, once all their cards have loaded.
 #[hook]
-fn use_n_available(contents: &Contents, config: &ExamConfig) -> Option<usize> {
-    let topics = contents.topics_among(&use_decks().all_topics());
-    let n_wanted = contents.entries.iter().filter_map(Entry::topic_id).count();
+fn use_n_available(contents: &Contents, decks: &DecksHandle, config: &ExamConfig) -> Option<usize> {
+    let topics = contents.topics_among(&decks.all_topics());
+    let n_wanted = contents.distinct().filter_map(Entry::topic_id).count();
     let bundles: Vec<TextBundle> = topics.iter().copied().map(TextBundle::Cards).collect();
     let is_known = topics.len() == n_wanted && bundles.iter().all(|bundle| bundle.is_loaded());
     use_text_bundles(bundles);
@@ -160,19 +161,20 @@ fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) ->
 struct ExamFormProps {
     course: CourseHandle,
     contents: Contents,
+    decks: DecksHandle,
 }
 
 /// Returns the course's exam, without topics. It is the same on every visit, until the lecturer changes it.
-fn exam_config(CourseHandle { id, value, .. }: &CourseHandle) -> ExamConfig {
+fn exam_config(CourseHandle { value, .. }: &CourseHandle) -> ExamConfig {
     if !value.handouts.exam.is_empty() {
         return ExamConfig::from_query(&value.handouts.exam, &[]).0;
     }
-    let seed = u64::from_str_radix(id.get(..7).unwrap_or(id), 36).unwrap_or_default() % N_SEEDS;
+    let seed = u64::from_str_radix(value.id.get(..7).unwrap_or(&value.id), 36).unwrap_or_default() % N_SEEDS;
     ExamConfig { seed, minutes: 30, has_own_numbers: true, ..ExamConfig::default() }
 }
 
 #[component]
-fn ExamForm(ExamFormProps { course, contents }: &ExamFormProps) -> Html {
+fn ExamForm(ExamFormProps { course, contents, decks }: &ExamFormProps) -> Html {
     let site = use_site();
     let config = exam_config(course);
     let change = {
@@ -183,7 +185,7 @@ fn ExamForm(ExamFormProps { course, contents }: &ExamFormProps) -> Html {
             course.edit("", |course| course.handouts.exam = next.to_query_about(&[]));
         }
     };
-    let n_available = use_n_available(contents, &config);
+    let n_available = use_n_available(contents, decks, &config);
     let (on_numbers, on_reseed) = (change.clone(), change.clone());
     let on_reseed =
         Callback::from(move |_| on_reseed(&|config| config.seed = browser::new_seed().unwrap_or(config.seed + 1)));

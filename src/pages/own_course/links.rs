@@ -6,14 +6,20 @@ use crate::platform::route::EXAM_DATE;
 use crate::platform::{attachment, query};
 use crate::study::decks::import::toml;
 use crate::study::exam::ExamConfig;
-use crate::study::own::pack::pack;
-use crate::study::own::sent_deck::for_link;
+use crate::study::own::pack::{pack, unpack};
+use crate::study::own::sent_deck::Channel;
 
 /// The key in a quiz link for the number of items that it covers.
 pub const UP_TO: &str = "upto";
 
+/// Returns whether a student's browser accepts a query's attachments. A short link can hold too long a text.
+pub fn can_be_unpacked(query: &str) -> bool {
+    let attachments = query.split('&').filter(|pair| attachment::is_attached(pair));
+    attachments.filter_map(|pair| pair.split_once('=')).all(|(key, value)| unpack(value, key).is_ok())
+}
+
 pub fn course_query(contents: &Contents) -> String {
-    format!("{}={}", attachment::COURSE, pack(&contents.sent(for_link).to_file()))
+    format!("{}={}", attachment::COURSE, pack(&contents.sent(Channel::Link).to_file()))
 }
 
 /// Returns the query for the cards of the first `n_items`. `date` may be empty.
@@ -24,7 +30,7 @@ pub fn quiz_query(course_query: &str, n_items: usize, date: &str) -> String {
 
 /// Returns the query of an exam on the course's cards, with its decks attached. The topics of `config` are ignored.
 pub fn exam_query(contents: &Contents, config: &ExamConfig) -> String {
-    let entries = contents.sent(for_link).entries;
+    let entries = contents.sent(Channel::Link).distinct().cloned().collect::<Vec<_>>();
     let topics: Vec<String> = entries.iter().filter_map(Entry::topic_id).collect();
     let deck = |entry: &Entry| match entry {
         Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&toml::write(deck)))),

@@ -11,10 +11,11 @@ use crate::pages::thumbnail::thumbnail;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Location};
 use crate::platform::route::Route;
+use crate::study::decks::DeckCollection;
 use crate::ui::format::pluralise;
 use crate::ui::icon;
 
-pub fn list(course: &CourseHandle, found: &[Result<Entry, String>]) -> Html {
+pub fn list(course: &CourseHandle, found: &[Result<Entry, String>], decks: &DeckCollection) -> Html {
     if found.is_empty() {
         return html! { <div class="course-list empty">{ thumbnail(&rows::QUORUM) }<p>{ "Which topics do you teach?" }</p></div> };
     }
@@ -32,11 +33,13 @@ pub fn list(course: &CourseHandle, found: &[Result<Entry, String>]) -> Html {
             focus_later(".course-adding button".to_owned());
         });
         let content = match entry {
-            Ok(entry) => row(index, entry, detail(entry)),
+            Ok(entry) => row(index, entry, detail(entry, decks)),
             Err(error) => html! { <><i>{ index + 1 }</i><p class="course-text fault">{ error.clone() }</p></> },
         };
+        let item = &course.value.items[index];
+        let n_repeats = course.value.items[..index].iter().filter(|earlier| *earlier == item).count();
         html! {
-            <li key={format!("{:?}", course.value.items[index])}>
+            <li key={format!("{item:?} {n_repeats}")}>
                 { content }
                 { icon_button(icon::UP, format!("Move up: {title}"), move_to(index.checked_sub(1), 1)) }
                 { icon_button(icon::DOWN, format!("Move down: {title}"), move_to(Some(index + 1), 2)) }
@@ -52,7 +55,7 @@ fn focus_later(selector: String) {
     browser::focus_after_render(selector, browser::focus_if_lost);
 }
 
-fn detail(entry: &Entry) -> Html {
+fn detail(entry: &Entry, decks: &DeckCollection) -> Html {
     let Location { route, query } = match entry {
         Entry::Topic(topic) => {
             let labs = (!topic.labs.is_empty()).then(|| pluralise(topic.labs.len(), "lab"));
@@ -62,9 +65,14 @@ fn detail(entry: &Entry) -> Html {
         Entry::Story { id, story } => edit_location(story.lab.get_ref(), id),
         Entry::Deck(_) => Location { route: Route::Deck, query: String::new() },
     };
+    let stored_as = match entry {
+        Entry::Deck(deck) => Some(decks.distinct_title(deck)).filter(|title| *title != deck.title),
+        _ => None,
+    };
     html! {
         <>
             { own_detail(entry, "Your") }
+            { for stored_as.map(|title| html! { <span>{ format!("Stored as “{title}”") }</span> }) }
             <Link to={route} {query}>{ "Edit" }<span class="hidden-name">{ format!(": {}", entry.title()) }</span></Link>
             { for entry.problem().map(|problem| html! { <span class="fault">{ problem }</span> }) }
         </>

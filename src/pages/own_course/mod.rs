@@ -8,10 +8,14 @@ mod handouts;
 pub mod items;
 pub mod links;
 mod list;
+pub mod opened_file;
 mod package;
+mod package_request;
 pub mod row;
 pub mod selection;
 mod state;
+#[cfg(test)]
+mod tests;
 mod worksheet;
 
 use yew::prelude::*;
@@ -65,12 +69,12 @@ fn render_builder((): &()) -> Html {
 fn Builder() -> Html {
     let (site, decks, course) = (use_site(), use_decks(), use_course());
     use_added_story(&site, &course);
+    use_effect_with((course.clone(), decks.collection.clone()), |(course, decks)| course.identify_decks(decks));
     let found =
         use_memo((course.value.items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
-            items.iter().map(|item| Entry::find(item, decks)).collect::<Vec<_>>()
+            items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()
         });
-    let contents =
-        Contents { title: course.value.name().to_owned(), entries: found.iter().flatten().cloned().collect() };
+    let contents = Contents::new(&course.value, found.iter().flatten().cloned().collect());
     let problem = (1..).zip(found.iter()).find_map(|(nth, entry)| {
         let problem = entry.as_ref().map_or_else(|error| Some(error.clone()), Entry::problem)?;
         Some(format!("Item {nth} is not ready. {problem} Mend it or remove it."))
@@ -85,10 +89,8 @@ fn Builder() -> Html {
         course.callback(move |course, text: Result<String, String>| course.open_file(text, &decks))
     };
     let on_save = {
-        let (contents, handouts) = (contents.clone(), course.value.handouts.clone());
-        Callback::from(move |_| {
-            save_toml(&contents.title, &contents.to_course().with_handouts(handouts.clone()).to_text())
-        })
+        let contents = contents.clone();
+        course.callback(move |course, _| save_file(course, &contents))
     };
     html! {
         <>
@@ -105,13 +107,25 @@ fn Builder() -> Html {
                         <h2>{ title_field("Name of your course", &course.value.title, TITLE_MAX, on_title) }</h2>
                         <p role="status">{ dynamic_text(total) }</p>
                     </header>
-                    { list::list(&course, &found) }
+                    { list::list(&course, &found, &decks.collection) }
                     <adding::AddButtons course={course.clone()} decks={decks.collection.clone()} />
                     { other_courses(&course) }
                 </section>
-                <handouts::Handouts course={course.clone()} {contents} {problem} />
+                <handouts::Handouts course={course.clone()} {contents} {problem} {decks} />
             </div>
         </>
+    }
+}
+
+fn save_file(course: &CourseHandle, contents: &Contents) {
+    match contents.to_saved_file(&course.value.handouts) {
+        Ok(text) => save_toml(&contents.title, &text),
+        Err(error) => return course.say(format!("The file was not saved. {error}")),
+    }
+    let n_missing = course.value.items.len() - contents.entries.len();
+    if n_missing > 0 {
+        course
+            .say(format!("The file was saved without {}, which the list marks.", pluralise(n_missing, "missing item")));
     }
 }
 

@@ -1,22 +1,15 @@
-//! The course as one LMS package. `static/package.js` makes it from the site's package of all topics, and this module
-//! describes the lecturer's own stories and decks to it.
+//! The form that makes the course's LMS package.
 
-use faultline_content::compile_story::story_steps;
-use serde_json::{Value, json};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::items::{Contents, Entry};
-use crate::content::{Answer, CardKind, Exercise};
-use crate::pages::share::file_name;
+use super::items::Contents;
+use super::package_request::request;
+use super::state::CourseHandle;
 use crate::pages::teachers::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
+use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
-use crate::platform::{attachment, browser};
-use crate::study::decks::deck_to_topic;
-use crate::study::decks::import::toml;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::sent_deck::for_package;
 use crate::ui::widgets::{hint, select, status};
 
 const SCORES: [(&str, &str); 2] = [("one", "One for the course"), ("each", "One for each item")];
@@ -25,29 +18,32 @@ const EACH_NOTE: &str =
 
 #[derive(Properties, PartialEq)]
 pub struct PackageFormProps {
-    /// The id of the course's draft.
-    pub id: String,
+    pub course: CourseHandle,
     pub contents: Contents,
     /// Why the course cannot be handed out yet.
     pub blocker: Option<String>,
 }
 
 #[component]
-pub fn PackageForm(PackageFormProps { id, contents, blocker }: &PackageFormProps) -> Html {
+pub fn PackageForm(PackageFormProps { course, contents, blocker }: &PackageFormProps) -> Html {
     let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
-    let (standard, score) = (use_state_eq(|| ALL_STANDARDS[0].0.to_owned()), use_state_eq(|| SCORES[0].0.to_owned()));
-    let (said, is_busy) = (use_state_eq(String::new), use_state_eq(|| false));
-    let choice = |label, options: &[(&str, &str)], state: &UseStateHandle<String>| {
-        let (options, setter) =
-            (options.iter().map(|(value, name)| ((*value).to_owned(), (*name).to_owned())), state.setter());
-        select(label, options.collect(), state, Callback::from(move |value| setter.set(value)))
-    };
-    let is_combined = *score == SCORES[0].0;
+    let said = use_state_eq(String::new);
+    let is_busy = use_state_eq(|| false);
+    let standard = chosen(&ALL_STANDARDS, &course.value.handouts.package_format);
+    let score = chosen(&SCORES, &course.value.handouts.package_score);
+    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
+    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
+    let is_combined = score == SCORES[0].0;
+    let has_repeats = contents.distinct().count() < contents.entries.len();
+    use_effect_with(course.value.clone(), {
+        let said = said.setter();
+        move |_| said.set(String::new())
+    });
     let onclick = {
-        let (id, contents, standard) = (id.clone(), contents.clone(), (*standard).clone());
+        let contents = contents.clone();
         let (said, is_busy) = (said.setter(), is_busy.setter());
         Callback::from(move |_| {
-            let request = request(&root, &id, &contents, &standard, is_combined).to_string();
+            let request = request(&root, &contents, standard, is_combined).to_string();
             let (said, is_busy) = (said.clone(), is_busy.clone());
             said.set("Making the package …".to_owned());
             is_busy.set(true);
@@ -61,7 +57,7 @@ pub fn PackageForm(PackageFormProps { id, contents, blocker }: &PackageFormProps
             });
         })
     };
-    let note = if *standard == CMI5.0 {
+    let note = if standard == CMI5.0 {
         CMI5_NOTE
     } else if is_combined {
         ""
@@ -71,7 +67,9 @@ pub fn PackageForm(PackageFormProps { id, contents, blocker }: &PackageFormProps
     html! {
         <>
             <div class="courses on-a-host">
-                <div class="fields">{ choice("Format", &ALL_STANDARDS, &standard) }{ choice("Score", &SCORES, &score) }</div>
+                <div class="fields">{ choice("Format", &ALL_STANDARDS, standard, on_standard) }{ choice("Score", &SCORES, score, on_score) }</div>
+                { hint("Once students have begun, keep both settings. Changing either can reset their progress.") }
+                <div hidden={!has_repeats}>{ hint("An item that your list repeats is in the package once.") }</div>
                 { hint(blocker.clone().unwrap_or_else(|| note.to_owned())) }
                 <button type="button" class="primary" disabled={blocker.is_some()} aria-disabled={is_busy.to_string()}
                     onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
@@ -84,49 +82,12 @@ pub fn PackageForm(PackageFormProps { id, contents, blocker }: &PackageFormProps
     }
 }
 
-/// Builds the script's request. The ids come from the drafts, so they survive reordering and editing.
-fn request(root: &str, id: &str, contents: &Contents, standard: &str, is_combined: bool) -> Value {
-    let name = file_name(&contents.title).replace(".toml", &format!("-{standard}.zip"));
-    let units: Vec<Value> = contents.sent(for_package).entries.iter().map(unit).collect();
-    json!({
-        "root": root, "name": name, "id": format!("course-{id}"), "title": contents.title, "standard": standard,
-        "isCombined": is_combined, "units": units,
-    })
+/// Returns the value of the option that is saved, or else of the first.
+fn chosen(options: &[(&'static str, &str)], saved: &str) -> &'static str {
+    options.iter().find(|(value, _)| *value == saved).unwrap_or(&options[0]).0
 }
 
-/// Describes an item as the package's player knows it, with its file. A topic has only its id.
-fn unit(entry: &Entry) -> Value {
-    let own = |id: &str, step: Value, cards: Vec<(String, bool)>, file: String| json!({ "id": id, "title": entry.title(), "steps": [step], "also": [], "cards": cards, "file": file });
-    let step = |id: &str, kind: &str, page: Route, key: &str, query: String| {
-        let (path, hash) = (format!("own/{id}/"), format!("{key}=own/{id}.toml"));
-        json!({ "kind": kind, "path": path, "title": entry.title(), "page": page.path(), "query": query, "hash": hash })
-    };
-    match entry {
-        Entry::Topic(topic) => json!({ "id": topic.id }),
-        Entry::Story { id, story } => {
-            let id = format!("story-{id}");
-            let is_marked = |step: &Exercise| {
-                step.is_goal()
-                    || !step.outcomes.is_empty() && matches!(step.answer, Answer::Choice { .. } | Answer::Number { .. })
-            };
-            let marked = (1..).zip(story_steps(story)).filter(|(_, step)| is_marked(step));
-            let mut cards: Vec<(String, bool)> = marked.map(|(nth, _)| (format!("{id}-step-{nth}"), true)).collect();
-            // An item must have something to complete.
-            if cards.is_empty() {
-                cards.push((format!("{id}-opened"), false));
-            }
-            own(
-                &id,
-                step(&id, "story", Route::lab(story.lab.get_ref()), attachment::STORY, String::new()),
-                cards,
-                story.to_text(),
-            )
-        }
-        Entry::Deck(deck) => {
-            let cards =
-                deck_to_topic(deck).texts.cards.into_iter().map(|card| (card.id, card.kind != CardKind::Recall));
-            let step = step(&deck.id, "cards", Route::Cards, attachment::DECK, format!("deck={}", deck.id));
-            own(&deck.id, step, cards.collect(), toml::write(deck))
-        }
-    }
+fn choice(label: &'static str, options: &[(&str, &str)], value: &str, on_select: Callback<String>) -> Html {
+    let options = options.iter().map(|(value, name)| ((*value).to_owned(), (*name).to_owned()));
+    select(label, options.collect(), value, on_select)
 }

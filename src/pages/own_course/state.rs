@@ -5,14 +5,17 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::items::{Contents, Entry};
-use crate::pages::own_work::{new_id, now, save_as_draft, save_with_id};
+use super::opened_file::OpenedFile;
+use crate::pages::own_work::{new_id, now, save_as_draft};
 use crate::study::decks::{DeckCollection, DecksHandle};
 use crate::study::own::course::{Course, Item, N_ITEMS_MAX};
-use crate::study::own::draft_tab::{Document, DraftTab, SaveStatus};
+use crate::study::own::draft_tab::{DraftTab, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
 use crate::study::own::story_file::{self, Story};
 use crate::study::progress::storage_events::use_storage_listener;
+
+const NO_IDS: &str =
+    " Save it as a file again, and use that file from now on: it has the ids that keep students’ progress.";
 
 struct State {
     tab: DraftTab<Course>,
@@ -120,54 +123,52 @@ impl CourseHandle {
     }
 
     pub fn delete(&self) {
-        self.update(|state| state.tab.delete(&DraftStorage, Course::default()));
+        // What is typed next is another course, which must not pass for this one in an LMS.
+        let mut blank = Course::default();
+        blank.id = new_id();
+        self.update(|state| state.tab.delete(&DraftStorage, blank));
         self.say("The course is deleted. Undo brings it back. Its stories and decks stay in this browser.".to_owned());
     }
 
-    /// Opens a course's file beside the courses that are here, or adds a story's file to the open one.
-    pub fn open_file(&self, text: Result<String, String>, decks: &DecksHandle) {
-        let opened = text.and_then(|text| match Story::parse(&text) {
-            Ok(story) => {
-                self.set_item(Item::SavedStory(save_as_draft(&story)), true);
-                Ok(format!("The story “{}” is now in this course.", story_file::name(&story)))
-            }
-            Err(_) => {
-                let course = Course::parse(&text)?;
-                let Contents { title, entries } = Contents::from_file(&course)?;
-                let items = entries.into_iter().map(|entry| adopt(entry, decks)).collect();
-                self.open(&save_as_draft(&Course::new(title.clone(), items).with_handouts(course.handouts)));
-                Ok(format!("“{title}” is open. Nothing that was in this browser has been replaced."))
-            }
-        });
-        self.say(opened.unwrap_or_else(|error| error));
+    /// Gives ids to the course's decks that have none.
+    pub fn identify_decks(&self, decks: &DeckCollection) {
+        self.update(|state| state.tab.amend(&DraftStorage, now(), |course| course.identify_decks(decks)));
     }
 
-    fn say(&self, message: String) {
+    /// Opens a course's file beside the courses that are here, or adds a file's stories to the open one.
+    pub fn open_file(&self, text: Result<String, String>, decks: &DecksHandle) {
+        match text.and_then(|text| OpenedFile::parse(&text)) {
+            Ok(OpenedFile::Stories(stories)) => self.add_stories(&stories),
+            Ok(OpenedFile::Course(file)) => {
+                let title = file.contents.title.clone();
+                let advice = if file.contents.id.is_empty() { NO_IDS } else { "" };
+                self.open(&decks.update(|decks| file.store(&DraftStorage, decks, now())));
+                self.say(format!("“{title}” is open. Nothing that was in this browser has been replaced.{advice}"));
+            }
+            Err(error) => self.say(error),
+        }
+    }
+
+    fn add_stories(&self, stories: &[Story]) {
+        if self.value.items.len() + stories.len() > N_ITEMS_MAX {
+            return self
+                .say(format!("A course has at most {N_ITEMS_MAX} items. Remove some, and open the file again."));
+        }
+        for story in stories {
+            self.set_item(Item::SavedStory(save_as_draft(story)), true);
+        }
+        self.say(match stories {
+            [story] => format!("The story “{}” is now in this course.", story_file::name(story)),
+            _ => format!("The file’s {} stories are now in this course.", stories.len()),
+        });
+    }
+
+    pub fn say(&self, message: String) {
         self.update(|state| state.message = message);
     }
 
     fn update(&self, change: impl FnOnce(&mut State)) {
         change(&mut self.state.borrow_mut());
         self.redraw.force_update();
-    }
-}
-
-/// Stores a file's story or deck in this browser, and returns the item that refers to it.
-fn adopt(entry: Entry, decks: &DecksHandle) -> Item {
-    match entry {
-        Entry::Topic(topic) => Item::Topic(topic.id.to_owned()),
-        Entry::Story { id, story } => Item::SavedStory(save_with_id(&story, &id)),
-        Entry::Deck(deck) => {
-            if let Some(same) = decks.collection.decks().iter().find(|known| known.cards == deck.cards) {
-                return Item::SavedDeck(same.id.clone());
-            }
-            let deck =
-                if decks.collection.deck(&deck.id).is_some() { decks.collection.with_unique_id(&deck) } else { deck };
-            let (id, mut added) = (deck.id.clone(), DeckCollection::default());
-            added.put(deck);
-            // If storage refuses it, it refuses the course too, which the page says.
-            let _ = decks.restore(added);
-            Item::SavedDeck(id)
-        }
     }
 }

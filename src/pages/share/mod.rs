@@ -18,7 +18,6 @@ use crate::platform::embed::is_embedded;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
-use crate::study::decks::slug;
 use crate::ui::dialog::Dialog;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{hint, radio_group};
@@ -113,7 +112,9 @@ fn halves(form: Html, preview: Html) -> Html {
 
 /// Returns the name of the file for a story or course with this title.
 pub fn file_name(title: &str) -> String {
-    format!("{}.toml", slug(title, FILE_NAME_MAX))
+    let words: Vec<&str> = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let stem: String = words.join("-").to_lowercase().chars().take(FILE_NAME_MAX).collect();
+    format!("{}.toml", if stem.is_empty() { "untitled" } else { stem.trim_end_matches('-') })
 }
 
 /// Saves a story's or a course's file. The browser shows its own message if it blocks the download.

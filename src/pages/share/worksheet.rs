@@ -1,5 +1,6 @@
 //! The output Worksheet: a story's questions and goals on paper, or the run on screen. Each picture stops before the
-//! answer. The sentences between the questions are left out, because a later one could give an earlier answer away.
+//! answer. A lecturer's sentences come before the task that they lead to. Those of a built-in story are left out,
+//! because they explain the answer before them.
 
 use std::rc::Rc;
 
@@ -11,7 +12,7 @@ use super::picture::{Drawn, Picture, concealed_url, draw, draw_silent, has_frame
 use crate::content::{self, Answer, Exercise, strip_terms};
 use crate::lab_kit::choices::choice_order;
 use crate::lab_kit::setting::FINGERPRINT_KEY;
-use crate::pages::byline::byline;
+use crate::pages::byline::credit;
 use crate::pages::own_work::lockable;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
@@ -20,10 +21,15 @@ use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::widgets::{checkbox, hint, status};
 
+const ANY_SOLUTION: &str = "Any change that meets the goal is correct.";
+
 /// One numbered task.
 #[derive(Clone, PartialEq)]
 struct Task {
+    /// The sentence steps since the task before.
+    lead_in: String,
     text: String,
+    goal: Option<Goal>,
     /// The choices in the order that students see, each with whether it is correct.
     choices: Vec<(String, bool)>,
     answer: String,
@@ -32,6 +38,14 @@ struct Task {
     /// For a goal, the page with its run as an open question. The goal's own page shows that run's results, which may
     /// answer another task on the sheet.
     concealed_url: Option<String>,
+}
+
+/// What a goal adds to its task.
+#[derive(Clone, PartialEq)]
+struct Goal {
+    /// What it counts. Other conditions are read off its page.
+    count: Option<String>,
+    hint: String,
 }
 
 #[derive(Properties, PartialEq)]
@@ -75,7 +89,7 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     let form = html! {
         <>
             <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
-            { hint("A later picture continues the run, so check that it does not show an earlier answer.") }
+            { hint("Later pictures and sentences continue the run, so check that they do not give an earlier answer away.") }
             { checkbox("answers", "Show the answers".to_owned(), *has_answers, move |is_on| on_answers.set(is_on)) }
             <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
             <button type="button" disabled={!has_pictures} onclick={on_save}>{ "Save the pictures" }</button>
@@ -85,11 +99,14 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     };
     let title = request.story.as_ref().map_or_else(|| request.route.title(), |story| story.title.clone());
     let task = |(nth, task): (usize, &Task)| task.view(drawn.get(nth).and_then(Option::as_ref), *has_answers);
+    // The closing sentences lead to no task, and may sum up the answers.
+    let closing = request.story.as_ref().filter(|_| *has_answers).map(|story| last_sentences(&story.exercises.story));
     let sheet = html! {
         <article class="worksheet">
-            <header><h3>{ title }</h3><span>{ "Name" }</span></header>
-            { for request.story.as_ref().map(|story| byline("Written", &story.by)) }
+            <header><h3 dir="auto">{ title }</h3><span>{ "Name" }</span></header>
+            { for request.story.as_ref().map(|story| credit(&story.by)) }
             <ol>{ for tasks.iter().enumerate().map(task) }</ol>
+            <p dir="auto">{ closing.unwrap_or_default() }</p>
             <p hidden={!tasks.is_empty()}>{ "Add a question or a goal to the story to get a worksheet." }</p>
         </article>
     };
@@ -122,7 +139,9 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
         None => {
             let (text, answer) = ("What happens, and why?".to_owned(), run.as_ref().map(|run| run.report.clone()));
             return vec![Task {
+                lead_in: String::new(),
                 text,
+                goal: None,
                 choices: Vec::new(),
                 answer: answer.unwrap_or_default(),
                 url: question_url(site, request),
@@ -136,9 +155,21 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
             let scene = concealed_scene(steps, step)?;
             Some(concealed_url(site, route, &encode_query(scene)))
         });
-        Task { concealed_url, ..Task::new(lab.id, step, steps.get(index + 1), url) }
+        let lead_in = if story.is_some() { last_sentences(&steps[..index]) } else { String::new() };
+        Task { lead_in, concealed_url, ..Task::new(lab.id, step, steps.get(index + 1), url) }
     };
     steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None).map(task).collect()
+}
+
+/// Joins the sentence steps with which `steps` end. One that answers the question before it is left out.
+fn last_sentences(steps: &[Exercise]) -> String {
+    let start = match steps.iter().rposition(|step| step.answer != Answer::None) {
+        Some(task) if steps[task].is_question() && steps[task].outcomes.is_empty() => task + 2,
+        Some(task) => task + 1,
+        None => 0,
+    };
+    let texts = steps.iter().skip(start).flat_map(|step| [&step.prompt, &step.takeaway]);
+    texts.filter(|text| !text.is_empty()).map(|text| strip_terms(text)).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the run to draw for a goal in a story with questions. If the goal starts where the answer to one of them
@@ -172,7 +203,10 @@ impl Task {
         let locked = locked.collect::<Vec<_>>().join("; ");
         let note = if locked.is_empty() { locked } else { format!(" Do not change: {locked}.") };
         let (text, answer) = (strip_terms(&step.prompt) + &note, number + &strip_terms(&sentence));
-        Task { text, choices, answer, url, concealed_url: None }
+        let count = content::exercises(lab).count_condition(step);
+        let goal = step.is_goal().then(|| Goal { count, hint: step.hint.clone() });
+        let answer = if answer.is_empty() && step.is_goal() { ANY_SOLUTION.to_owned() } else { answer };
+        Task { lead_in: String::new(), text, goal, choices, answer, url, concealed_url: None }
     }
 
     async fn draw(&self) -> Option<Drawn> {
@@ -186,6 +220,8 @@ impl Task {
             html! { <li><i>{ if has_answers && *is_right { "✓" } else { "" } }</i>{ text.clone() }</li> }
         };
         let checks = drawn.map(|drawn| drawn.checks.join("; ")).filter(|checks| !checks.is_empty());
+        let checks = checks.or_else(|| self.goal.as_ref()?.count.clone());
+        let hint = self.goal.as_ref().map(|goal| &goal.hint).filter(|hint| !hint.is_empty());
         let figure = drawn.and_then(|drawn| {
             let Picture { title, shows, src, .. } = drawn.pictures.first()?;
             let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
@@ -193,13 +229,16 @@ impl Task {
         });
         html! {
             <li>
-                <div>
+                <div dir="auto">
+                    <p hidden={self.lead_in.is_empty()}>{ self.lead_in.clone() }</p>
                     <p>{ self.text.clone() }</p>
                     <div>{ for checks.map(|checks| html! { <p>{ format!("Goal: {checks}") }</p> }) }</div>
+                    <div>{ for hint.map(|hint| html! { <p>{ format!("Hint: {hint}") }</p> }) }</div>
                     <ul>{ for self.choices.iter().map(choice) }</ul>
                     <p class="answer-line" hidden={!self.choices.is_empty() && !has_answers}>
                         { if has_answers { self.answer.clone() } else { String::new() } }
                     </p>
+                    <div hidden={self.goal.is_none() || has_answers}><p class="answer-line" /><p class="answer-line" /></div>
                 </div>
                 { for figure }
             </li>

@@ -20,6 +20,8 @@ use crate::viz::cluster::view_model::OpStatus;
 const NAMED_VALUE_MAX: usize = 10;
 /// How a caption's sentences start if they tell how to operate the picture, or describe the author's selection.
 const ASIDES: [&str; 5] = ["Press ", "This component ", "This group ", "These blocks ", "These units "];
+/// The words with which a proposed question names the replica whose reply decides.
+pub const REPLIES_FIRST: &str = "replies first";
 /// An action is timed up to a tenth of a millisecond after the playhead.
 const ACTION_ROOM: Tick = Tick(200);
 
@@ -140,7 +142,7 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
         true => (
             // Where one reply decides, chance would otherwise decide the answer.
             match request.explanation.split_once(REPLIED_FIRST) {
-                Some((server, _)) => format!("{server}replies first. What does {client} get?"),
+                Some((server, _)) => format!("{server}{REPLIES_FIRST}. What does {client} get?"),
                 None => format!("What does {client} get?"),
             },
             &["The latest value", "An old value", "No value"],

@@ -4,13 +4,14 @@ use faultline_model::tick::Tick;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::apply_settings::ApplySettings;
 use super::bench::Desk;
 use super::capture::{self, continues, end_of, events_since, last_request, scene_on_screen, step_run};
 use super::goal_form::{GoalForm, first_limit};
 use super::happened::{start_of, stretch};
 use super::question_form;
 use super::state::{Editor, Place};
-use crate::pages::own_work::icon_button;
+use crate::pages::own_work::{icon_button, new_id};
 use crate::platform::browser;
 use crate::platform::query::is_live;
 use crate::study::own::story_copy::copy_into;
@@ -54,7 +55,7 @@ pub fn text_area(label: &'static str, n_rows: u8, value: &str, on_input: Callbac
     html! {
         <label class="field">
             <span>{ label }</span>
-            <textarea rows={n_rows.to_string()} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
+            <textarea dir="auto" rows={n_rows.to_string()} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
             { for note }
         </label>
     }
@@ -71,7 +72,7 @@ pub fn text_line(
     html! {
         <label class="field">
             <span>{ label }</span>
-            <input type="text" placeholder={hint} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
+            <input type="text" dir="auto" placeholder={hint} maxlength={chars_max.to_string()} value={value.to_owned()} {oninput} />
         </label>
     }
 }
@@ -113,6 +114,7 @@ fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
                 <button type="button" class="plain" onclick={on_copy}>{ "Or start from a copy of the built-in story" }</button>
             </p>
             <div class="step-buttons">
+                <>{ for has_origin.then(|| html! { <ApplySettings desk={desk.clone()} index={index - 1} /> }) }</>
                 <>{ for steps.iter().enumerate().filter_map(replace_button) }</>
                 <button type="button" class="primary" disabled={is_full} onclick={on_add}>{ icon(icon::PLUS) }{ "Add this as a step" }</button>
             </div>
@@ -137,6 +139,7 @@ fn add(desk: &Desk, index: usize) -> Result<usize, String> {
     let events = events_since(run, from);
     let button = capture::proposed_button(run.layout.lab, before, &shown, &events);
     let mut step = StoryStep {
+        id: new_id(),
         say: capture::proposed_sentence(capture::request_on_screen(&events, end_of(&shown))),
         ..StoryStep::default()
     };
@@ -179,12 +182,7 @@ fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
     };
     let shown = if kind(&step) == StepKind::Goal { capture::without_fingerprint(&shown) } else { shown };
     let proposed = capture::proposed_sentence(capture::request_on_screen(&events_since(run, from), end_of(&shown)));
-    for sentence in [&mut step.say, &mut step.then, &mut step.common.then] {
-        if !sentence.is_empty() && *sentence == step.proposed {
-            sentence.clone_from(&proposed);
-        }
-    }
-    step.proposed = proposed;
+    story_step::propose(&mut step, proposed);
     set_run(&mut step, &step_run(run, shown, from));
     editor.change(|story| {
         story.steps[index] = step;
@@ -238,7 +236,16 @@ fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
         StepKind::Sentence => html! { <>{ sentence("What students read", 5) }{ then }</> },
         StepKind::Choices | StepKind::Number => question_form::fields(editor, step),
         StepKind::Goal => {
-            html! { <>{ sentence("The task, in your words", 2) }<GoalForm desk={desk.clone()} step={step.clone()} /></> }
+            let on_hint = editor.on_step_input("hint", |step, hint| step.hint = hint);
+            let on_solution = editor.on_step_input("then", |step, then| step.then = then);
+            html! {
+                <>
+                    { sentence("The task, in your words", 2) }
+                    <GoalForm desk={desk.clone()} step={step.clone()} />
+                    { text_area("Hint (optional)", 2, &step.hint, on_hint) }
+                    { text_area("Solution (optional)", 2, &step.then, on_solution) }
+                </>
+            }
         }
         StepKind::Scripted => {
             let ask =

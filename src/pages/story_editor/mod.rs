@@ -6,15 +6,18 @@
 //! bench   rendered inside the lab: keeps its picture and the open place in step
 //! capture reads a step's run off the lab; happened lists it
 //! form, question_form, goal_form    the open step, beside the picture
+//! apply_settings, later_steps       carry a changed setting into the later steps
 //! film    all steps, below it
 //! ```
 
+mod apply_settings;
 mod bench;
 mod capture;
 mod film;
 mod form;
 mod goal_form;
 mod happened;
+mod later_steps;
 mod question_form;
 mod state;
 

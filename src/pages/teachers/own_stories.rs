@@ -3,9 +3,12 @@
 use yew::prelude::*;
 
 use crate::content::{self, rows};
-use crate::pages::own_work::{edit_location, file_button, icon_button, save_as_draft, with_note};
+use crate::pages::own_course::opened_file::OpenedFile;
+use crate::pages::own_work::{edit_location, file_button, icon_button, now, save_as_draft, with_note};
 use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::route::Route;
 use crate::platform::{attachment, course_path};
+use crate::study::decks::use_decks;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::drafts::{Draft, DraftStorage, Kind};
 use crate::study::own::story_file::{self, Story};
@@ -14,7 +17,7 @@ use crate::study::progress::storage_events::use_storage_refresh;
 use crate::ui::format::pluralise;
 use crate::ui::icon;
 use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::{error_message, select};
+use crate::ui::widgets::{error_message, hint, select};
 
 lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); }
 
@@ -42,6 +45,8 @@ fn render_saved((): &()) -> Html {
 #[component]
 fn SavedStories() -> Html {
     let site = use_site();
+    let decks = use_decks();
+    let n_opened = use_state_eq(|| None::<usize>);
     let (drafts, deleted, error) = (use_state_eq(Vec::new), use_state_eq(|| None::<Draft>), use_state_eq(|| None));
     let reload = {
         let drafts = drafts.setter();
@@ -50,9 +55,27 @@ fn SavedStories() -> Html {
     use_storage_refresh(reload.clone());
     let on_file = {
         let error = error.setter();
-        Callback::from(move |text: Result<String, String>| match text.and_then(|text| Story::parse(&text)) {
-            Ok(story) => site.push.emit(edit_location(story.lab.get_ref(), &save_as_draft(&story))),
-            Err(why) => error.set(Some(why)),
+        let reload = reload.clone();
+        let n_opened = n_opened.setter();
+        Callback::from(move |text: Result<String, String>| match text.and_then(|text| OpenedFile::parse(&text)) {
+            Ok(OpenedFile::Stories(stories)) => {
+                let ids: Vec<String> = stories.iter().map(save_as_draft).collect();
+                if let [id] = &ids[..] {
+                    return site.push.emit(edit_location(stories[0].lab.get_ref(), id));
+                }
+                error.set(None);
+                n_opened.set(Some(ids.len()));
+                reload();
+            }
+            Ok(OpenedFile::Course(file)) => {
+                // Your course opens the latest draft.
+                decks.update(|decks| file.store(&DraftStorage, decks, now()));
+                site.push.emit(Location { route: Route::OwnCourse, query: String::new() });
+            }
+            Err(why) => {
+                error.set(Some(why));
+                n_opened.set(None);
+            }
         })
     };
     let item = |draft: &Draft| {
@@ -85,9 +108,10 @@ fn SavedStories() -> Html {
     });
     html! {
         <>
-            { file_button("Open a story file", on_file) }
+            { file_button("Open a story or course file", on_file) }
             <div class="own-stories">
                 <div>{ for (*error).clone().map(error_message) }</div>
+                <div role="status">{ for n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list."))) }</div>
                 <ul aria-label="Your stories">{ for drafts.iter().filter_map(item) }</ul>
                 <div role="status">{ for undo }</div>
             </div>

@@ -80,6 +80,12 @@ impl DeckCollection {
         self.decks.iter().find(|deck| deck.id == id)
     }
 
+    /// Returns a deck's title, followed by its id if another deck has that title too.
+    pub fn distinct_title(&self, deck: &UserDeck) -> String {
+        let has_namesake = self.decks.iter().any(|other| other.title == deck.title && other.id != deck.id);
+        if has_namesake { format!("{} ({})", deck.title, deck.id) } else { deck.title.clone() }
+    }
+
     /// Inserts a deck. If the id is taken, the later deck wins.
     pub fn put(&mut self, deck: UserDeck) {
         match self.decks.binary_search_by(|known| known.id.cmp(&deck.id)) {

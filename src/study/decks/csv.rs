@@ -31,6 +31,11 @@ pub fn parse_stored(text: &str) -> ParsedDeck {
     parsed
 }
 
+/// Returns whether a table starts as those that Faultline saves do.
+pub fn is_saved_deck(text: &str) -> bool {
+    text.trim_start_matches(BOM).starts_with("id,")
+}
+
 /// Returns a row's position and its card fields, passing each cell through `decode`.
 pub fn row_fields(
     row: Result<Row, ImportError>,

@@ -15,7 +15,7 @@ const DEPTH_MAX: usize = 4;
 
 /// Parses inline Markdown.
 pub fn parse(text: &str) -> Vec<Inline> {
-    parse_nested(text, DEPTH_MAX)
+    parse_nested(&super::printable(text), DEPTH_MAX)
 }
 
 fn parse_nested(text: &str, depth: usize) -> Vec<Inline> {

@@ -31,14 +31,16 @@ pub use crate::study::progress::StorageStatus;
 pub use card_draft::{CardDraft, DraftKind};
 pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
-pub use reimport::{n_new, reuse_ids};
+pub use reimport::{has_most_cards_of, n_new, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, topic_to_deck};
 
 use crate::platform::file_import::{ImportBlocked, ImportOptions};
 
-/// Maximum file size in bytes.
+/// Maximum size in bytes of a file from another program.
 pub const BYTES_MAX: usize = 1_000_000;
+/// Maximum size in bytes of a file in a format that Faultline writes. It is several times what localStorage holds.
+pub const SAVED_BYTES_MAX: usize = 20_000_000;
 /// Maximum number of cards in a deck.
 pub const N_CARDS_MAX: usize = 2_000;
 /// Maximum length of a deck's title, in characters.
@@ -131,10 +133,10 @@ impl ParsedDeck {
     }
 
     /// Returns the result for a file above the size limit.
-    fn too_long(bytes: usize) -> ParsedDeck {
+    fn too_long(bytes: usize, bytes_max: usize) -> ParsedDeck {
         let mut parsed = ParsedDeck::default();
         let message =
-            format!("the file has {bytes} bytes, and at most {BYTES_MAX} are read; put its cards into several");
+            format!("the file has {bytes} bytes, and at most {bytes_max} are read; put its cards into several");
         parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message });
         parsed
     }
@@ -142,8 +144,8 @@ impl ParsedDeck {
     /// Builds the deck. A missing id or title is derived from the file name.
     pub fn into_deck(self, file_name: &str, at: u64) -> UserDeck {
         let stem = file_name.rsplit_once('.').map_or(file_name, |(stem, _)| stem).trim();
-        let title = card_draft::one_line(self.title.as_deref().unwrap_or(stem));
-        let title: String = title.chars().filter(|c| !c.is_control()).take(TITLE_MAX).collect();
+        let title = card_draft::one_line(&printable(self.title.as_deref().unwrap_or(stem)));
+        let title: String = title.chars().take(TITLE_MAX).collect();
         let title = if title.is_empty() { "My deck".to_owned() } else { title };
         let id = self.id.unwrap_or_else(|| slug(if stem.is_empty() { &title } else { stem }, DECK_ID_MAX));
         UserDeck { id, at, title, cards: self.cards }
@@ -171,6 +173,12 @@ pub fn slug(text: &str, chars_max: usize) -> String {
     slug.truncate(chars_max);
     let slug = slug.trim_end_matches('-');
     if slug.is_empty() { format!("x-{}", short_hash(text)) } else { slug.to_owned() }
+}
+
+/// Replaces the characters that XML forbids and fonts lack with spaces. One is Office's soft line break, U+000B.
+pub fn printable(text: &str) -> String {
+    let is_unprintable = |c: char| c.is_control() && !matches!(c, '\n' | '\t') || matches!(c, '\u{fffe}' | '\u{ffff}');
+    text.replace(is_unprintable, " ")
 }
 
 /// Returns a short, stable hash of `text`.

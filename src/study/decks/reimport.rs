@@ -24,6 +24,15 @@ pub fn reuse_ids(deck: &mut UserDeck, existing: &UserDeck) {
     }
 }
 
+/// Returns whether `deck` has more than half of the cards of `earlier`, even if they are slightly reworded.
+pub fn has_most_cards_of(deck: &UserDeck, earlier: &UserDeck) -> bool {
+    let is_kept = |old: &&CardDraft| {
+        let mut related = deck.cards.iter().filter(|card| card.prompt == old.prompt || card.answer == old.answer);
+        related.any(|card| similarity(old, card).is_some())
+    };
+    2 * earlier.cards.iter().filter(is_kept).count() > earlier.cards.len()
+}
+
 fn has(deck: &UserDeck, id: &str) -> bool {
     deck.cards.iter().any(|card| card.id == id)
 }

@@ -56,6 +56,16 @@ impl DecksHandle {
         }
     }
 
+    /// Changes the decks as they are stored now, and saves them. If storage refuses, they last until the page is closed.
+    pub fn update<T>(&self, change: impl FnOnce(&mut DeckCollection) -> T) -> T {
+        let stored = DecksState::last().sync(&LocalStorage, None);
+        let mut changed = (*stored.collection).clone();
+        let result = change(&mut changed);
+        self.change(move |collection| collection.clone_from(&changed));
+        self.refresh();
+        result
+    }
+
     /// Removes a deck, unless another tab has changed it since it was rendered. Its cards' review history is kept.
     pub fn remove(&self, id: &str) {
         let Some(rendered) = self.collection.deck(id).cloned() else { return };

@@ -2,7 +2,7 @@
 
 use super::card_draft::{CardDraft, DraftDistractor, DraftKind};
 use super::numeric_card::numeric;
-use super::{PREFIX, UserDeck, inline_markdown};
+use super::{PREFIX, UserDeck, inline_markdown, printable};
 use crate::content::{self, Card, Distractor, Evidence, Misconception, Texts, Topic, UserTopic, feedback_for};
 
 /// Converts a deck to a topic, for [`crate::content::register_user_topics`].
@@ -20,7 +20,7 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
     if let DraftKind::Choice(wrong) = &draft.kind {
         for (at, DraftDistractor { text, misconception: belief, because }) in wrong.iter().enumerate() {
             let misconception = format!("{id}-w{}", at + 1);
-            let (name, explanation) = (belief.clone(), inline_markdown::parse(because));
+            let (name, explanation) = (printable(belief), inline_markdown::parse(because));
             misconceptions.push(Misconception { id: misconception.clone(), name, explanation });
             distractors.push(Distractor {
                 text: inline_markdown::parse(text),

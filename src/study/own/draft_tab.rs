@@ -15,6 +15,34 @@ pub trait Document: Clone + PartialEq {
     fn parse(text: &str) -> Result<Self, String>;
 
     fn to_text(&self) -> String;
+
+    /// Gives ids to the document and those of its parts that have none. The document itself takes `id`.
+    fn identify(&mut self, id: &str);
+
+    /// Parses a text, and then calls [`Self::identify`].
+    ///
+    /// # Errors
+    /// See [`Self::parse`].
+    fn parse_as(text: &str, id: &str) -> Result<Self, String> {
+        let mut document = Self::parse(text)?;
+        document.identify(id);
+        Ok(document)
+    }
+
+    /// Stores the document as a draft without replacing another, under `id` if that is free. A draft that equals it
+    /// becomes the latest instead. Returns the draft's id.
+    fn store(&self, storage: &dyn Storage, id: &str, now: u64) -> String {
+        let is_same = |draft: &Draft| Self::parse_as(&draft.text, id).as_ref() == Ok(self);
+        let same = Self::KIND.load(storage, id).filter(is_same);
+        let text = same.map_or_else(|| self.to_text(), |draft| draft.text);
+        let draft = Draft { id: id.to_owned(), saved_at: now, note: String::new(), text };
+        // If storage refuses it, it lasts until the page is closed, and its editor says so.
+        let (id, _) = Self::KIND.add(storage, draft, "a copy");
+        if let Some(stored) = Self::KIND.load(storage, &id) {
+            let _ = Self::KIND.save(storage, &Draft { saved_at: now, ..stored });
+        }
+        id
+    }
 }
 
 /// What has happened to the latest change.
@@ -64,7 +92,8 @@ impl<T: Document> DraftTab<T> {
         let stored = storage.read(&T::KIND.key(id)).unwrap_or_default();
         let draft = stored.map(|stored| T::KIND.parse(id, &stored).ok_or_else(|| newer_version(T::KIND.noun())));
         let seen = draft.transpose()?.map(|draft| draft.text);
-        let value = seen.as_deref().map_or(Ok(blank), T::parse)?;
+        let mut value = seen.as_deref().map_or(Ok(blank), T::parse)?;
+        value.identify(id);
         let status = if seen.is_some() { SaveStatus::Saved } else { SaveStatus::Blank };
         Ok(DraftTab { id: id.to_owned(), value, status, seen, past: Vec::new(), field: String::new() })
     }
@@ -77,6 +106,7 @@ impl<T: Document> DraftTab<T> {
     pub fn change(&mut self, storage: &dyn Storage, now: u64, field: &str, change: impl FnOnce(&mut T)) {
         let before = self.value.clone();
         change(&mut self.value);
+        self.value.identify(&self.id);
         if self.value == before {
             return;
         }
@@ -85,6 +115,16 @@ impl<T: Document> DraftTab<T> {
         }
         field.clone_into(&mut self.field);
         self.save(storage, now);
+    }
+
+    /// Makes a change that the user has not asked for, and that undo therefore keeps.
+    pub fn amend(&mut self, storage: &dyn Storage, now: u64, change: impl Fn(&mut T)) {
+        let before = self.value.clone();
+        change(&mut self.value);
+        if self.value != before {
+            self.past.iter_mut().for_each(change);
+            self.save(storage, now);
+        }
     }
 
     pub fn undo(&mut self, storage: &dyn Storage, now: u64) {
@@ -105,7 +145,8 @@ impl<T: Document> DraftTab<T> {
 
     /// Follows what another tab has saved. Returns whether the draft has changed.
     pub fn refresh(&mut self, storage: &dyn Storage) -> bool {
-        let theirs = self.unseen(storage).and_then(|draft| Some((T::parse(&draft.text).ok()?, draft.text)));
+        let theirs =
+            self.unseen(storage).and_then(|draft| Some((T::parse_as(&draft.text, &self.id).ok()?, draft.text)));
         let Some((value, text)) = theirs else { return false };
         let before = std::mem::replace(&mut self.value, value);
         self.remember(before);
@@ -193,10 +234,11 @@ mod tests {
     fn typing_is_saved_and_is_one_undo_step() {
         let storage = Memory::default();
         let mut tab = storage.open();
+        let blank = tab.value.clone();
         ["W", "We", "Week"].into_iter().for_each(|title| rename(&mut tab, &storage, title));
         assert_eq!(storage.open().value.title, "Week");
         tab.undo(&storage, 2);
-        assert_eq!((storage.open().value, tab.can_undo()), (Course::default(), false));
+        assert_eq!((storage.open().value, tab.can_undo()), (blank, false));
     }
 
     #[test]

@@ -87,8 +87,8 @@ impl Kind {
     ///
     /// Returns its id, and whether it is new and saved.
     pub fn add(self, storage: &dyn Storage, draft: Draft, note: &str) -> (String, Result<bool, StorageError>) {
-        let copy_id = |nth: usize| hashed_id(&format!("{nth}{}", draft.text));
-        let ids = Some(draft.id.clone()).filter(|id| is_id(id)).into_iter().chain((0..).map(copy_id));
+        let derived_ids = (0..).map(|nth| derived_id(&draft.text, nth));
+        let ids = Some(draft.id.clone()).filter(|id| is_id(id)).into_iter().chain(derived_ids);
         for id in ids {
             match storage.read(&self.key(&id)).unwrap_or_default() {
                 Some(stored) if self.parse(&id, &stored).is_some_and(|it| it.text == draft.text) => {
@@ -104,6 +104,11 @@ impl Kind {
         }
         unreachable!("there are infinitely many ids")
     }
+}
+
+/// Returns one of the ids for a draft with this text, which has none or whose own is taken.
+pub fn derived_id(text: &str, nth: usize) -> String {
+    hashed_id(&format!("{nth}{text}"))
 }
 
 /// Returns whether a text can be part of a key, a URL and a file name.

@@ -12,9 +12,11 @@ pub mod draft_tab;
 pub mod drafts;
 pub mod joined;
 pub mod pack;
+pub mod received_decks;
 pub mod sent_deck;
 pub mod story_copy;
 pub mod story_file;
+pub mod story_ids;
 pub mod story_step;
 pub mod story_text;
 
@@ -25,7 +27,9 @@ use serde::de::DeserializeOwned;
 use crate::platform::query::truncate;
 
 /// The version of the story and course files, which they give as `format`.
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
+/// The version whose files have no ids. Material in it is known by hashes of its text in that version.
+const FORMAT_WITHOUT_IDS: u32 = 1;
 
 /// Parses a story or course file. `noun` names it in errors.
 fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str) -> Result<T, String> {
@@ -47,6 +51,20 @@ fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str) -> Result<T, String> 
 
 fn newer_version(noun: &str) -> String {
     format!("This {noun} is from a newer version of Faultline. Reload the page, or open it on the sender’s site.")
+}
+
+/// Returns an id from a file in the form that keys and file names allow. An empty one stays empty.
+pub fn normalised_id(id: &str) -> String {
+    if id.is_empty() || drafts::is_id(id) { id.to_owned() } else { hashed_id(id) }
+}
+
+/// Returns `id` unless it is taken, and otherwise a free one that depends only on it.
+pub fn unused_id(id: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let mut id = id.to_owned();
+    while is_taken(&id) {
+        id = hashed_id(&id);
+    }
+    id
 }
 
 /// Returns a short, stable id for a text.

@@ -3,22 +3,24 @@
 use faultline_content::compile_story::story_steps;
 use faultline_content::outcomes::{complete_outcomes, missing_from_outcomes};
 pub use faultline_content::story::{N_STEPS_MAX, Story, StoryStep};
-use faultline_model::prng::Fnv1a;
 use serde::{Deserialize, Serialize};
 
+use super::course::N_ITEMS_MAX;
 use super::draft_tab::Document;
 use super::drafts::Kind;
 use super::story_step::{self, StepKind};
 use super::story_text::PlainText;
-use super::{FORMAT, parse_toml};
+use super::{FORMAT, normalised_id, parse_toml, story_ids};
 use crate::content::{self, LabExercises, OwnStory, Term};
 use crate::platform::query::{QUERY_MAX, truncate};
+use crate::study::decks::printable;
 
 /// The longest title and name, in characters.
 pub const TITLE_MAX: usize = 60;
 /// The longest text that a file may have, in characters. The editor allows less, so that a step fits a phone.
 const TEXT_MAX: usize = 500;
 const NEW_RUN: &str = "A new run starts here.";
+const NO_STORY: &str = "This file has no story.";
 const N_LEARNED_MAX: usize = 3;
 /// Limits on a step's outcomes, and on the ranges such as `n=4..9` that multiply them.
 const N_OUTCOMES_MAX: usize = 64;
@@ -39,8 +41,29 @@ impl Document for Story {
     }
 
     fn to_text(&self) -> String {
-        let file = StoryFile { format: Some(FORMAT), stories: vec![self.clone()] };
-        toml::to_string(&file).expect("strings and lists always serialise")
+        to_text_in(self, FORMAT)
+    }
+
+    fn identify(&mut self, id: &str) {
+        story_ids::identify(self, id);
+    }
+}
+
+pub(super) fn to_text_in(story: &Story, format: u32) -> String {
+    let file = StoryFile { format: Some(format), stories: vec![story.clone()] };
+    toml::to_string(&file).expect("strings and lists always serialise")
+}
+
+/// Parses a file, and returns all its stories.
+///
+/// # Errors
+/// Returns sentences with the problem and its fix.
+pub fn parse_all(text: &str) -> Result<Vec<Story>, String> {
+    let StoryFile { stories, .. } = parse_toml(text, "story")?;
+    match stories.len() {
+        0 => Err(NO_STORY.to_owned()),
+        1..=N_ITEMS_MAX => stories.iter().map(validated).collect(),
+        _ => Err(format!("A file has at most {N_ITEMS_MAX} stories. Put the others into another file.")),
     }
 }
 
@@ -51,7 +74,10 @@ impl Document for Story {
 pub fn parse(text: &str, lab: &str) -> Result<Story, String> {
     let StoryFile { stories, .. } = parse_toml(text, "story")?;
     let story = stories.iter().find(|story| story.lab.get_ref() == lab).or(stories.first());
-    let story = story.ok_or("This file has no story.")?;
+    validated(story.ok_or(NO_STORY)?)
+}
+
+fn validated(story: &Story) -> Result<Story, String> {
     if content::lab(story.lab.get_ref()).is_none() {
         return Err(format!(
             "This story is for the lab “{}”, which this site does not have.",
@@ -65,7 +91,7 @@ pub fn parse(text: &str, lab: &str) -> Result<Story, String> {
     if story.steps.len() > N_STEPS_MAX || story.steps.iter().any(is_large) {
         return Err(format!("A story has at most {N_STEPS_MAX} steps, and a step at most {N_OUTCOMES_MAX} outcomes."));
     }
-    Ok(story.clone())
+    Ok(Story { id: normalised_id(&story.id), ..story.clone() })
 }
 
 /// Returns the story's title, or a stand-in if it is blank.
@@ -88,13 +114,6 @@ pub fn finished(draft: &Story) -> Story {
         }
     }
     story
-}
-
-/// Returns the id of a story in a student's progress. An edited story is another one.
-pub fn progress_id(story: &Story) -> String {
-    let mut hash = Fnv1a::default();
-    hash.bytes(finished(story).to_text().as_bytes());
-    format!("own-{:x}", hash.finalize())
 }
 
 /// Returns the index of a draft's first step that is not ready for students, with what it needs.
@@ -123,7 +142,8 @@ pub fn check(story: &Story) -> Result<(), String> {
         let of_outcomes =
             outcomes.iter().flat_map(|it| [&it.choice, &it.then].into_iter().chain(&it.say).chain(&it.next));
         let of_choices = step.choices.iter().map(|choice| &choice.text);
-        let mut texts = [&step.say, &step.ask, &step.then, &step.next].into_iter().chain(of_outcomes).chain(of_choices);
+        let mut texts =
+            [&step.say, &step.ask, &step.then, &step.next, &step.hint].into_iter().chain(of_outcomes).chain(of_choices);
         let mut scenes = outcomes.iter().map(|outcome| &outcome.scenario).chain([&step.scenario]).flatten();
         let has_outcomes = step.answer.is_some() || !step.outcomes.is_empty();
         let n_ways =
@@ -156,10 +176,9 @@ pub fn compile(story: &Story, link: String, terms: &[&Term]) -> OwnStory {
     let steps = story_steps(&told).into_iter().map(|step| text.exercise(step)).collect();
     let learned = story.learned.iter().map(|sentence| text.linked(sentence)).collect();
     OwnStory {
-        id: progress_id(story),
-        has_course: false,
-        title: name(story).to_owned(),
-        by: story.by.trim().to_owned(),
+        id: story_ids::progress_id(story),
+        title: printable(name(story)),
+        by: printable(story.by.trim()),
         link,
         file: story.to_text(),
         exercises: LabExercises { story: steps, learned, ..content::exercises(story.lab.get_ref()).clone() },
@@ -192,7 +211,7 @@ mod tests {
         ] {
             assert_eq!(error(&steps), expected);
         }
-        assert!(parse("format = 2\nanything = 1", "").is_err_and(|error| error.contains("newer version")));
+        assert!(parse("format = 3\nanything = 1", "").is_err_and(|error| error.contains("newer version")));
         assert!(parse("[[stories]]\nlab = \"x\"", "").is_err_and(|error| error.contains("does not have")));
     }
 

@@ -109,8 +109,14 @@ pub fn sentence(step: &StoryStep) -> &str {
 pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit: Option<&Limit>) -> StoryStep {
     let sentence = format!("{} {}", sentence(former), former.then).trim().to_owned();
     let view = former.common.view.clone().unwrap_or_else(|| former.view.clone());
-    let mut step =
-        StoryStep { next: former.next.clone(), proposed: former.proposed.clone(), view, ..StoryStep::default() };
+    let mut step = StoryStep {
+        id: former.id.clone(),
+        former_number: former.former_number,
+        next: former.next.clone(),
+        proposed: former.proposed.clone(),
+        view,
+        ..StoryStep::default()
+    };
     if !kind.is_question() {
         limit.filter(|_| kind == StepKind::Goal).into_iter().for_each(|limit| add_limit(&mut step, limit));
         return StoryStep { say: sentence, ..step };
@@ -155,6 +161,16 @@ pub fn set_run(step: &mut StoryStep, run: &StepRun) {
     } else {
         step.scenario = Some(run.scene.clone());
     }
+}
+
+/// Replaces the sentence that a step's run proposed, unless the author has reworded it.
+pub fn propose(step: &mut StoryStep, proposed: String) {
+    for sentence in [&mut step.say, &mut step.then, &mut step.common.then] {
+        if !sentence.is_empty() && *sentence == step.proposed {
+            sentence.clone_from(&proposed);
+        }
+    }
+    step.proposed = proposed;
 }
 
 /// Returns whether a step's live run is not the one that the step `before` it has shown: it lacks one of that run's

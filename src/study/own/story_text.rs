@@ -1,6 +1,7 @@
 //! Keeps a sender's text plain, and links the glossary terms in it.
 
 use crate::content::{Exercise, Term};
+use crate::study::decks::printable;
 
 /// Turns one story's texts into those that the player shows.
 pub struct PlainText<'a> {
@@ -20,6 +21,7 @@ impl<'a> PlainText<'a> {
         let premise = if step.is_question() { inert(step.premise()) } else { self.linked(step.premise()) };
         step.ask = inert(&step.ask);
         step.prompt = premise + &step.ask;
+        step.hint = inert(&step.hint);
         step.caption = inert(&step.caption);
         step.table.iter_mut().flatten().for_each(|cell| *cell = inert(cell));
         step.takeaway = self.linked(&step.takeaway);
@@ -63,7 +65,7 @@ fn mentions(text: &str, term: &str) -> Vec<(usize, usize)> {
 
 /// Breaks the syntax of a glossary link with an invisible character, so that it shows as it was typed.
 fn inert(text: &str) -> String {
-    text.replace("](term:", "]\u{2060}(term:")
+    printable(text).replace("](term:", "]\u{2060}(term:")
 }
 
 #[cfg(test)]

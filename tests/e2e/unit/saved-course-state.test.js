@@ -1,4 +1,4 @@
-// Checks that the LMS packages still read the states that released packages saved.
+// Checks that the LMS packages still read the states that released packages saved, and lose no answer.
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,6 +12,7 @@ cpSync(new URL("../../../static/course", import.meta.url), folder, { recursive: 
 writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
 const singleFormat = await import(pathToFileURL(join(folder, "state.js")));
 const { combinedFormat } = await import(pathToFileURL(join(folder, "combined-state.js")));
+const { longestState, stateFormat } = await import(pathToFileURL(join(folder, "state-format.js")));
 rmSync(folder, { recursive: true });
 
 const UNITS = [{ id: "cap", steps: [{ path: "topics/cap/" }], cards: [["what-is-c", true], ["what-is-a", true]] }];
@@ -34,3 +35,36 @@ for (const [file, format, rest] of [
     assert.deepEqual(format.read(text), { ...PROGRESS, ...rest });
   });
 }
+
+test("an answer that was saved under a step's number moves to the step's id", () => {
+  const story = { ...UNITS[0], isOwn: true, cards: [["b", true, "what-is-a"], ["new", true, null], ["a", true, "what-is-c"]] };
+  for (const [file, item] of [["course-1.txt", story], ["course-2.txt", { units: [story] }]]) {
+    const { read, write } = stateFormat(item);
+    const state = read(readFileSync(new URL(`../../saved/${file}`, import.meta.url), "utf8").trimEnd());
+    assert.deepEqual(read(write(state, Infinity)).answers, new Map([["a", true], ["b", false]]));
+  }
+});
+
+/**
+ * Returns a lecturer's deck, and the state of a student who knows every other card of it.
+ * @param {number} nCards
+ */
+function answeredDeck(nCards) {
+  const cards = Array.from({ length: nCards }, (_, n) => [`own-deck--${(n * 7919).toString(36)}`, true]);
+  const deck = { id: "deck", isOwn: true, steps: [{ path: "own/deck/" }], cards };
+  return { deck, state: { ...singleFormat.fresh(), answers: new Map(cards.map(([id], n) => [id, n % 2 === 0])) } };
+}
+
+test("every answer fits into the longest state, even among so many cards that hashes collide", () => {
+  const { deck, state } = answeredDeck(15_000);
+  const { read, write } = stateFormat(deck);
+  assert.deepEqual(read(write(state, longestState(deck))).answers, state.answers);
+});
+
+test("a state that is too long loses only its oldest answers", () => {
+  const { deck, state } = answeredDeck(1100);
+  const { read, write } = stateFormat(deck);
+  const text = write(state, 4096);
+  assert.ok(text.length <= 4096);
+  assert.deepEqual(read(text).answers, new Map([...state.answers].slice(0, 1021)));
+});

@@ -19,7 +19,7 @@ use crate::platform::query::truncate;
 use crate::study::decks::card_draft::{CardDraft, Field};
 use crate::study::decks::csv::{self, CellDecoder, Column};
 use crate::study::decks::decimal_separator::DecimalSeparator;
-use crate::study::decks::{BYTES_MAX, ImportError, ParsedDeck, Position, inline_markdown};
+use crate::study::decks::{BYTES_MAX, ImportError, ParsedDeck, Position, SAVED_BYTES_MAX, inline_markdown};
 
 /// Number of rows searched for the header.
 pub const HEADER_SEARCH_ROWS: usize = 10;
@@ -29,8 +29,9 @@ pub const HEADER_SEARCH_ROWS: usize = 10;
 /// # Errors
 /// Returns `ImportBlocked::Ambiguous` if the user has to choose an interpretation.
 pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
-    if text.len() > BYTES_MAX {
-        return Ok(ParsedDeck::too_long(text.len()));
+    let bytes_max = if csv::is_saved_deck(text) { SAVED_BYTES_MAX } else { BYTES_MAX };
+    if text.len() > bytes_max {
+        return Ok(ParsedDeck::too_long(text.len(), bytes_max));
     }
     if text.starts_with(SHEET_MARKER) {
         return parse_workbook(text, options);

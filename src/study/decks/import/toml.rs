@@ -21,27 +21,28 @@ use toml::de::{DeTable, DeValue};
 
 use crate::platform::query::truncate;
 use crate::study::decks::card_draft::{self, CardDraft, DraftKind, Field};
-use crate::study::decks::{BYTES_MAX, DECK_ID_MAX, ImportError, ParsedDeck, Position, UserDeck, slug};
+use crate::study::decks::{DECK_ID_MAX, ImportError, ParsedDeck, Position, SAVED_BYTES_MAX, UserDeck, slug};
 
 pub const CARDS_HEADER: &str = "[[cards]]";
+pub const NO_CARDS: &str = "there is no card in it; each begins with a line `[[cards]]`";
 
 /// Parses a deck. An invalid card is skipped with an error.
 pub fn parse(text: &str) -> ParsedDeck {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    if text.len() > BYTES_MAX {
-        return ParsedDeck::too_long(text.len());
+    if text.len() > SAVED_BYTES_MAX {
+        return ParsedDeck::too_long(text.len(), SAVED_BYTES_MAX);
     }
     let fixed = fix_smart_quotes(text);
     let text = fixed.as_deref().unwrap_or(text);
     let mut parsed = ParsedDeck::default();
     if let Ok(whole) = DeTable::parse(text) {
-        let section = Section { text, line: 1 };
+        let section = Section::new(text, 1);
         section.read_table(whole.get_ref(), &mut parsed);
     } else {
         sections(text).for_each(|section| section.parse(&mut parsed));
     }
     if parsed.cards.is_empty() && parsed.n_errors == 0 {
-        let message = "there is no card in it; each begins with a line `[[cards]]`".to_owned();
+        let message = NO_CARDS.to_owned();
         parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message });
     }
     parsed
@@ -61,6 +62,8 @@ struct Section<'a> {
     text: &'a str,
     /// 1-based line number at which it starts.
     line: usize,
+    /// The offsets of its line breaks. Counting them for each field would take quadratic time.
+    line_breaks: Vec<usize>,
 }
 
 /// Splits the file into the preamble and one section per card.
@@ -74,10 +77,14 @@ fn sections(text: &str) -> impl Iterator<Item = Section<'_>> {
         at += line.len();
     }
     let ends: Vec<usize> = starts.iter().skip(1).map(|(at, _)| *at).chain([text.len()]).collect();
-    starts.into_iter().zip(ends).map(move |((at, line), end)| Section { text: &text[at..end], line })
+    starts.into_iter().zip(ends).map(move |((at, line), end)| Section::new(&text[at..end], line))
 }
 
 impl Section<'_> {
+    fn new(text: &str, line: usize) -> Section<'_> {
+        Section { text, line, line_breaks: text.match_indices('\n').map(|(at, _)| at).collect() }
+    }
+
     fn parse(&self, parsed: &mut ParsedDeck) {
         match DeTable::parse(self.text) {
             Ok(table) => self.read_table(table.get_ref(), parsed),
@@ -253,7 +260,8 @@ impl Section<'_> {
     fn position(&self, span: Range<usize>) -> Position {
         let before = self.text.get(..span.start).unwrap_or(self.text);
         let last = before.rsplit_once('\n').map_or(before, |(_, last)| last);
-        Position { line: self.line + before.matches('\n').count(), column: last.chars().count() + 1 }
+        let n_breaks = self.line_breaks.partition_point(|at| *at < before.len());
+        Position { line: self.line + n_breaks, column: last.chars().count() + 1 }
     }
 }
 

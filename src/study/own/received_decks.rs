@@ -1,0 +1,138 @@
+//! Stores the decks of a link in a student's browser. A corrected deck takes the place of the earlier version, and so
+//! keeps its answers. The student's own decks and edits are never overwritten.
+//!
+//! ```text
+//! faultline-received,1
+//! sent-4q0c7xe,sent-4q0c7xe,9k2m0aq     the sender's id, the id in this browser, and a hash of the cards as sent
+//! ```
+
+use super::hashed_id;
+use super::sent_deck::{cards_hash, has_sent_id, is_sent, received_title, senders_title, sent_id};
+use crate::study::decks::{DECK_ID_MAX, DeckCollection, UserDeck, has_most_cards_of, reuse_ids, slug};
+use crate::study::progress::storage::Storage;
+
+const KEY: &str = "faultline.received";
+const HEADER: &str = "faultline-received,1\n";
+/// The time of a deck as it is received. Any edit raises it.
+const UNEDITED: u64 = 0;
+
+/// A deck in a link.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Delivery {
+    deck: UserDeck,
+    /// The id that stays the same in all of the sender's versions.
+    senders_id: String,
+    /// Whether the link's page asks for the deck by its id, as an exam does. It then cannot take another.
+    is_named: bool,
+}
+
+impl Delivery {
+    /// Describes a deck that came with the page's `query`. `source` names its file or course, because many senders
+    /// choose an id such as `week-1`.
+    pub fn new(deck: &UserDeck, source: &str, query: &str) -> Delivery {
+        let mut id = deck.id.clone();
+        let mut senders_id = deck.id.clone();
+        if !has_sent_id(deck) {
+            id = sent_id(&cards_hash(deck));
+            senders_id = hashed_id(&format!("{source} {}", deck.id));
+        }
+        let is_named = query.contains(&id);
+        let deck = UserDeck { id, at: UNEDITED, title: received_title(deck), cards: deck.cards.clone() };
+        Delivery { deck, senders_id, is_named }
+    }
+}
+
+/// The record of a delivery.
+struct Receipt {
+    senders_id: String,
+    stored_id: String,
+    cards_hash: String,
+}
+
+/// Adds or updates the decks of one link. Returns the id that each has in `decks`.
+pub fn receive(storage: &dyn Storage, decks: &mut DeckCollection, deliveries: &[Delivery]) -> Vec<String> {
+    let mut receipts = load(storage);
+    // Ids are matched first, so that a similar deck cannot take the place of another in the same link.
+    let mut places: Vec<Option<String>> = deliveries.iter().map(|it| known_id(it, decks, &receipts)).collect();
+    for (index, delivery) in deliveries.iter().enumerate() {
+        let is_repeated = |earlier: &usize| deliveries[*earlier].senders_id == delivery.senders_id;
+        if let Some(earlier) = (0..index).find(is_repeated) {
+            places[index] = places[earlier].clone();
+            continue;
+        }
+        let known = places[index].clone().filter(|_| !places[..index].contains(&places[index]));
+        let stored_id = known.unwrap_or_else(|| similar_or_free_id(delivery, decks, &places));
+        let receipt =
+            Receipt { senders_id: delivery.senders_id.clone(), stored_id, cards_hash: cards_hash(&delivery.deck) };
+        let last = receipts.iter().rfind(|it| it.stored_id == receipt.stored_id);
+        // Without a receipt, the id is the hash of the cards as they were sent.
+        let is_unchanged =
+            last.map_or(receipt.stored_id == sent_id(&receipt.cards_hash), |it| it.cards_hash == receipt.cards_hash);
+        store(decks, delivery, &receipt.stored_id, is_unchanged);
+        places[index] = Some(receipt.stored_id.clone());
+        receipts.retain(|it| it.senders_id != receipt.senders_id || it.stored_id != receipt.stored_id);
+        receipts.push(receipt);
+    }
+    save(storage, &receipts);
+    places.into_iter().flatten().collect()
+}
+
+/// Returns the id under which an earlier version of the deck was stored.
+fn known_id(delivery: &Delivery, decks: &DeckCollection, receipts: &[Receipt]) -> Option<String> {
+    let id = &delivery.deck.id;
+    let is_alias = |it: &&Receipt| it.senders_id == delivery.senders_id && it.stored_id != delivery.senders_id;
+    let alias = receipts.iter().rfind(is_alias).map(|it| &it.stored_id);
+    // A deck that the student has removed comes back with its answers.
+    let alias = alias.filter(|alias| !delivery.is_named && decks.deck(alias).is_none_or(is_sent));
+    alias.or(decks.deck(id).is_some_and(is_sent).then_some(id)).cloned()
+}
+
+/// Returns the id for a deck that is not known by its id. If it was edited before it had one, the earlier version has
+/// its title and most of its cards.
+fn similar_or_free_id(delivery: &Delivery, decks: &DeckCollection, taken: &[Option<String>]) -> String {
+    let deck = &delivery.deck;
+    let is_candidate = |stored: &&UserDeck| is_sent(stored) && !taken.iter().flatten().any(|id| *id == stored.id);
+    let is_similar = |stored: &&UserDeck| stored.title == deck.title && has_most_cards_of(deck, stored);
+    match decks.decks().iter().filter(is_candidate).find(is_similar) {
+        Some(similar) if !delivery.is_named => similar.id.clone(),
+        _ if decks.deck(&deck.id).is_some() => decks.with_unique_id(deck).id,
+        _ => deck.id.clone(),
+    }
+}
+
+/// Stores a deck under `id`. A version that the student has edited stays in place while the sender's `is_unchanged`,
+/// and otherwise becomes a deck of their own.
+fn store(decks: &mut DeckCollection, delivery: &Delivery, id: &str, is_unchanged: bool) {
+    let mut deck = UserDeck { id: id.to_owned(), ..delivery.deck.clone() };
+    if let Some(stored) = decks.deck(id).cloned() {
+        // A deck that came without a lasting id may have none for its cards either.
+        if !delivery.is_named && delivery.senders_id != id {
+            reuse_ids(&mut deck, &stored);
+        }
+        if stored.at != UNEDITED && stored.cards != deck.cards {
+            if is_unchanged {
+                return;
+            }
+            let title = senders_title(&stored).to_owned();
+            decks.put_copy(&UserDeck { id: slug(&title, DECK_ID_MAX), title, ..stored }, "with your changes");
+        }
+        decks.remove(id);
+    }
+    decks.put(deck);
+}
+
+fn load(storage: &dyn Storage) -> Vec<Receipt> {
+    let text = storage.read(KEY).ok().flatten().unwrap_or_default();
+    let receipt = |line: &str| {
+        let mut cells = line.split(',').map(str::to_owned);
+        let receipt = Receipt { senders_id: cells.next()?, stored_id: cells.next()?, cards_hash: cells.next()? };
+        (slug(&receipt.stored_id, DECK_ID_MAX) == receipt.stored_id).then_some(receipt)
+    };
+    text.strip_prefix(HEADER).unwrap_or_default().lines().filter_map(receipt).collect()
+}
+
+fn save(storage: &dyn Storage, receipts: &[Receipt]) {
+    let lines = receipts.iter().map(|it| format!("{},{},{}\n", it.senders_id, it.stored_id, it.cards_hash));
+    // Without receipts, decks are still matched by their ids and their cards.
+    let _ = storage.write(KEY, &format!("{HEADER}{}", lines.collect::<String>()));
+}

@@ -68,9 +68,9 @@ export async function makeQuorumStory(page, title = "Week 6: quorums") {
 }
 
 /** Plays that story to its end in a page or a frame, with a wrong choice and a correct number. */
-export async function playQuorumStory(frame) {
+export async function playQuorumStory(frame, byline = "Written by the sender") {
   const { story, sliderOf, stage } = labPage(frame, "quorum");
-  await expect(frame.getByText("Written by the sender")).toBeVisible();
+  await expect(frame.getByText(byline)).toBeVisible();
   await expect(story.caption).toHaveText("Each replica has the 1.");
   await expect(frame.getByRole("button", { name: "Step 3" }), "it could answer step 2").toBeDisabled();
   await story.follow("Crash B");

@@ -1,4 +1,6 @@
 // Page object for the page Your course.
+import { readFileSync } from "node:fs";
+import { unpackFile } from "../support/course.js";
 import { expect, open } from "../support/faultline.js";
 
 /**
@@ -40,4 +42,50 @@ export async function addTopics(page, titles) {
   await page.getByRole("button", { name: "Add topics" }).click();
   for (const name of titles) await page.getByRole("dialog").getByRole("checkbox", { name, exact: true }).check();
   await page.getByRole("button", { name: "Done" }).click();
+}
+
+/**
+ * Opens Your course, and there a course file with this text.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} text
+ */
+export async function openCourseFile(page, text) {
+  await open(page, "teachers/course/");
+  await page.getByLabel("Open a file").setInputFiles({ name: "course.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+  await expect(page.getByText("Nothing that was in this browser has been replaced.")).toBeVisible({ timeout: 30_000 });
+}
+
+/**
+ * Saves the open course, and returns the file's text.
+ * @param {import("@playwright/test").Page} page
+ */
+export async function saveCourseFile(page) {
+  const file = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save as a file" }).click();
+  return readFileSync(await (await file).path(), "utf8");
+}
+
+/**
+ * Returns the link in a handout's field with this label.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} handout
+ * @param {string} label
+ */
+export async function linkOf(page, handout, label) {
+  return (await openHandout(page, handout)).getByRole("textbox", { name: label }).inputValue();
+}
+
+/**
+ * Makes the course's package and unpacks it. A setting that is not given stays as it is.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} [format]
+ * @param {"one" | "each"} [score]
+ */
+export async function downloadPackage(page, format, score) {
+  const form = await openHandout(page, "LMS package");
+  if (format) await form.getByRole("combobox", { name: "Format" }).selectOption(format);
+  if (score) await form.getByRole("combobox", { name: "Score" }).selectOption(score);
+  const file = page.waitForEvent("download");
+  await form.getByRole("button", { name: "Download package" }).click();
+  return unpackFile(await (await file).path());
 }

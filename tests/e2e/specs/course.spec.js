@@ -132,7 +132,7 @@ for (const standard of Object.keys(VERSIONS)) {
       expect(calls.at(-2)).toMatch(/Commit$/);
     });
 
-    test("what the system has no room for is the oldest", async ({ page }) => {
+    test("what the system has no room for is the oldest, and stays in the browser", async ({ page }) => {
       const many = Array.from({ length: 300 }, (_, at) => `${"a-long-name-of-a-card-".repeat(11)}${at}`);
       await page.route(`**/${TOPIC}.html`, (route) => {
         const course = courseOf(unpacked, TOPIC);
@@ -152,8 +152,10 @@ for (const standard of Object.keys(VERSIONS)) {
       expect(text.length).toBeGreaterThan(max - 400);
       expect(text).toContain(`${many[299]}+`);
       expect(text).not.toContain(`${many[0]}+`);
-      await expect(shell.getByRole("alert")).toBeHidden();
+      await expect(shell.getByRole("alert")).toContainText("has no room for all your answers");
       expect(await said(page, status)).toBe(standard === "scorm12" ? "passed" : "completed");
+      const rest = await page.evaluate((key) => localStorage.getItem(key), `faultline.course.${TOPIC}.ada.programs`);
+      expect(many.filter((id) => !(text + rest).includes(`${id}+`))).toEqual([]);
     });
   });
 }

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
 import { playQuorumStory } from "../pages/story-editor.js";
-import { addTopics, openHandout } from "../pages/teach.js";
-import { courseOf, openInSystem, unpackFile, VERSIONS, value } from "../support/course.js";
+import { addTopics, downloadPackage, linkOf, openCourseFile, openHandout } from "../pages/teach.js";
+import { courseOf, openInSystem, VERSIONS, value } from "../support/course.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -16,29 +16,15 @@ const titles = (page) => page.locator(".course-list h3");
 
 /** Opens the sample course: two topics, a story and a deck. */
 async function openSample(page) {
-  await open(page, "teachers/course/");
-  await page.getByLabel("Open a file").setInputFiles({ name: "course.toml", mimeType: "text/plain", buffer: Buffer.from(SAMPLE) });
+  await openCourseFile(page, SAMPLE);
   await expect(titles(page)).toHaveCount(4);
   await page.getByLabel("Name of your course").fill(TITLE);
-}
-
-async function linkOf(page, handout, label) {
-  return (await openHandout(page, handout)).getByRole("textbox", { name: label }).inputValue();
 }
 
 async function asNewStudent(page, link) {
   await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
   await open(page, link);
-}
-
-async function download(page, format, score) {
-  const form = await openHandout(page, "LMS package");
-  await form.getByRole("combobox", { name: "Format" }).selectOption(format);
-  await form.getByRole("combobox", { name: "Score" }).selectOption(score);
-  const file = page.waitForEvent("download");
-  await form.getByRole("button", { name: "Download package" }).click();
-  return unpackFile(await (await file).path());
 }
 
 test("a course link sets the student's Course and Quiz until they ask for all topics", async ({ page }) => {
@@ -136,7 +122,7 @@ test("homework has the own deck and other numbers for each student, and their re
 test("the package plays the own story and deck in an LMS, and scores them", async ({ page }) => {
   test.slow();
   await openSample(page);
-  const unpacked = await download(page, "scorm12", "one");
+  const unpacked = await downloadPackage(page, "scorm12", "one");
   const [, item] = /identifier="item-([\w-]+)"/.exec(unpacked.read("imsmanifest.xml"));
   const { units } = courseOf(unpacked, item);
   expect(units.map(({ id }) => id)).toEqual(["reliability", "quorums", "story-week6", expect.stringMatching(/^sent-/)]);
@@ -145,7 +131,7 @@ test("the package plays the own story and deck in an LMS, and scores them", asyn
   await expect(shell.getByRole("heading", { level: 1, includeHidden: true })).toHaveText(TITLE);
   const [frame, nCards] = [shell.frameLocator("main iframe"), units.flatMap(({ cards }) => cards).length];
   await shell.getByRole("combobox", { name: "Topic" }).selectOption("story-week6");
-  await playQuorumStory(frame);
+  await playQuorumStory(frame, "Made with Faultline’s story editor");
   await expect(shell.getByText(`2 of ${nCards} known · 3 of ${nCards} answered`)).toBeAttached();
   await shell.getByRole("button", { name: "Next", exact: true }).click();
   await frame.getByRole("textbox").fill("3");
@@ -158,7 +144,7 @@ test("the package plays the own story and deck in an LMS, and scores them", asyn
 test("a package's manifest is well-formed in every standard, and its ids survive reordering", async ({ page }) => {
   await openSample(page);
   const idsIn = async (format) => {
-    const unpacked = await download(page, format, "each");
+    const unpacked = await downloadPackage(page, format, "each");
     const manifest = await page.evaluate((xml) => {
       const root = new DOMParser().parseFromString(xml, "application/xml");
       const values = (selector, read) => [...root.querySelectorAll(selector)].map(read);

@@ -7,6 +7,7 @@ import { open, STILL, WARM } from "../support/faultline.js";
 import { expect, frameOf, test } from "../support/host.js";
 import { expectToFit, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
+import { sample } from "../support/samples.js";
 
 test.use({ ...STILL, ...WARM });
 
@@ -31,7 +32,7 @@ test("a story with a question, a number and a goal plays from its link and in an
   await playQuorumStory(page);
   expect(page.url()).toContain(new URL(link).hash);
   const stored = await page.evaluate(() => Object.values(localStorage).join(""));
-  expect(stored.trim(), "it does not count as the lab's story").toMatch(/^story,own-[0-9a-f]+,,\d+$/);
+  expect(stored.trim(), "it does not count as the lab's story").toMatch(/^story,own-quorum-[0-9a-z]+,,\d+$/);
 
   await page.setViewportSize({ width: 704, height: 800 });
   await page.goto(await host(element.replace("<faultline-lab ", '<faultline-lab hide="title" ')));
@@ -132,6 +133,46 @@ test("a goal that the run reaches by itself is not proposed, and its author is w
   await expect(editor.form).toContainText("The run reaches this goal by itself");
 });
 
+test("a changed setting applies to the later steps, and flags those whose outcome changes", async ({ page }) => {
+  await open(page, `labs/quorum/#story=${packed(SAMPLE)}`);
+  const editor = storyEditor(page);
+  await editor.press("Edit a copy");
+  await editor.steps.first().click();
+  await expect(editor.happened).toContainText("Ben got 1");
+  await labPage(page, "quorum").sliderOf("n").fill("5");
+  await editor.press("Use this setting from step 1 on");
+  await expect(editor.form).toContainText("Check the outcome of step 4.");
+  await editor.steps.nth(3).click();
+  await expect(labPage(page, "quorum").sliderOf("n")).toHaveValue("5");
+  await editor.press("It still fits");
+  await editor.press("Preview");
+  await expect(labPage(page, "quorum").story.caption).toHaveText("Each replica has the 1.");
+  await expect(labPage(page, "quorum").fingerprintWarning).toBeHidden();
+});
+
+test("a reworded goal shows its condition, and its hint and solution on request and on paper", async ({ page }) => {
+  const editor = storyEditor(page);
+  await editor.start("quorum", "Mine");
+  await expect(editor.happened).toContainText("Ben got 1");
+  await editor.add("Goal", { "The task, in your words": "Fool Ben.", "Hint (optional)": "Look at C.", "Solution (optional)": "Cut Ana from C." });
+  await editor.press("Preview");
+  const story = page.getByRole("region", { name: "Story" });
+  await expect(story).toContainText("Goal: Make Ben read an old value.");
+  await story.getByText("Hint", { exact: true }).click();
+  await expect(story.getByText("Look at C.")).toBeVisible();
+  await expect(story.getByText("Cut Ana from C.")).toBeHidden();
+  const { share } = labPage(page, "quorum");
+  await share.open("Worksheet");
+  await share.panel.getByLabel("Show the answers").check();
+  await expect(page.locator(".worksheet")).toContainText(/Goal: Make Ben read an old value.*Hint: Look at C.*Cut Ana from C/);
+});
+
+test("a story in Hebrew is laid out from right to left", async ({ page }) => {
+  await open(page, `labs/availability/#story=${packed(readFileSync(sample("story-hebrew.toml")))}`);
+  await expect(labPage(page, "availability").story.caption).toHaveCSS("direction", "rtl");
+  await expect(page.getByRole("button", { name: "לא." })).toHaveCSS("direction", "rtl");
+});
+
 test("on a phone, a question's choices are on screen below the sender's note", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, `labs/quorum/?step=2#story=${packed(SAMPLE)}`);
@@ -185,14 +226,15 @@ test("a link that is cut off, too large or on another site says so", async ({ pa
   }
 });
 
-test("the worksheet has the questions without their answers, and the slides keep the sender's note", async ({ page }) => {
-  await open(page, `labs/quorum/#story=${packed(SAMPLE)}`);
+test("the worksheet has the questions without their answers, and the slides name the author", async ({ page }) => {
+  await open(page, `labs/quorum/#story=${packed(SAMPLE.replace("title =", 'by = "Dr Okafor"\ntitle ='))}`);
   const { share } = labPage(page, "quorum");
   await share.open("Worksheet");
   const sheet = page.locator(".worksheet");
   await expect(share.panel.getByRole("button", { name: "Print", exact: true })).toBeEnabled({ timeout: 30_000 });
   await expect(sheet.getByRole("img")).toHaveCount(3);
   await expect(sheet).toContainText("Goal: Reads survive 2 crashes");
+  await expect(sheet).toContainText(/By Dr Okafor.*Each replica has the 1\..*What does Ben get/);
   await expect(sheet).not.toContainText("✓");
   await share.panel.getByLabel("Show the answers").check();
   await page.emulateMedia({ media: "print" });
@@ -203,7 +245,8 @@ test("the worksheet has the questions without their answers, and the slides keep
   await share.open("Present");
   await share.panel.getByRole("button", { name: "Present" }).click();
   await expect(page.locator("html")).toHaveAttribute("data-presented");
-  await expect(page.getByText("Written by the sender")).toBeInViewport();
+  await expect(page.getByText("By Dr Okafor")).toBeInViewport();
+  await expect(page.getByText("Written by the sender")).toBeHidden();
 });
 
 test("a picture can be saved without its results, and without the link to them", async ({ page }) => {

@@ -235,12 +235,12 @@ fn host_options(guest: Option<Guest>) -> HostOptions {
     }
 }
 
-/// Saves each step of the lab's own story that the student opens, the end of any story, and each challenge that they solve.
+/// Saves each step of a story that the student opens, its end, and each challenge that they solve.
 #[hook]
 fn use_saved_progress<C: Config>(lab: &'static str, state: &PageState<C>) {
     let place = match state.mode() {
         _ if state.cause == Cause::Link => None,
-        Mode::Story { index, .. } if state.own_story().is_none() => Some((Kind::Step, (index + 1).to_string())),
+        Mode::Story { index, .. } => Some((Kind::Step, (index + 1).to_string())),
         Mode::Summary => Some((Kind::Story, String::new())),
         _ => None,
     };

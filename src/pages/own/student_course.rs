@@ -72,7 +72,10 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
         }
         Entry::Story { story, .. } => {
             let ids = [progress_id(story), former_progress_id(story)];
-            vec![ids.iter().any(|id| activity.contains(Kind::Story, id, ""))]
+            let n_steps = story.steps.len().max(1);
+            let is_finished = ids.iter().any(|id| activity.contains(Kind::Story, id, ""));
+            let step = activity.step(&ids[0]).unwrap_or(1).min(n_steps);
+            return (if is_finished { n_steps } else { step - 1 }, n_steps);
         }
         Entry::Deck(deck) => {
             let topic = format!("{}{}", decks::PREFIX, deck.id);
@@ -103,7 +106,8 @@ fn item(
             (Route::Topic(topic), String::new(), detail)
         }
         Entry::Story { story, .. } => {
-            let link = format!("{}={}", attachment::STORY, pack(&story.to_text()));
+            let place = if (1..n_all).contains(&n_done) { format!("step={}&", n_done + 1) } else { String::new() };
+            let link = format!("{place}{}={}", attachment::STORY, pack(&story.to_text()));
             (Route::lab(story.lab.get_ref()), link, own_detail(entry, "Sender’s"))
         }
         Entry::Deck(deck) => (Route::Cards, query::write(&[("deck", deck.id.clone())]), own_detail(entry, "Sender’s")),

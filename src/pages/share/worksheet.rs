@@ -231,7 +231,7 @@ impl Task {
         html! {
             <li>
                 <div dir="auto">
-                    <p hidden={self.lead_in.is_empty()}>{ self.lead_in.clone() }</p>
+                    <p hidden={self.lead_in.is_empty()}>{ format!("Before this picture: {}", self.lead_in) }</p>
                     <p>{ self.text.clone() }</p>
                     <div>{ for checks.map(|checks| html! { <p>{ format!("Goal: {checks}") }</p> }) }</div>
                     <div>{ for hint.map(|hint| html! { <p>{ format!("Hint: {hint}") }</p> }) }</div>

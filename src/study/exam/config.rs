@@ -164,7 +164,7 @@ pub fn take_topics(
     for id in ids.iter().filter(|id| !all_topics.iter().any(|topic| topic.id == **id)) {
         let problem = match id.strip_prefix(OWN_PREFIX) {
             Some(deck) => format!(
-                "the deck `{}` is not in this browser; ask for its file, and open it under “Your own decks”",
+                "the deck `{}` is not in this browser; ask the sender for the whole link, or open its file under “Your own decks”",
                 truncate(deck)
             ),
             None => format!("there is no topic `{}`; it was left out", truncate(id)),

@@ -27,6 +27,20 @@ const identifiers = (unpacked) => unpacked.read("imsmanifest.xml").match(/identi
 /** @param {{ url: string, read: (path: string) => string }} unpacked */
 const launchUrl = (unpacked) => `${unpacked.url}${/identifier="item-([\w-]+)"/.exec(unpacked.read("imsmanifest.xml"))[1]}.html`;
 
+test("a course link resumes a half-played story at its step", async ({ page }) => {
+  await open(page, "teachers/course/");
+  await page.getByLabel("Open a file").setInputFiles({ name: "story.toml", mimeType: "text/plain", buffer: Buffer.from(STORY) });
+  const link = await linkOf(page, "Course link", "Course link");
+  await switchBrowser(page);
+  await open(page, link);
+  await page.getByRole("link", { name: /^Start ?: Week 6/ }).click();
+  await labPage(page, "quorum").story.follow("Crash B");
+  await expect(page).toHaveURL(/step=2/);
+  await open(page, link);
+  await page.getByRole("link", { name: /^Continue ?: Week 6/ }).click();
+  await expect(page.locator(".story [aria-current=step]")).toHaveAccessibleName("Step 2");
+});
+
 for (const standard of ["scorm12", "scorm2004"]) {
   test(`${standard}: a student resumes with every answer after the course is edited in another browser`, async ({ page }) => {
     test.slow();

@@ -50,12 +50,17 @@ fn lab_index(lab: &str) -> usize {
 }
 
 impl Activity {
+    /// Returns the step of a story that was opened last, from 1.
+    pub fn step(&self, story: &str) -> Option<usize> {
+        self.entry(Kind::Step, story, "")?.item.parse().ok()
+    }
+
     /// Returns the progress in a lab. Counts are limited to what the lab has today.
     pub fn lab(&self, lab: &Lab) -> LabProgress {
         let index = lab_index(lab.id);
         let (n_steps, n_challenges) = (usize::from(STORY_LENGTHS[index]), usize::from(CHALLENGE_COUNTS[index]));
         let is_finished = self.contains(Kind::Story, lab.id, "");
-        let step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
+        let step = self.step(lab.id);
         let is_challenge =
             |entry: &&Entry| matches!(entry.kind, Kind::Goal | Kind::Prediction) && entry.subject == lab.id;
         LabProgress {

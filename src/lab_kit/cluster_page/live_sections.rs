@@ -206,9 +206,16 @@ fn log(view: &LiveRunView) -> Html {
     // Systems side by side share one row of writes, so the narration tells of the answer that has no mark.
     let narration = model.panels.first().map(|panel| &panel.narration);
     let narration = narration.filter(|it| !view.rows_of_systems.is_empty() && it.times().next().is_some());
-    let results = (n_results.saturating_sub(N_ENTRIES)..n_results)
-        .map(|nth| (model.results[nth].returned, model.explain_at(nth, view.at)));
+    let entry = |nth: usize, at: Tick| (at, model.explain_at(nth, at));
+    let results = (n_results.saturating_sub(N_ENTRIES)..n_results).map(|nth| entry(nth, model.results[nth].returned));
     let mut entries: Vec<(Tick, String)> = results.collect();
+    let later_loss = |nth: usize| {
+        let result = &model.results[nth];
+        result.lost_at.filter(|at| result.returned < *at && *at <= view.at).map(|at| entry(nth, at))
+    };
+    for loss in (0..n_results).rev().filter_map(later_loss).take(N_ENTRIES) {
+        entries.insert(entries.partition_point(|(other, _)| *other < loss.0), loss);
+    }
     let is_unmarked = |at: &Tick| model.results.binary_search_by_key(at, |result| result.returned).is_err();
     for at in narration.iter().flat_map(|narration| narration.times()).filter(|at| *at <= view.at && is_unmarked(at)) {
         let sentence = narration.and_then(|narration| narration.at(at)).cloned().unwrap_or_default();

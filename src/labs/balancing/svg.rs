@@ -92,7 +92,7 @@ fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) 
     let (n_served, n_waiting) = (queues.n_served, queues.n_waiting);
     format!(
         "Load balancer: {} Requests in service: {n_served}. Waiting: {n_waiting}. {outcome}",
-        balancer.reason.join(" ")
+        balancer.reason.join(" ").trim_end()
     )
 }
 

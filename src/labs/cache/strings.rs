@@ -273,7 +273,11 @@ fn closed_form(config: &CacheConfig, rule: EvictionPolicy) -> Option<f64> {
     if config.access_pattern != AccessPattern::Stay {
         return None;
     }
-    hit_ratio(rule, config.cache_size, config.n_keys, config.zipf)
+    let ratio_with = |size| hit_ratio(rule, size, config.n_keys, config.zipf);
+    let ratio = ratio_with(config.cache_size)?;
+    // LFU's formula fills every place with a favourite, but the last one goes to the latest miss.
+    let overstates = rule == EvictionPolicy::Lfu && ratio - ratio_with(config.cache_size.saturating_sub(1))? > 0.02;
+    (!overstates).then_some(ratio)
 }
 
 pub const SIZES_X: &str = "Cache size, photos";

@@ -206,15 +206,23 @@ fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static st
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
         Incident::Load => "the autoscaler",
         Incident::Update => "the rolling update, which waits for its new pods",
+        Incident::Database if is_still_slow(settings) => "nobody had to so far: the database is still slow",
         Incident::Database => "nobody had to: the database became quick again",
         Incident::Bug => "the kubelet",
     }
+}
+
+/// Returns whether the run ends before a slow database has recovered.
+fn is_still_slow(settings: &Settings) -> bool {
+    settings.trouble == Incident::Database && INCIDENT_S + u32::from(settings.slow_s) >= settings.end_s.into()
 }
 
 /// Explains why the cluster has not recovered by the end of the run.
 pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
+        (Incident::Silent, _) => "The run ends before the lost pods are replaced. You can lengthen it under Settings.",
+        (Incident::Database, _) => "The run ends before the pods have recovered. You can lengthen it under Settings.",
         (Incident::Load, _) if settings.target_percent.is_none() => {
             "The load has risen beyond what the pods can carry, and no autoscaler adds more. You can choose one under Settings."
         }
@@ -258,7 +266,10 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
         line("No request fails", downtime_ms == 0, downtime),
         line("The cluster recovers by itself", is_healed, healed),
     ];
-    if fails_empty_node(settings, outcome) && is_healed {
+    let heals_in_the_end =
+        settings.trouble == Incident::Database || settings.trouble == Incident::Silent && settings.n_nodes > 1;
+    let is_untested = if is_healed { fails_empty_node(settings, outcome) } else { heals_in_the_end };
+    if is_untested {
         lines[1].status = VerdictStatus::NotTested;
     }
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
@@ -281,6 +292,8 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
             let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
             (range(recovery_s(&within_run)), range(replaced_s(settings)))
         }
+        // The formula leaves out the requests that are sent to pods which are still starting.
+        Incident::Load if !settings.has_readiness && settings.target_percent.is_some() => Default::default(),
         Incident::Load => match scale_up_s(settings) {
             None => ("never".to_owned(), String::new()),
             Some(0) => (after(Some(0)), String::new()),
@@ -311,7 +324,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
             },
         ),
         (
-            "Pods at the end",
+            "Pods at the end, working or not",
             outcome.moments.last().map_or(0, |snapshot| snapshot.pods.len()).to_string(),
             String::new(),
         ),

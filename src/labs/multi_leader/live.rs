@@ -13,7 +13,7 @@ use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, losses};
 use faultline_model::scenario::{Action, Step, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Trace};
 use faultline_model::world::Setup;
 use yew::Html;
 
@@ -211,12 +211,16 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, s
         _ => 0,
     };
     // A slow link delays an update too, although the leaders stay in contact.
-    let first_blocked = trace.journeys.iter().find(|it| matches!(it.fate, DeliveryStatus::Cut | DeliveryStatus::Down));
+    let is_blocked = |it: &&MessageRecord| {
+        matches!(it.fate, DeliveryStatus::Cut | DeliveryStatus::Down)
+            && it.from.replica().and(it.to.replica()).is_some()
+    };
+    let blocked_at: Vec<Tick> = trace.journeys.iter().filter(is_blocked).map(|it| it.sent).collect();
     let cause = |response: &CompletedOp| {
         let loss = loss(trace.operations[response.op].id)?;
-        let was_partitioned = first_blocked.is_some_and(|it| it.due <= loss.at)
-            && trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
         let [kept, lost] = [loss.kept, loss.lost].map(|op| &trace.operations[op.0 as usize]);
+        let next_blocked = blocked_at.get(blocked_at.partition_point(|at| Some(*at) < lost.received));
+        let was_partitioned = next_blocked.is_some_and(|at| Some(*at) <= kept.received);
         let cause = match () {
             () if kept.received < lost.received => LossCause::Skew,
             () if kept.invoked < lost.invoked => LossCause::Delay,
@@ -249,7 +253,7 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
                 "{other_writer}’s {by} is older than {writer}’s {value}. Clock skew gave it the later timestamp, so the {value} is lost."
             ),
             LossCause::Partition => format!(
-                "Both leaders accepted writes while they were out of contact. The last write wins, so {writer}’s {value} is lost."
+                "The leaders were out of contact, so {there} missed the {value}. The last write wins, so {writer}’s {value} is lost."
             ),
             LossCause::Concurrency => format!(
                 "{writer} and {other_writer} wrote concurrently. The last write wins, so {writer}’s {value} is lost."

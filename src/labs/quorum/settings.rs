@@ -311,7 +311,8 @@ impl Config for QuorumConfig {
                     (!config.counts_replicas()).then_some("spares cannot be combined with votes or sets")
                 },
             },
-        ),
+        )
+        .hint(strings::SPARES_HINT),
         row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false }),
         row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false }),
         row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false }),

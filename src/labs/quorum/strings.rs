@@ -34,9 +34,10 @@ pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";
 pub const HINTS_LABEL: &str = "Hinted handoff";
 pub const SPARES_LABEL: &str = "Spare nodes (for a sloppy quorum)";
+pub const SPARES_HINT: &str = "Spares are used only with hinted handoff.";
 pub const SLOPPY_LABEL: &str = "With hinted handoff, the coordinator’s own hints count (a sloppy quorum)";
 pub const SLOPPY_OVERLAP: &str = "Sloppy quorums need not [overlap](term:quorum-overlap).";
-pub const STRICT_FIGURES: &str = "These figures describe strict quorums. With your stand-ins, requests can survive more crashes, but need not overlap.";
+pub const STRICT_FIGURES: &str = "These figures describe strict quorums. With your stand-ins, requests can survive more crashes, but quorums need not overlap.";
 pub const SLOPPY_NO_OVERLAP: &str = "no, sloppy quorums need not overlap";
 pub const DETECT_LABEL: &str = "The coordinator knows who is down, and refuses requests without a quorum";
 pub const CAUSAL_LABEL: &str = "With last write wins, timestamps decide only between concurrent writes";
@@ -157,7 +158,7 @@ pub fn strict(config: &QuorumConfig, figure: String) -> String {
 /// Says who stands in for a silent replica, and how that counts, if anyone does.
 pub fn stand_in_rule(config: &QuorumConfig) -> Option<String> {
     let who = match (config.counts_own_hints, config.scenario.live.until) {
-        (false, _) => "The spares take turns to stand in for silent replicas, and a spare that is down is not replaced",
+        (false, _) => "Each silent replica is given one spare, in order, even if that spare is down",
         (true, None) => "The coordinator stands in for every silent replica",
         (true, Some(_)) => "A replica that has replied stands in for every silent one",
     };

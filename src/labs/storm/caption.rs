@@ -8,10 +8,10 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
-use super::run::sheds_when_healthy;
+use super::run::{sheds_when_healthy, times_out_when_healthy};
 use super::strings;
 use super::view_model::{ServerState, is_cut_off, sends_retries, server_state};
-use crate::ui::format::{format_thousands, pluralise_large, short_seconds};
+use crate::ui::format::{format_thousands, pluralise_large};
 
 /// Explains the state of the service at `at`.
 pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> String {
@@ -37,6 +37,9 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
             let blocked =
                 if has_breaker_opened(outcome) { " While open, the breaker blocks all requests." } else { "" };
             format!("The incident lasts until the run ends. {}{blocked}", during(settings, settings.trouble))
+        }
+        _ if times_out_when_healthy(settings, outcome) && !is_cut_off(outcome, at) => {
+            strings::timeout_too_short(settings)
         }
         ServerState::Wasting => wasting(settings, outcome),
         ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
@@ -117,7 +120,7 @@ fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
     };
     format!(
         "{cause} longer than the {} [timeout](term:time-out), so replies come too late. {outlook}{backoff}",
-        short_seconds(settings.timeout)
+        strings::timeout(settings)
     )
 }
 
@@ -133,7 +136,7 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
             "failed requests left no backlog"
         }
         () if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) => {
-            "the backlog was small"
+            "its backlog was too short for requests to time out"
         }
         () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
         () if settings.order == QueueDiscipline::NewestFirst => {
@@ -162,7 +165,10 @@ mod tests {
             ("run=60s&tries=4&queue=1000", "The queue limit is too high"),
             ("run=60s&queue=100", "load shedding"),
             ("run=60s&queue=300", "recovered 2\u{a0}s after the incident ended, because"),
-            ("run=60s&load=1&queue=1", "backlog was small"),
+            ("run=60s&load=1&queue=1", "too short for requests to time out"),
+            ("run=60s&timeout=30s", "too short for requests to time out"),
+            ("load=100&timeout=0.01s", "The 10\u{a0}ms timeout is too short"),
+            ("run=60s&capacity=10&servers=100&load=5", "10,000\u{a0}ms of work"),
             ("run=60s&load=1", "almost at once"),
             ("run=60s&load=1&at=1s", "1 request a second"),
             ("run=60s&order=newest", "newest requests first"),

@@ -27,6 +27,17 @@ pub fn sheds_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool
     settings.asked_per_s <= settings.capacity_per_s && n_refused > n_sent / 10
 }
 
+/// Returns whether more than a tenth of the clients gave up before the incident, although the load fits and the queue
+/// has room.
+pub fn times_out_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> bool {
+    // Later requests may have been caught by the incident.
+    let until = settings.trouble_at.0.saturating_sub(settings.timeout.0);
+    let before = outcome.slots.iter().take((until / SLOT.0) as usize);
+    let n_failed: u32 = before.clone().map(|slot| slot.n_failed).sum();
+    let n_asked: u32 = before.map(|slot| slot.n_asked).sum();
+    settings.asked_per_s <= settings.capacity_per_s && n_failed > n_asked / 10 && !sheds_when_healthy(settings, outcome)
+}
+
 /// Builds the playback index. It has a stop for each event, and one every half second because the state changes
 /// continuously.
 pub fn trace_index(outcome: &ServiceOutcome, end: Tick) -> Rc<TraceIndex> {

@@ -10,11 +10,12 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
-use super::run::sheds_when_healthy;
+use super::run::{sheds_when_healthy, times_out_when_healthy};
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
-    counted, duration_against, fixed, format_thousands, percent_rounded_down, pluralise, pluralise_large, short_seconds,
+    counted, duration_against, exact_duration, fixed, format_thousands, percent_rounded_down, pluralise,
+    pluralise_large, short_seconds,
 };
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -241,6 +242,21 @@ pub fn recovered(recovery: Recovery) -> String {
     }
 }
 
+pub fn timeout(settings: &Settings) -> String {
+    exact_duration(settings.timeout).replace(' ', "\u{a0}")
+}
+
+/// Explains why requests fail without an incident.
+pub fn timeout_too_short(settings: &Settings) -> String {
+    let work_ms = (1_000.0 * f64::from(settings.n_servers) / f64::from(settings.capacity_per_s)).round().max(1.0);
+    format!(
+        "The {} timeout is too short even without an incident: a request needs about {}\u{a0}ms of work, and may \
+         wait behind others.",
+        timeout(settings),
+        format_thousands(work_ms as u64)
+    )
+}
+
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
@@ -281,6 +297,12 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     if end >= settings.end {
         lines[0].status = VerdictStatus::NotTested;
         lines[0].sentence = "The run ends before the incident does.".to_owned();
+    }
+    if !has_recovered && matches!(outcome.recovery, Recovery::After(_)) {
+        lines[0].sentence += &format!(" The limit for this guarantee is {}.", short_seconds(RECOVERY_TIME_MAX));
+    }
+    if !has_recovered && times_out_when_healthy(settings, outcome) {
+        lines[0].sentence += &format!(" {}", timeout_too_short(settings));
     }
     if !has_recovered && sheds_when_healthy(settings, outcome) {
         lines[0].sentence += " The queue limit is so low that requests were rejected even before the incident.";
@@ -365,7 +387,7 @@ pub fn closed_form(settings: &Settings) -> String {
         Some(ClosedForm::Never) => "never".to_owned(),
     };
     if storm::is_rough(settings) {
-        format!("{prediction} (rough: at these settings, a run may differ a lot)")
+        format!("{prediction} (rough: at these settings, chance can start or end a storm)")
     } else {
         prediction
     }

@@ -82,14 +82,24 @@ fn the_storm_formula_respects_the_queue_limit() {
 }
 
 #[test]
+fn a_formula_that_does_not_apply_is_left_out() {
+    check("cache", "show=rules&room=1", &["LFU: 1.7 % hits ± 0.0;"], &[]);
+    check("healing", "trouble=load&ready=off&scale=50", &["Every request is answered"], &["closed form"]);
+}
+
+#[test]
 fn the_end_of_a_run_is_not_the_end_of_time() {
     check("healing", "tolerate=900", &["Who did it: nobody: not within the run"], &["does not recover"]);
+    check("healing", "trouble=database&pods=9&run=3", &["the database is still slow"], &["quick again"]);
     check("healing", "ready=off&run=3", &["answered: after 55 s (closed form: 40 to 55 s)"], &[]);
 }
 
 #[test]
 fn a_bad_result_is_blamed_on_its_own_cause() {
     check("multi_leader", "live=on&do=0 slow r0 15", &["it was delayed. It arrived later"], &["skew"]);
+    let repaired = "live=400ms&followers=0&between=0s&lat=10ms\
+                    &do=156.1 partition r0 | r1;230.1 crash r1;322.2 restart r1;322.3 heal r0 | r1";
+    check("multi_leader", repaired, &["so A missed the 12", "Cleo’s 18 is lost"], &["missed the 18"]);
     let query = "live=on&workload=value&do=0 crash r0;90 restart r0;90 partition r0 > c0";
     check("cap", query, &["AP did not confirm Ana’s write, because the link to S1 was cut"], &["ask the others"]);
 }

@@ -23,7 +23,7 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
     };
     match &violation.kind {
         ViolationKind::AckedWriteLost { held } => {
-            format!("{first} was done, and is lost: the replicas that are up hold {}", all_of(held))
+            format!("{first} was done, and is lost to the replicas that are up: they hold {}", all_of(held))
         }
         ViolationKind::StaleRead | ViolationKind::ReadYourWrites => missed_write(),
         ViolationKind::MonotonicReads => format!("{first} saw {saw}, though {second} saw {second_saw}, which is newer"),

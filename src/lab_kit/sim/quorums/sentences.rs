@@ -17,7 +17,7 @@ impl Round {
         let is_done = self.operation.outcome.is_done();
         // With a coordinating server, a timeout means that the server or its link to the client has failed.
         let lacks_quorum = !self.has_quorum() && self.operation.outcome != Outcome::TimedOut;
-        let is_explained = self.coordinator.is_none() || if is_done { self.has_quorum() } else { lacks_quorum };
+        let is_explained = self.coordinator.is_none() || if is_done { !self.replies.is_empty() } else { lacks_quorum };
         match self.operation.action {
             _ if self.is_refused => Some(self.refusal()),
             Command::Read | Command::Write(_) if is_explained && is_done => Some(self.success()),
@@ -41,9 +41,15 @@ impl Round {
     /// Names the servers that replied, with their votes if those count.
     fn voters(&self) -> String {
         let votes = self.votes.map(|votes| format!(" ({})", pluralise(votes as usize, "vote")));
-        // A stand-in sends no further reply to a read.
+        // A coordinator that stands in sends no message, and nor does a replica whose reply to a read counts again.
         let is_sloppy = self.operation.outcome.is_done() && !self.has_quorum();
-        let note = if is_sloppy { " (also for the silent replicas)".to_owned() } else { votes.unwrap_or_default() };
+        let note = match (is_sloppy, self.coordinator) {
+            (true, Some(server)) => {
+                format!(" (with {} standing in for the rest)", display_name(Endpoint::Replica(server)))
+            }
+            (true, None) => " (also for the silent replicas)".to_owned(),
+            (false, _) => votes.unwrap_or_default(),
+        };
         replies::names(&self.replies) + &note
     }
 
@@ -68,7 +74,9 @@ impl Round {
             Some(size) => format!("but {letter}\u{a0}=\u{a0}{size}"),
             None => format!("which is not a {request} quorum"),
         };
-        format!("{few} {answered}, {rule}, so {client}’s {request} {failed}.")
+        let has_spare = self.replies.iter().any(|reply| reply.server >= self.n);
+        let note = if self.is_read() && has_spare { " In a read, a spare counts only once." } else { "" };
+        format!("{few} {answered}, {rule}, so {client}’s {request} {failed}.{note}")
     }
 
     fn success(&self) -> String {

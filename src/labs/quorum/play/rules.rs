@@ -28,7 +28,8 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
     let formula = config.total().map(|total| {
         let (sign, name) = (if holds == Some(true) { ">" } else { "≤" }, if config.counts_replicas() { "N" } else { "V" });
         let (left, values) = if is_for_writes { ("2W", format!("2 × {w}")) } else { ("R + W", format!("{r} + {w}")) };
-        html! { <b>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}")) }</b> }
+        let sloppy = if config.is_sloppy() { ", sloppy" } else { "" };
+        html! { <b>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}{sloppy}")) }</b> }
     });
     let has_older_writes =
         session.actions_so_far().iter().any(|it| matches!(it.kind, UserActionKind::Set("n" | "w", _)));

@@ -39,8 +39,9 @@ fn buses_and_badges(Badges { votes, n }: &Badges, layout: &ClusterLayout) -> Htm
             (false, true) => (words, rect.right() - 8.0, 60.0, 16.5),
             (false, false) => (words, rect.left() + 44.0, 66.0, 17.0),
         };
+        let y = (rect.bottom() + 3.0).min(layout.size.1 - size * 0.6);
         html! {
-            <g class="votes" transform={format!("translate({} {})", coord(x), coord(rect.bottom() + 3.0))}>
+            <g class="votes" transform={format!("translate({} {})", coord(x), coord(y))}>
                 <rect x={coord(-width / 2.0)} y={coord(-size * 0.55)} width={coord(width)} height={coord(size * 1.1)} rx="4"
                     fill="none" />
                 <text y={coord(size * 0.33)} font-size={coord(size)}>{ text }</text>

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::retry_storm::{EventKind, SLOT, ServiceJob, ServiceOutcome, Settings};
+use faultline_model::retry_storm::{Event, EventKind, Recovery, SLOT, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::last_result::LastResult;
@@ -38,12 +38,24 @@ pub fn times_out_when_healthy(settings: &Settings, outcome: &ServiceOutcome) -> 
     settings.asked_per_s <= settings.capacity_per_s && n_failed > n_asked / 10 && !sheds_when_healthy(settings, outcome)
 }
 
+/// Returns whether the run's recovery is only a lull in timeouts that began before the incident.
+pub fn recovers_by_chance(settings: &Settings, outcome: &ServiceOutcome) -> bool {
+    matches!(outcome.recovery, Recovery::After(_)) && times_out_when_healthy(settings, outcome)
+}
+
+/// Returns the events, without a recovery by chance.
+pub fn events<'a>(settings: &Settings, outcome: &'a ServiceOutcome) -> impl Iterator<Item = &'a Event> {
+    let is_chance = recovers_by_chance(settings, outcome);
+    outcome.events.iter().filter(move |event| !is_chance || event.what != EventKind::Recovered)
+}
+
 /// Builds the playback index. It has a stop for each event, and one every half second because the state changes
 /// continuously.
-pub fn trace_index(outcome: &ServiceOutcome, end: Tick) -> Rc<TraceIndex> {
+pub fn trace_index(settings: &Settings, outcome: &ServiceOutcome) -> Rc<TraceIndex> {
     const STOP: u64 = Tick::SECOND.0 / 2;
+    let end = settings.end;
     let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
-    for event in &outcome.events {
+    for event in events(settings, outcome) {
         let index = stops.partition_point(|(at, _)| *at <= event.at);
         // The model's wording is part of the fingerprint, and would claim goodput too early.
         let text = match event.what {

@@ -10,7 +10,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
-use super::run::{sheds_when_healthy, times_out_when_healthy};
+use super::run::{events, recovers_by_chance, sheds_when_healthy, times_out_when_healthy};
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
@@ -70,6 +70,7 @@ pub const MITIGATIONS_HINT: &str = "The same incident with one remedy at a time,
 pub const MITIGATIONS_HEAD: [&str; 2] = ["Remedy", "Time to recover"];
 pub const MITIGATIONS_PROGRESS: &str = "Running each remedy ten times …";
 const NO_INCIDENT: &str = "the run has no incident";
+const NEVER_HEALTHY: &str = "no clear time, because requests failed before the incident too";
 pub const TRY_IT: &str = "Try it";
 pub const CONTENTION: &str = "When does jitter help?";
 pub const CONTENTION_HINT: &str = "Jitter helps when a fixed group of clients competes. Here 100 clients \
@@ -242,6 +243,13 @@ pub fn recovered(recovery: Recovery) -> String {
     }
 }
 
+fn run_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
+    match recovers_by_chance(settings, outcome) {
+        true => NEVER_HEALTHY.to_owned(),
+        false => recovered(outcome.goodput_recovery(settings)),
+    }
+}
+
 pub fn timeout(settings: &Settings) -> String {
     exact_duration(settings.timeout).replace(' ', "\u{a0}")
 }
@@ -260,7 +268,9 @@ pub fn timeout_too_short(settings: &Settings) -> String {
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
+    let is_chance = recovers_by_chance(settings, outcome);
     let has_recovered = match outcome.goodput_recovery(settings) {
+        _ if is_chance => false,
         Recovery::NeverDown => true,
         Recovery::After(after) => after <= RECOVERY_TIME_MAX,
         Recovery::StillDown => false,
@@ -277,7 +287,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         line(
             "The service recovers when the incident ends",
             has_recovered,
-            format!("Recovered: {}.", recovered(outcome.goodput_recovery(settings))),
+            format!("Recovered: {}.", run_recovered(settings, outcome)),
         ),
         line(
             "Little work is wasted",
@@ -298,7 +308,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         lines[0].status = VerdictStatus::NotTested;
         lines[0].sentence = "The run ends before the incident does.".to_owned();
     }
-    if !has_recovered && matches!(outcome.recovery, Recovery::After(_)) {
+    if !has_recovered && !is_chance && matches!(outcome.recovery, Recovery::After(_)) {
         lines[0].sentence += &format!(" The limit for this guarantee is {}.", short_seconds(RECOVERY_TIME_MAX));
     }
     if !has_recovered && times_out_when_healthy(settings, outcome) {
@@ -338,7 +348,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
-    let recovered = if has_incident { recovered(outcome.goodput_recovery(settings)) } else { NO_INCIDENT.to_owned() };
+    let recovered = if has_incident { run_recovered(settings, outcome) } else { NO_INCIDENT.to_owned() };
     let by_formula = has_incident.then_some(by_formula);
     let rest = rest.into_iter().chain(by_formula).chain([shortest]);
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
@@ -396,8 +406,8 @@ pub fn closed_form(settings: &Settings) -> String {
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
     let measures = measures(settings, outcome).map(|(_, name, value)| format!("{name}: {value}"));
-    let results = std::iter::once(format!("Recovered: {}", report_recovered(outcome.recovery))).chain(measures);
-    let events = outcome.events.iter().map(|event| format!("{}: {}", short_seconds(event.at), event.what));
+    let results = std::iter::once(format!("Recovered: {}", report_recovered(settings, outcome))).chain(measures);
+    let events = events(settings, outcome).map(|event| format!("{}: {}", short_seconds(event.at), event.what));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
@@ -437,8 +447,9 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
     }
 }
 
-fn report_recovered(recovery: Recovery) -> String {
-    match recovery {
+fn report_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
+    match outcome.recovery {
+        _ if recovers_by_chance(settings, outcome) => NEVER_HEALTHY.to_owned(),
         Recovery::NeverDown => "it was never down for long".to_owned(),
         Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
         Recovery::After(after) => format!("{} after the trouble", short_seconds(after)),

@@ -116,7 +116,7 @@ impl PreparedRun {
         PreparedRun {
             settings: *settings,
             outcome: outcome.clone(),
-            trace_index: trace_index(outcome, settings.end),
+            trace_index: trace_index(settings, outcome),
             renderer: StormRenderer::new(settings, outcome, viewport.is_narrow),
         }
     }

@@ -10,7 +10,7 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
-use super::run::sheds_when_healthy;
+use super::run::{recovers_by_chance, sheds_when_healthy};
 use super::strings;
 use crate::ui::format::short_seconds;
 use crate::viz::avatar::Expression;
@@ -392,6 +392,7 @@ fn notes(
         put(strings::OPEN, x(from), x(to), bottom - 9, false);
     }
     match outcome.goodput_recovery(settings) {
+        _ if recovers_by_chance(settings, outcome) => {}
         Recovery::StillDown => put(shortfall(settings, outcome, settings.end), end, right, middle, true),
         Recovery::After(after) => {
             let recovery_x = x((settings.incident_end() + after).min(settings.end));

@@ -158,7 +158,7 @@ fn storm_formula_agrees(case: &Case) -> Option<bool> {
         time => time.strip_suffix(" s")?.parse().ok()?,
     };
     let observed_s = case.seconds("run") - incident_end_s(case) - case.seconds("timeout");
-    given(observed_s > MARGIN_S)?;
+    given(observed_s > MARGIN_S && !case.says("no clear time"))?;
     let actual_s = if case.says("never down") { 0.0 } else { recovery_s(case).unwrap_or(f64::INFINITY) };
     let [one, other] = [predicted_s, actual_s].map(|time| time.min(observed_s) + MARGIN_S);
     Some(is_within_factor(one, other, 2.0))

@@ -76,6 +76,11 @@ fn a_storm_is_over_only_once_requests_are_answered() {
 }
 
 #[test]
+fn a_lull_in_timeouts_is_no_recovery() {
+    check("storm", "load=100&timeout=0.01s", &["Recovered: no clear time"], &["get answers again"]);
+}
+
+#[test]
 fn the_storm_formula_respects_the_queue_limit() {
     check("storm", "queue=300", &["Recovered: as soon as", "Closed form, recovered: no formula"], &[]);
     check("storm", "queue=1000&tries=1", &["Recovered: 39 s", "Closed form, recovered: 35 s"], &[]);

@@ -17,8 +17,8 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
-use crate::pages::own::{self, OwnPageProps};
-use crate::pages::share;
+use crate::pages::teach::own::{self, OwnPageProps};
+use crate::pages::teach::share;
 use crate::platform::loader::LoadState;
 use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
 use crate::platform::route::Route;

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
 use crate::labs::{DESCRIPTORS, StaticViewProps};
-use crate::pages::embed_snippet::EmbedConfig;
-use crate::pages::embed_snippet::markup::{escape_html, iframe, oembed_url, title};
+use crate::pages::teach::embed_snippet::EmbedConfig;
+use crate::pages::teach::embed_snippet::markup::{escape_html, iframe, oembed_url, title};
 use crate::platform::route::Route;
 use crate::ssg::render::render;
 

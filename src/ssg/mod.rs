@@ -26,7 +26,7 @@ use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
 use crate::content::{self, Block, LABS, TextBundle, exercises_file};
 use crate::labs::EMBED_OPTIONS;
-use crate::pages::embed_snippet::markup::oembed_url;
+use crate::pages::teach::embed_snippet::markup::oembed_url;
 use crate::platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
 use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;

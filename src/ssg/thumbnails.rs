@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::render;
 use crate::content::{LABS, Lab};
-use crate::pages::thumbnail;
+use crate::pages::common::thumbnail;
 use crate::platform::loader::thumbnail_file;
 
 /// Returns each thumbnail's file name and SVG markup.

@@ -1,5 +1,5 @@
 // @ts-check
-// <faultline-editor>: the protocol editor's code field, built on CodeMirror. src/pages/protocol_editor/editor.rs sets
+// <faultline-editor>: the protocol editor's code field, built on CodeMirror. src/pages/write/editor.rs sets
 // its attributes, and listens for its `edit` events.
 //
 // It lives in a shadow root. There CodeMirror uses a constructed style sheet, which the content security policy allows.

@@ -50,7 +50,8 @@ const LAYERS: &[&str] = &[
     "lab_kit::live",
     "lab_kit::cluster_page",
     "labs",
-    "pages::embed_snippet",
+    "pages::common",
+    "pages::teach::embed_snippet",
     "pages",
     "app::chunks",
     "app::route_deps",
@@ -145,7 +146,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         reason: "the home page's demo is drawn without lab code, which would enlarge its first load",
-        applies_to: |path| path.starts_with("src/pages/home_demo/") && !path.ends_with("/view.rs"),
+        applies_to: |path| path.starts_with("src/pages/home/demo/") && !path.ends_with("/view.rs"),
         forbidden: &["lab_kit", "labs"],
     },
     Rule {

@@ -59,7 +59,7 @@ mod tests {
         let [safari, ios, firefox, chrome] = BROWSERS.map(|(_, _, version)| version);
         assert_eq!(safari, ios);
         let expected = format!("Safari or iOS {safari}, Firefox {firefox} or Chrome {chrome}");
-        for path in ["README.md", "static/boot.js", "src/pages/teachers/mod.rs"] {
+        for path in ["README.md", "static/boot.js", "src/pages/teach/mod.rs"] {
             let text = files::read_to_string(&crate::root().join(path)).unwrap();
             assert!(text.contains(&expected), "{path} does not say `{expected}`");
         }

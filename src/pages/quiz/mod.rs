@@ -1,16 +1,25 @@
 //! The Quiz page: three ways to practise, and one topic picker for all of them.
 
+pub mod card_view;
+pub mod cards;
+mod deck_topics;
+pub mod due;
+pub mod exam;
 mod plan;
+pub mod practice;
+pub mod progress;
+pub mod study_settings;
+pub mod topic_picker;
 mod ways;
 
 use yew::prelude::*;
 
+use self::cards::cards_location;
+use self::due::use_study_scope;
 use self::plan::RevisionPlan;
+use self::study_settings::select_topics;
+use self::topic_picker::{TopicPicker, toggled};
 use self::ways::Ways;
-use super::cards::cards_location;
-use super::due::use_study_scope;
-use super::study_settings::select_topics;
-use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};

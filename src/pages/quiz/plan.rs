@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::due::StudyScope;
+use super::study_settings::{select_topics, update_settings};
 use crate::content::{self, Topic};
-use crate::pages::due::StudyScope;
-use crate::pages::study_settings::{select_topics, update_settings};
 use crate::platform::navigation::use_site;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};

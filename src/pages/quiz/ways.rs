@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use super::cards::{DailySet, cards_location};
+use super::due::StudyScope;
 use crate::content::{self, Lab};
 use crate::lab_kit::problem;
-use crate::pages::cards::{DailySet, cards_location};
-use crate::pages::due::StudyScope;
-use crate::pages::sketches::{self, Sketch};
+use crate::pages::common::sketches::{self, Sketch};
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;

@@ -1,8 +1,8 @@
 //! Lists what can be found: topics, labs, pages, terms, lesson sections and cards.
 
 use crate::content::{self, ListEntry, TextBundle, Texts, plain};
-use crate::pages::cards;
-use crate::pages::topic::section_query;
+use crate::pages::course::topic::section_query;
+use crate::pages::quiz::cards;
 use crate::platform::route::{Route, term_query};
 
 pub const LAB: &str = "Lab";

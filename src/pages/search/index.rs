@@ -258,7 +258,7 @@ mod tests {
         let lists = crate::content::TextBundle::Lists.texts().expect("always loaded in native builds");
         assert_eq!(lists.questions.len(), 77);
         for question in &lists.questions {
-            let (results, query) = (index.find(&question.text), crate::pages::cards::card_query(&question.id));
+            let (results, query) = (index.find(&question.text), crate::pages::quiz::cards::card_query(&question.id));
             assert!(results.entries.iter().take(3).any(|entry| entry.query == query), "{}", question.text);
             assert_eq!(results.corrections, [], "{}", question.text);
         }

@@ -4,6 +4,7 @@
 //! prerendered in the glossary and the topic pages. They are fetched after the page has rendered.
 
 mod entries;
+pub mod glossary;
 mod index;
 mod stemming;
 

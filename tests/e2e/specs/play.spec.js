@@ -4,7 +4,7 @@ import { expect, open, test, WARM } from "../support/faultline.js";
 
 test.use(WARM);
 
-const RUN = readFileSync(new URL("../../../src/pages/play/example.run", import.meta.url), "utf8");
+const RUN = readFileSync(new URL("../../../src/pages/write/play/example.run", import.meta.url), "utf8");
 const file = (text) => ({ name: "mine.run", mimeType: "text/plain", buffer: Buffer.from(text) });
 
 test("a recorded run is opened and played, and a damaged one is explained", async ({ page }) => {

@@ -1,0 +1,8 @@
+//! Views and hooks that several parts of the site share.
+
+pub mod door;
+pub mod lab_tile;
+pub mod progress_marks;
+pub mod query_state;
+pub mod sketches;
+pub mod thumbnail;

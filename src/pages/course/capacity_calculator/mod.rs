@@ -1,0 +1,158 @@
+//! Capacity calculator ("Your own service").
+//!
+//! The user describes a real service in a [`form`]. An [`assessment`] runs the model on it, [`findings`] and
+//! [`recommendations`] put the results into words, and [`lab_links`] reproduces them in the labs.
+
+mod assessment;
+mod findings;
+mod form;
+mod lab_links;
+mod recommendations;
+mod rounding;
+
+use faultline_model::maths::capacity::Fleet;
+use yew::prelude::*;
+
+use self::assessment::Assessment;
+use self::findings::{Finding, Severity};
+use self::form::Edit;
+use self::lab_links::LabLink;
+use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
+use crate::pages::common::query_state::use_query_state;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::route::Route;
+use crate::ui::format::format_thousands;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::avatar::{Expression, avatar};
+
+/// Maximum number of server icons. Above it, each icon represents a group of servers.
+const SERVER_ICONS_MAX: u32 = 40;
+
+#[component]
+pub fn CapacityCalculator() -> Html {
+    let site = use_site();
+    let (fleet, warnings) = form::from_query(&site.location.query);
+    let latest = use_query_state(&fleet);
+    let on_edit = {
+        let write_query = site.replace_query.clone();
+        Callback::from(move |edit: Edit| {
+            edit.apply(&mut latest.borrow_mut());
+            write_query.emit(form::to_query(&latest.borrow()));
+        })
+    };
+    let assessment = use_memo(fleet, Assessment::new);
+    let findings = findings::findings(&assessment);
+    let described = servers_text(assessment.described.service.servers);
+    let heading = match fleet.is_stable() {
+        true => format!("With your {described}"),
+        false => format!("With {described}, because {} cannot keep up", format_thousands(fleet.service.servers.into())),
+    };
+    html! {
+        <div class="page own-service number-form">
+            <h1 tabindex="-1">{ "Will your service hold?" }</h1>
+            { query_warnings(&warnings) }
+            { form::render(&fleet, &on_edit) }
+            <div class="number-result">
+                { verdict_view(&assessment, &findings, &on_edit) }
+                { recommendations::render(&assessment) }
+                <h2>{ dynamic_text(heading) }</h2>
+                <ol class="findings">{ for findings.iter().map(finding_view) }</ol>
+                { recommendations::policy_table(&assessment) }
+            </div>
+            <p class="soft">
+                { "The model assumes steady traffic with random (Poisson) arrivals, exponential service times and \
+                   identical servers. Enter your peak load, and confirm the advice with a load test. The numbers stay \
+                   in the link and are sent nowhere." }
+            </p>
+        </div>
+    }
+}
+
+/// Renders the worst result on the page, followed by the other problems.
+fn verdict_view(assessment: &Assessment, findings: &[Finding], on_edit: &Callback<Edit>) -> Html {
+    let (verdict, others) = findings::verdict(assessment, findings);
+    let (servers, recommended) = (assessment.fleet.service.servers, assessment.recommended.service.servers);
+    let use_recommended = if servers < recommended && recommended <= form::SERVERS_MAX {
+        let onclick = on_edit.reform(move |_: MouseEvent| Edit::servers(recommended));
+        html! { <button type="button" {onclick}>{ dynamic_text(format!("Use {}", servers_text(recommended))) }</button> }
+    } else {
+        placeholder()
+    };
+    let overload_link = (!assessment.fleet.is_stable()).then(|| lab_links::overload(&assessment.fleet)).flatten();
+    html! {
+        <section class="busy" aria-label="Verdict">
+            <div aria-live="polite">
+                <h2 class={verdict.severity.class()}>{ dynamic_text(verdict.headline) }</h2>
+                <p>{ dynamic_text(others) }</p>
+            </div>
+            { utilisation_view(&assessment.fleet, recommended, verdict.severity) }
+            <p class="evidence">{ use_recommended }{ for overload_link.iter().map(link_view) }</p>
+        </section>
+    }
+}
+
+/// Draws each server as a cup filled to its utilisation, and the missing ones as outlines, next to a client.
+fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html {
+    let servers = fleet.service.servers;
+    let group = recommended.div_ceil(SERVER_ICONS_MAX);
+    let (n_existing, n_total) = (servers.div_ceil(group), recommended.div_ceil(group));
+    let row_height = 64 / n_total.div_ceil(20);
+    let (width, height) = (20, row_height - 6);
+    let level = height * fleet.pooled().busy_percent().min(100) as u32 / 100;
+    let cup = |at: u32| {
+        let (x, y) = (at % 20 * 27, at / 20 * row_height + 4);
+        let exists = at < n_existing;
+        html! {
+            <g key={at}>
+                <rect class={if exists { "cup" } else { "spare" }} x={x.to_string()} y={y.to_string()} width={width.to_string()}
+                    height={height.to_string()} />
+                if exists {
+                    <rect class="work" x={x.to_string()} y={(y + height - level).to_string()} width={width.to_string()}
+                        height={level.to_string()} />
+                }
+            </g>
+        }
+    };
+    let mut caption = format!("Utilisation of {}: {}.", servers_text(servers), utilisation_percent(fleet));
+    if n_total > n_existing {
+        caption += " Dashed servers are the ones to add.";
+    }
+    if group > 1 {
+        caption += &format!(" Each icon stands for {}.", servers_text(group));
+    }
+    let expression = match severity {
+        Severity::Fine => Expression::Good,
+        Severity::AtRisk => Expression::Calm,
+        Severity::Failing => Expression::Bad,
+    };
+    html! {
+        <>
+            <svg viewBox="-2 -2 640 76" aria-hidden="true">
+                { for (0..n_total).map(cup) }
+                { avatar(0, [596, 36], "0.8", expression) }
+            </svg>
+            <p class="soft">{ dynamic_text(caption) }</p>
+        </>
+    }
+}
+
+fn link_view(LabLink { text, lab, query }: &LabLink) -> Html {
+    html! { <Link to={Route::lab(lab)} query={query.clone()} class="to-lab">{ dynamic_text(text.clone()) }</Link> }
+}
+
+fn finding_view(finding: &Finding) -> Html {
+    html! {
+        <li>
+            <h3 class={finding.severity.class()}>{ dynamic_text(finding.headline.clone()) }</h3>
+            <p>{ dynamic_text(finding.explanation.clone()) }</p>
+            <p class="evidence">
+                { for finding.links.iter().map(link_view) }
+                <span class="soft">{ dynamic_text(finding.method) }</span>
+            </p>
+        </li>
+    }
+}
+
+#[cfg(test)]
+mod tests;

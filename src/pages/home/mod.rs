@@ -1,0 +1,103 @@
+//! The home page: an interactive demo, then links to the core labs, the quiz and the rest of the site.
+
+mod continue_bar;
+mod demo;
+mod due_today;
+
+use yew::prelude::*;
+
+use self::continue_bar::continue_bar;
+use self::demo::view::HomeDemo;
+use crate::content::{self, Lab, rows};
+use crate::pages::common::door::door;
+use crate::pages::common::lab_tile::lab_tile;
+use crate::pages::common::sketches;
+use crate::pages::common::thumbnail::thumbnail;
+use crate::platform::course_path::CORE_LABS;
+use crate::platform::navigation::Link;
+use crate::platform::route::{PILLARS_QUERY, Route};
+use crate::study::progress::activity::use_activity;
+use crate::study::progress::{CardCounts, use_progress};
+
+const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED];
+
+#[component]
+pub fn Home() -> Html {
+    let progress = use_progress().progress;
+    let activity = use_activity();
+    let cards = progress.count(content::TOPICS.iter().flat_map(|topic| content::card_ids(topic.id).iter().copied()));
+    html! {
+        <div class="page home">
+            { continue_bar(&activity, &progress, thumbnail) }
+            <HomeDemo />
+            <header class="shelf-head" id="map">
+                <h2>{ "Start here" }</h2>
+                <p>{ "Three labs and a quiz. No background needed." }</p>
+                <Link to={Route::Course}>{ "Or take the whole course" }</Link>
+            </header>
+            <div class="tiles start">
+                { for CORE_LABS.map(|(lab, _)| lab_tile(lab, &activity, false)) }
+                { quiz_tile(cards) }
+            </div>
+            <header class="shelf-head">
+                <h2>{ "More to break" }</h2>
+                <Link to={Route::Labs}>{ format!("See all {} labs", content::LABS.len()) }</Link>
+            </header>
+            <div class="tiles small">{ for MORE_LABS.map(small_tile) }</div>
+            { doors() }
+        </div>
+    }
+}
+
+fn quiz_tile(CardCounts { n_cards, n_known, .. }: CardCounts) -> Html {
+    let count = if n_known > 0 { format!("{n_known} of {n_cards} known") } else { format!("{n_cards} cards") };
+    html! {
+        <Link to={Route::Quiz} class="tile">
+            <div class="thumbnail">{ sketches::flashcards() }</div>
+            <h3>{ "Quiz cards" }</h3>
+            <p>{ "Can you explain it yourself? Cards you miss come back sooner." }</p>
+            <p class="tile-status"><span>{ "5 min a day" }</span><span>{ count }</span></p>
+        </Link>
+    }
+}
+
+fn small_tile(lab: &'static Lab) -> Html {
+    html! { <Link to={Route::Lab(lab)} class="tile">{ thumbnail(lab) }<h3>{ lab.title }</h3></Link> }
+}
+
+fn doors() -> Html {
+    let link = |to: Route, query: &'static str, text: &'static str| html! { <Link {to} {query}>{ text }</Link> };
+    let revision = html! {
+        <>
+            { link(Route::Quiz, "plan=1", "Plan my revision") }
+            <span id="pillars">{ link(Route::Course, PILLARS_QUERY, "Revise the ten pillars") }</span>
+        </>
+    };
+    let doors = [
+        door(
+            sketches::calendar(),
+            "Exam soon?",
+            "Enter the date, and the quiz plans your cards up to that day.",
+            revision,
+        ),
+        door(
+            sketches::person(1),
+            "Interview tonight?",
+            "Twelve predictions, each with an answer to say aloud.",
+            link(Route::InterviewPrep, "", "Try the interview questions"),
+        ),
+        door(
+            sketches::servers(),
+            "Running a service?",
+            "Enter your own numbers and see what fails first.",
+            link(Route::CapacityCalculator, "", "Model my service"),
+        ),
+        door(
+            sketches::person(2),
+            "Teaching a class?",
+            "Present any lab, embed it in your notes, or set an exam.",
+            link(Route::Teachers, "", "See the teacher’s guide"),
+        ),
+    ];
+    html! { <div class="doors">{ for doors }</div> }
+}

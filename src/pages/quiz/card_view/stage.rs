@@ -1,0 +1,97 @@
+//! Chooses a card's picture, which is its run or its timeline, and its links.
+//!
+//! A run is drawn before the answer only if the card says where it is safe to pause (see [`Picture`]), so a new card
+//! cannot give its answer away by accident.
+//!
+//! [`Picture`]: crate::content::Picture
+
+use yew::prelude::*;
+
+use super::player::{self, RunProps};
+use super::{Phase, timeline};
+use crate::content::{self, Card, Evidence, Inline, plain};
+use crate::pages::labs::card_origin;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query;
+use crate::platform::route::Route;
+use crate::ui::lazy::{lazy_view, use_lazy};
+use crate::ui::widgets::placeholder;
+
+lazy_view! { static PLAYER: RunProps = studying_player::studying_player(player::render); }
+
+/// A card as its picture needs it.
+pub struct Stage<'a> {
+    pub card: &'static Card,
+    /// The card's run, with a numeric card's values filled in.
+    pub evidence: Option<Evidence>,
+    pub prompt: &'a [Inline],
+    pub phase: Phase,
+}
+
+impl Stage<'_> {
+    /// Renders the picture, if the card has one in this phase.
+    pub fn picture(&self) -> Option<Html> {
+        let (picture, is_answered) = (&self.card.picture, self.phase == Phase::Answered);
+        let is_shown = !picture.hidden && (is_answered || picture.is_shown_first());
+        match self.evidence.clone().filter(|run| is_shown && content::lab(&run.lab).is_some()) {
+            Some(run) => Some(html! { <LazyRun run={RunProps { run, picture, is_answered }} /> }),
+            None => (!picture.timeline.is_empty()).then(|| timeline::render(&picture.timeline, is_answered)),
+        }
+    }
+
+    /// Renders the links to the lesson and to the lab. An exam has none.
+    pub fn links(&self) -> Html {
+        let is_answered = self.phase == Phase::Answered;
+        let lesson = content::topic_of_card(&self.card.id).filter(|topic| !content::is_user_topic(topic));
+        let lesson = lesson.filter(|_| self.phase != Phase::Exam).map_or_else(placeholder, |topic| {
+            let text = if is_answered { "Read this in the lesson" } else { "Stuck? Read the lesson" };
+            html! { <Link key={text} to={Route::Topic(topic)}>{ text }</Link> }
+        });
+        let lab = self.evidence.clone().filter(|_| is_answered).map_or_else(placeholder, |run| {
+            html! { <LabLink {run} pause_ms={self.card.picture.pause_ms} question={plain(self.prompt)} is_drawn={!self.card.picture.hidden} /> }
+        });
+        html! { <div class="card-links">{ lesson }{ lab }</div> }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LazyRunProps {
+    run: RunProps,
+}
+
+/// The run's player. The card does not wait for it.
+#[component]
+fn LazyRun(props: &LazyRunProps) -> Html {
+    let player = use_lazy(&PLAYER);
+    html! { <div class="card-run">{ player.render(&props.run) }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LabLinkProps {
+    run: Evidence,
+    pause_ms: Option<u32>,
+    question: String,
+    /// Whether the lab's picture shows what the card is about.
+    is_drawn: bool,
+}
+
+/// A link that opens the run in its lab, where the card paused it. The lab repeats the question and links back.
+#[component]
+fn LabLink(LabLinkProps { run, pause_ms, question, is_drawn }: &LabLinkProps) -> Html {
+    let site = use_site();
+    let Some(lab) = content::lab(&run.lab) else { return placeholder() };
+    let at = pause_ms.filter(|ms| *ms > 0).map(|ms| format!("&at={ms}ms")).unwrap_or_default();
+    let (name, pointer) = match is_drawn {
+        true => ("Open this run in the lab", ""),
+        false => ("Look it up in the lab", " (The picture may not show this: see the tabs Theory and This run.)"),
+    };
+    let question = format!("{question}{pointer}");
+    let onclick = Callback::from(move |_: MouseEvent| card_origin::remember(&site, lab, &question));
+    html! {
+        <span {onclick}>
+            <Link to={Route::Lab(lab)} query={query::encode_scene(&(run.scenario.clone() + &at))}>
+                { name }
+            </Link>
+        </span>
+    }
+}

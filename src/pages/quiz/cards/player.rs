@@ -1,0 +1,211 @@
+//! Asks the cards of a round one at a time, saves the answers, and ends with a summary.
+
+use yew::prelude::*;
+
+use super::header::{Mark, round_header};
+use super::state::RoundHandle;
+use super::summary::{Ending, summary};
+use crate::content::{self, TextBundle};
+use crate::pages::quiz::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
+use crate::platform::loader::use_text_bundles;
+use crate::platform::{browser, embed};
+use crate::study::practice::unrepeated_seed;
+use crate::study::progress::{AnswerMode, ProgressHandle, use_progress};
+use crate::study::round::Answer;
+use crate::ui::widgets::dynamic_text;
+
+/// What a round asks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RoundKind {
+    /// Cards, whose answers are saved and scheduled.
+    Cards,
+    /// Calculations with consecutive seeds, starting from this one. Their answers are not saved.
+    Problems(u64),
+}
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct RoundPlayerProps {
+    pub title: AttrValue,
+    pub kind: RoundKind,
+    pub handle: RoundHandle,
+    /// The position of the card on screen, or `None` for the summary.
+    pub at: Option<usize>,
+    /// Navigates to a position or to the summary.
+    pub on_move: Callback<Option<usize>>,
+    /// Which part of a longer list this is, such as "Round 2 of 5", or empty.
+    #[prop_or_default]
+    pub part: AttrValue,
+    /// The controls in the header.
+    #[prop_or_default]
+    pub tools: Html,
+    /// The warnings about the URL.
+    pub notices: Html,
+    /// Further text under the explanation of the card on screen.
+    #[prop_or_default]
+    pub aside: Html,
+    pub ending: Ending,
+}
+
+#[component]
+pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
+    let (round, at) = (&props.handle.round, props.at);
+    let player = Player { props: props.clone(), progress: use_progress() };
+    let id = at.and_then(|at| round.cards.get(at));
+    let wanted = round.cards.iter().filter(|other| id.is_none_or(|id| id == *other) && content::card(other).is_none());
+    let mut bundles: Vec<_> = wanted.filter_map(|id| content::topic_of_card(id)).map(TextBundle::Cards).collect();
+    bundles.dedup();
+    let loading = use_text_bundles(bundles);
+    use_card_keys();
+    use_glossary(at.is_none());
+    let card = id.and_then(|id| content::card(id));
+    use_focus((round.key.clone(), round.seed, at), card.is_some() || at.is_none());
+    {
+        let handle = props.handle.clone();
+        use_effect_with((at.is_none(), round.key.clone()), move |(is_summary, _)| {
+            if *is_summary {
+                handle.update(|round| round.is_finished = true);
+            }
+        });
+    }
+    let mark = |(index, answer): (usize, &Option<Answer>)| match answer {
+        Some(answer) => Mark::from_result(answer.review.is_right()),
+        None if at == Some(index) => Mark::Current,
+        None => Mark::Open,
+    };
+    let marks: Vec<Mark> = round.answers.iter().enumerate().map(mark).collect();
+    let position = match at.map(|at| (at, round.place_in_retry(at))) {
+        None => "Finished".to_owned(),
+        Some((_, Some((nth, n)))) => format!("Retry {nth} of {n}"),
+        Some((at, None)) => format!("{} of {}", at + 1, marks.len()),
+    };
+    let body = match (at, card) {
+        (Some(at), Some(card)) => {
+            let seed = if let RoundKind::Problems(first) = props.kind {
+                let positions = (0..=at).filter(|other| round.cards[*other] == card.id);
+                unrepeated_seed(card, positions.map(|at| first.wrapping_add(at as u64)))
+            } else {
+                round.seed_at(at)
+            };
+            let (on_answer, moves) =
+                (player.callback(move |player, answer| player.record(at, answer)), player.moves(at));
+            html! {
+                <PracticeCard key={format!("{} {seed}", card.id)} {card} {seed} name={format!("Card {position}")}
+                    answer={round.answers[at].clone()} {on_answer} {moves} aside={props.aside.clone()} />
+            }
+        }
+        (Some(_), None) => loading.view(),
+        (None, _) => {
+            summary(round, &props.ending, (props.kind == RoundKind::Cards).then(|| player.callback(Player::retry)))
+        }
+    };
+    let onkeydown = player.callback(|player, event: KeyboardEvent| {
+        let is_undo = event.key() == "z" && (event.ctrl_key() || event.meta_key()) && !browser::is_in_field(&event);
+        if let Some(latest) = player.props.handle.round.latest().filter(|_| is_undo && player.can_undo()) {
+            event.prevent_default();
+            player.undo(latest);
+        }
+    });
+    let part = if props.part.is_empty() { String::new() } else { format!(" · {}", props.part) };
+    let place = html! { <><span>{ dynamic_text(position) }</span><span class="part">{ dynamic_text(part) }</span></> };
+    html! {
+        <div class="page card-set" {onkeydown}>
+            { round_header(&props.title, place, &marks, props.tools.clone()) }
+            { props.notices.clone() }
+            <div>{ body }</div>
+            <p class="study-more">{ dynamic_text(card.map_or("", key_hint)) }</p>
+        </div>
+    }
+}
+
+/// Moves the focus to each question after the first, and to the summary, so that screen readers read them.
+#[hook]
+fn use_focus(position: (String, u64, Option<usize>), is_loaded: bool) {
+    let previous = use_mut_ref(|| position.clone());
+    use_effect_with((position, is_loaded), move |(position, is_loaded)| {
+        if *is_loaded && previous.replace(position.clone()) != *position {
+            browser::scroll_up_to(".set-header");
+            browser::focus(".prompt");
+        }
+    });
+}
+
+/// The actions on a round.
+#[derive(Clone)]
+struct Player {
+    props: RoundPlayerProps,
+    progress: ProgressHandle,
+}
+
+impl Player {
+    fn callback<T: 'static>(&self, action: impl Fn(&Player, T) + 'static) -> Callback<T> {
+        let player = self.clone();
+        Callback::from(move |value| action(&player, value))
+    }
+
+    /// Saves an answer in place of any earlier one. Rating a recall card also moves on.
+    fn record(&self, at: usize, mut answer: Answer) {
+        let RoundPlayerProps { handle, kind, on_move, .. } = &self.props;
+        if let Some(earlier) = &handle.round.answers[at] {
+            self.progress.undo(&earlier.review);
+            answer.review.at = answer.review.at.max(earlier.review.at + 1);
+        }
+        // A review is identified by its card and time, so it must not coincide with one that was undone.
+        let reviews = self.progress.progress.reviews();
+        while reviews.iter().any(|other| other.at == answer.review.at && other.card == answer.review.card) {
+            answer.review.at += 1;
+        }
+        if *kind == RoundKind::Cards {
+            self.progress.record(answer.review.clone());
+        }
+        let is_rated = answer.review.mode == AnswerMode::Recall;
+        handle.update(|round| round.answers[at] = Some(answer));
+        if is_rated && !embed::is_single_card() {
+            on_move.emit(handle.round.next(at));
+        }
+    }
+
+    /// Returns whether answers can be taken back. A host page has already been told of them.
+    fn can_undo(&self) -> bool {
+        self.props.kind == RoundKind::Cards && !embed::is_embedded()
+    }
+
+    /// Takes an answer back and asks its card again.
+    fn undo(&self, at: usize) {
+        let RoundPlayerProps { handle, on_move, .. } = &self.props;
+        if let Some(answer) = &handle.round.answers[at] {
+            self.progress.undo(&answer.review);
+        }
+        handle.update(|round| round.answers[at] = None);
+        if self.props.at != Some(at) {
+            on_move.emit(Some(at));
+        }
+    }
+
+    fn retry(&self, positions: Vec<usize>) {
+        let first = positions.first().copied();
+        self.props.handle.update(|round| round.retry(positions));
+        self.props.on_move.emit(first);
+    }
+
+    /// Renders Undo, Previous and Next.
+    fn moves(&self, at: usize) -> Html {
+        let RoundPlayerProps { handle, on_move, kind, .. } = &self.props;
+        let (previous, next, is_answered) =
+            (handle.round.previous(at), handle.round.next(at), handle.round.answers[at].is_some());
+        let name = match (next, kind) {
+            (None, _) => "Finish",
+            (_, RoundKind::Cards) => "Next card",
+            (_, RoundKind::Problems(_)) => "Next problem",
+        };
+        html! {
+            <>
+                <button type="button" class="plain" hidden={!is_answered || !self.can_undo()} title="Ctrl+Z"
+                    onclick={self.callback(move |player, _: MouseEvent| player.undo(at))}>{ "Undo" }</button>
+                <button type="button" class="plain" disabled={previous.is_none()}
+                    onclick={on_move.reform(move |_: MouseEvent| previous)}>{ "Previous" }</button>
+                <button type="button" class={if is_answered { "primary" } else { "plain" }}
+                    onclick={on_move.reform(move |_: MouseEvent| next)}>{ name }</button>
+            </>
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The hook that holds the current round. It is kept in sessionStorage, so it survives a reload or a visit to a lab.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::pages::quiz::card_view::{is_session_kept, kept_draft};
+use crate::platform::browser::{self, storage};
+use crate::platform::navigation::{NavigationKind, use_site};
+use crate::study::round::Round;
+
+/// Returns the storage key for a round. Each page has its own, so looking a card up does not end the day's round.
+fn storage_key(round_key: &str) -> String {
+    format!("faultline.round.{}", round_key.split(['?', ' ']).next().unwrap_or_default())
+}
+
+/// Handle for reading and changing the current round.
+#[derive(Clone)]
+pub struct RoundHandle {
+    pub round: Round,
+    /// The position at which the round was started or continued.
+    pub start: usize,
+    latest: Rc<RefCell<Option<(Round, usize)>>>,
+    render: UseForceUpdateHandle,
+}
+
+impl PartialEq for RoundHandle {
+    fn eq(&self, other: &Self) -> bool {
+        self.round == other.round
+    }
+}
+
+impl RoundHandle {
+    /// Changes the latest state, which may be newer than the last render.
+    pub fn update(&self, change: impl FnOnce(&mut Round)) {
+        if let Some((round, _)) = &mut *self.latest.borrow_mut() {
+            change(round);
+            keep(round);
+        }
+        self.render.force_update();
+    }
+}
+
+fn keep(round: &Round) {
+    if is_session_kept() {
+        storage::write_session(&storage_key(&round.key), &round.to_text());
+    }
+}
+
+/// Continues the round with this `key`, or starts one with the cards that `draw` returns once they are known.
+///
+/// A finished round is shown again only if the URL names a position in it, or the student has gone back to it.
+#[hook]
+pub fn use_round(key: String, names_position: bool, draw: impl FnOnce() -> Option<Vec<String>>) -> Option<RoundHandle> {
+    let is_revisit = use_site().navigation_kind == NavigationKind::History;
+    let (latest, render) = (use_mut_ref(|| None::<(Round, usize)>), use_force_update());
+    let is_wanted = |round: &Round| round.key == key && (!round.is_finished || names_position || is_revisit);
+    let is_begun = |round: &Round| {
+        let has_draft = |(at, card): (usize, &String)| kept_draft(card, round.seed_at(at)).is_some();
+        round.latest().is_some() || round.cards.iter().enumerate().any(has_draft)
+    };
+    let kept = || {
+        let text = is_session_kept().then(|| storage::read_session(&storage_key(&key))).flatten()?;
+        Round::parse(&text).filter(|round| is_wanted(round) && (is_revisit || is_begun(round)))
+    };
+    // Prerendering must be deterministic.
+    let seed = || browser::IS_BROWSER.then(browser::new_seed).flatten().unwrap_or_default();
+    let current = latest.take().filter(|(round, _)| is_wanted(round)).or_else(|| {
+        let round = kept().or_else(|| Some(Round::new(key.clone(), seed(), draw()?)))?;
+        keep(&round);
+        Some((round.clone(), round.first_open()))
+    });
+    latest.replace(current.clone());
+    current.map(|(round, start)| RoundHandle { round, start, latest, render })
+}

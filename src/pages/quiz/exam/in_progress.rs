@@ -1,0 +1,188 @@
+//! The exam in progress: the card player without marking, with a clock and free navigation.
+
+use yew::prelude::*;
+
+use super::numbers::{NumberState, numbers};
+use super::storage::AttemptHandle;
+use crate::pages::quiz::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
+use crate::platform::browser;
+use crate::study::exam::{Answer, Attempt, ExamConfig, format_duration};
+use crate::study::question::{Question, QuestionKind, Response};
+use crate::ui::dialog::Dialog;
+use crate::ui::notice::notice;
+use crate::ui::widgets::{checkbox, dynamic_text, placeholder};
+
+#[derive(Properties, PartialEq)]
+pub struct ExamPaperProps {
+    pub config: ExamConfig,
+    pub handle: AttemptHandle,
+}
+
+#[component]
+pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
+    let is_confirming = use_state(|| false);
+    let Some((attempt, questions)) = &*handle.current else { return placeholder() };
+    let (at, n, left_ms) = (attempt.at, questions.items.len(), attempt.clock.left_ms(config.limit_ms()));
+    let Some((question, answer)) = questions.items.get(at).zip(attempt.answers.get(at)) else {
+        return html! { <p class="page">{ "These topics have no questions that a page can mark." }</p> };
+    };
+    let on_move = {
+        let handle = handle.clone();
+        Callback::from(move |to: usize| handle.update(move |attempt| attempt.at = to))
+    };
+    let set_confirming = |is_open: bool| {
+        let is_confirming = is_confirming.setter();
+        Callback::from(move |()| is_confirming.set(is_open))
+    };
+    let on_hand_in = set_confirming(true).reform(|_: MouseEvent| ());
+    let (name, on_next) =
+        if at + 1 < n { ("Next", on_move.reform(move |_| at + 1)) } else { ("Hand in", on_hand_in.clone()) };
+    let on_flag = {
+        let handle = handle.clone();
+        move |is_on| change_answer(&handle, at, move |answer| answer.is_flagged = is_on)
+    };
+    let actions = html! {
+        <>
+            <button type="button" class="plain" disabled={at == 0} onclick={on_move.reform(move |_| at.saturating_sub(1))}>{ "Previous" }</button>
+            <span>{ checkbox("flag", "Flag for later".to_owned(), answer.is_flagged, on_flag) }</span>
+            <button type="button" class="primary" onclick={on_next}>{ name }</button>
+        </>
+    };
+    let dialog =
+        is_confirming.then(|| confirmation(attempt, &questions.items, handle, set_confirming(false).reform(|_| ())));
+    html! {
+        <div class="page card-set exam sitting">
+            <div class="set-header">
+                <h1 tabindex="-1">{ "Exam" }</h1>
+                <p class="card-place">{ dynamic_text(format!("{} of {n}", at + 1)) }</p>
+                { numbers(attempt.answers.iter().map(number_state), at, &on_move) }
+                <p class="time-left" role="timer" aria-live="off">{ format!("{} left", format_countdown(left_ms)) }</p>
+                <button type="button" onclick={on_hand_in}>{ "Hand in" }</button>
+            </div>
+            <p class="hidden-name" role="status">{ time_warning(left_ms, config.minutes) }</p>
+            { storage_warning(handle) }
+            <div>
+                <CardFrame key={question.card.id.clone()} card={question.card} numeric={question.numeric().cloned()}
+                    phase={Phase::Exam} name={format!("Question {} of {n}", at + 1)} {actions}>
+                    { controls(question, answer, at, handle) }
+                </CardFrame>
+            </div>
+            <p class="study-more">{ dynamic_text(key_hint(question.card)) }</p>
+            <>{ for dialog }</>
+        </div>
+    }
+}
+
+fn number_state(answer: &Answer) -> NumberState {
+    let is_answered = answer.response.is_some();
+    let (answered, flagged) =
+        (if is_answered { "answered" } else { "not answered" }, if answer.is_flagged { ", flagged" } else { "" });
+    let class = classes!(is_answered.then_some("filled"), answer.is_flagged.then_some("flagged"));
+    NumberState { class, sign: "", words: format!("{answered}{flagged}") }
+}
+
+fn change_answer(handle: &AttemptHandle, at: usize, change: impl FnOnce(&mut Answer) + 'static) {
+    handle.update(move |attempt| attempt.answers.get_mut(at).map_or((), change));
+}
+
+/// Renders the answer controls. Every keystroke is saved, because time may run out at any moment.
+fn controls(question: &Question, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
+    let (handle, response) = (handle.clone(), answer.response.as_ref());
+    let on_change = Callback::from(move |response: Option<Response>| {
+        if let Some(Response::Choice(_)) = response {
+            // Enter would press the choice again.
+            browser::focus(".card-actions .primary");
+        }
+        change_answer(&handle, at, move |answer| answer.response = response);
+    });
+    // It says how the text is read, and not whether it is correct.
+    let reading = match question.numeric().zip(response.and_then(Response::text)) {
+        Some((numeric, typed)) => numeric.interpret(typed).map(|value| format!("Read as {value}.")),
+        None => Ok(String::new()),
+    };
+    html! {
+        <>
+            { answer_controls(AnswerControls { question, response, is_selectable: true, reading, on_change }) }
+            <p class="hint" hidden={!matches!(question.kind, QuestionKind::Order(_))}>{ "It counts as answered once you have moved a step." }</p>
+        </>
+    }
+}
+
+fn storage_warning(handle: &AttemptHandle) -> Html {
+    if handle.is_persisted {
+        return placeholder();
+    }
+    let body = html! { <p>{ "Do not close or reload this page before you have handed in." }</p> };
+    notice("This browser keeps nothing here, or has no room", body)
+}
+
+/// Renders the dialog that lists the unanswered, unreadable and flagged questions before the exam is handed in.
+fn confirmation(attempt: &Attempt, questions: &[Question], handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
+    let list = |label: &str, is_listed: fn(&Question, &Answer) -> bool| {
+        let listed =
+            (1..).zip(questions.iter().zip(&attempt.answers)).filter(|(_, (it, answer))| is_listed(it, answer));
+        let numbers: Vec<String> = listed.map(|(nth, _): (usize, _)| nth.to_string()).collect();
+        let noun = if numbers.len() == 1 { "question" } else { "questions" };
+        (!numbers.is_empty()).then(|| format!("{label} {noun} {}. ", numbers.join(", ")))
+    };
+    let unanswered = list("You have not answered", |_, answer| answer.response.is_none());
+    let unanswered = unanswered.unwrap_or_else(|| "You have answered every question. ".to_owned());
+    let flagged = list("You flagged", |_, answer| answer.is_flagged).unwrap_or_default();
+    let unreadable = list("Check the number or its unit in", |question, answer| {
+        let typed = answer.response.as_ref().and_then(Response::text);
+        question.numeric().zip(typed).is_some_and(|(numeric, typed)| numeric.interpret(typed).is_err())
+    });
+    let handle = handle.clone();
+    html! {
+        <Dialog title="Hand in now?" {on_close}>
+            <p>{ unanswered + &unreadable.unwrap_or_default() + &flagged }{ "You cannot change your answers afterwards." }</p>
+            <form method="dialog" class="actions">
+                <button>{ "Keep working" }</button>
+                <button type="button" class="primary" onclick={move |_: MouseEvent| handle.submit()}>{ "Hand in" }</button>
+            </form>
+        </Dialog>
+    }
+}
+
+/// Formats the remaining time as `12:05`.
+fn format_countdown(left_ms: u64) -> String {
+    let seconds = left_ms.div_ceil(1_000);
+    format!("{}:{:02}", seconds / 60, seconds % 60)
+}
+
+/// Returns the screen reader announcement at five minutes and at one minute left, if the exam is longer than that.
+fn time_warning(left_ms: u64, minutes: u8) -> String {
+    let passed =
+        [1_u8, 5].into_iter().find(|threshold| *threshold < minutes && left_ms <= u64::from(*threshold) * 60_000);
+    passed.map_or_else(String::new, |threshold| format!("{} left", format_duration(u64::from(threshold) * 60_000)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn countdown_rounds_up_to_whole_seconds() {
+        for (left_ms, expected) in
+            [(0, "0:00"), (1, "0:01"), (59_001, "1:00"), (725_000, "12:05"), (7_200_000, "120:00")]
+        {
+            assert_eq!(format_countdown(left_ms), expected);
+        }
+    }
+
+    #[test]
+    fn time_is_announced_at_five_minutes_and_at_one() {
+        for (left_ms, minutes, expected) in [
+            (900_000, 20, ""),
+            (300_001, 20, ""),
+            (300_000, 20, "5 min left"),
+            (60_001, 20, "5 min left"),
+            (60_000, 20, "1 min left"),
+            (240_000, 4, ""),
+            (300_000, 5, ""),
+            (60_000, 1, ""),
+        ] {
+            assert_eq!(time_warning(left_ms, minutes), expected, "{left_ms} of {minutes}");
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! The exam page: setup, timed questions and the report.
+//!
+//! The query string determines the questions, and `storage` persists the answers. The page shows one of four views:
+//! `setup`, the `landing` page of a given exam, the exam `in_progress`, or the `report`, whose questions open in a
+//! `review` (`review=3`). Opening another exam's URL does not discard an exam in progress.
+
+mod in_progress;
+mod landing;
+mod numbers;
+mod report;
+mod review;
+mod setup;
+mod storage;
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use self::setup::ExamSetup;
+pub use self::setup::{NO_EXAM_CARDS, size_fields};
+use self::storage::{AttemptHandle, use_attempt};
+use super::card_view::{use_card_keys, use_glossary};
+use super::due::use_study_scope_with;
+use crate::content::TextBundle;
+use crate::pages::common::query_state::use_query_state;
+use crate::platform::attachment::is_attached;
+use crate::platform::browser;
+use crate::platform::embed;
+use crate::platform::loader::use_text_bundles;
+use crate::platform::navigation::{Location, Site, current_location, use_site};
+use crate::platform::route::Route;
+use crate::study::decks::use_decks;
+use crate::study::exam::{ExamConfig, QuestionSet, Report, received_link};
+use crate::study::progress::{self, use_progress};
+use crate::study::question::AnswerText;
+
+#[component]
+pub fn ExamPage() -> Html {
+    let site = use_site();
+    let decks = use_decks();
+    let scope = use_study_scope_with(&decks);
+    let (all_topics, is_loaded) = (scope.all_topics, scope.is_loaded);
+    let (query, reviewed) = review::split_query(&site.location.query);
+    let (mut config, warnings) = ExamConfig::from_query(query, &all_topics);
+    if query.is_empty() {
+        config.topics = all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
+    }
+    if let Some(seed) = use_random_seed(ExamConfig::has_seed(&site.location.query)) {
+        config.seed = seed;
+    }
+    let latest = use_query_state(&config);
+    let is_shared = use_is_shared(&site);
+    let loading = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
+    // User decks can change while the page is open, so they are a dependency of the question set.
+    let questions: Rc<Option<QuestionSet>> =
+        use_memo((config.clone(), has_all_cards, decks.collection.clone()), |(config, has_all_cards, _)| {
+            has_all_cards.then(|| QuestionSet::new(config))
+        });
+    let attempt = use_attempt(&config, &all_topics, questions.clone());
+    use_record_reviews(&config, &attempt);
+    use_focus(&attempt, reviewed);
+    use_decks_in_address(&site);
+    use_card_keys();
+    use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
+    match &*attempt.current {
+        None => {
+            let setup = ExamSetup { site, config, latest, attempt: attempt.clone(), questions };
+            let warnings = if is_loaded { &*warnings } else { &[] };
+            let body = match *is_shared {
+                true => landing::landing_page(&setup, warnings, loading.view(), is_shared.setter()),
+                false => setup.view(warnings, loading.view()),
+            };
+            html! { <div key="setup" class="page exam"><h1 tabindex="-1">{ "Exam" }</h1>{ body }</div> }
+        }
+        Some((current, questions)) if current.submitted_at.is_some() => {
+            let report = Report::new(&config, questions, current);
+            match reviewed.filter(|at| *at < questions.items.len()) {
+                Some(at) => review::review(&site, &report, at),
+                None => report::report(&site, &report, &attempt),
+            }
+        }
+        Some(_) => html! { <in_progress::ExamPaper {config} handle={attempt.clone()} /> },
+    }
+}
+
+/// Returns the absolute URL of an exam, with the decks that came in its link.
+fn exam_url(site: &Site, config: &ExamConfig) -> String {
+    let query = config.to_query();
+    browser::absolute_url(&site.href(&Route::Exam, &received_link::with_decks(&query).unwrap_or(query)))
+}
+
+/// Keeps those decks in the address bar. The router does not learn of them, because it would take them in again.
+#[hook]
+fn use_decks_in_address(site: &Site) {
+    let root = site.root.clone();
+    // After every render, since the router may rewrite the address without changing the query.
+    use_effect(move || {
+        let lacks_decks = |shown: &Location| shown.route == Route::Exam && !shown.query.split('&').any(is_attached);
+        let shown = current_location(&root).filter(lacks_decks);
+        if let Some(query) = shown.and_then(|shown| received_link::with_decks(&shown.query)) {
+            browser::replace_url(&embed::with_options(root.url(&Route::Exam, &query)));
+        }
+    });
+}
+
+/// Tracks whether the user arrived through a shared exam URL. A teacher's own edits also change the URL, but they do
+/// not count as navigation and leave the setup form open.
+#[hook]
+fn use_is_shared(site: &Site) -> UseStateHandle<bool> {
+    let has_exam = ExamConfig::has_seed(&site.location.query);
+    let is_shared = use_state_eq(|| has_exam);
+    let setter = is_shared.setter();
+    use_effect_with(site.navigation_id, move |_| setter.set(has_exam));
+    is_shared
+}
+
+/// Generates a random seed if the URL has none: a new one on each visit and after each exam.
+#[hook]
+fn use_random_seed(has_exam: bool) -> Option<u64> {
+    // Prerendering must be deterministic.
+    let needs_seed = !has_exam && browser::IS_BROWSER;
+    *use_memo(needs_seed, |needs_seed| needs_seed.then(browser::new_seed).flatten())
+}
+
+/// Records the answers as reviews once the exam is submitted, and not before. Recording them again has no effect.
+#[hook]
+fn use_record_reviews(config: &ExamConfig, attempt: &AttemptHandle) {
+    let handle = use_progress();
+    let submitted_at = attempt.current.as_ref().as_ref().and_then(|(attempt, _)| attempt.submitted_at);
+    let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
+    let (config, current) = (config.clone(), attempt.current.clone());
+    use_effect_with((submitted_at, is_loaded), move |(submitted_at, is_loaded)| {
+        if let (true, Some(_), Some((attempt, questions))) = (*is_loaded, submitted_at, &*current) {
+            let report = Report::new(&config, questions, attempt);
+            if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
+                post_answers(&report);
+            }
+        }
+    });
+}
+
+/// Moves the focus to each question, and to the score, after it renders.
+#[hook]
+fn use_focus(attempt: &AttemptHandle, reviewed: Option<usize>) {
+    let current = attempt.current.as_ref().as_ref();
+    let position = current.map(|(attempt, _)| (attempt.submitted_at.is_some(), attempt.at, reviewed));
+    use_effect_with(position, move |position| {
+        if position.is_some() {
+            browser::scroll_up_to(".set-header");
+            browser::focus(".prompt");
+            numbers::scroll_to_current();
+        }
+    });
+}
+
+/// Posts each answer of a submitted exam to the host page.
+fn post_answers(report: &Report) {
+    for (item, grade) in report.items() {
+        let given = grade.given.as_ref().map(AnswerText::plain);
+        let texts = [
+            ("card", Some(item.card.id.clone())),
+            ("kind", Some(item.kind.name().to_owned())),
+            ("topic", Some(item.topic.id.to_owned())),
+            ("rating", given.is_some().then(|| if grade.is_right { "good" } else { "again" }.to_owned())),
+            ("given", given),
+            ("expected", Some(grade.right.plain())),
+        ];
+        let texts = texts.map(|(name, text)| (name, text.map_or(JsValue::NULL, JsValue::from)));
+        let values: Vec<(&str, JsValue)> = texts.into_iter().chain([("correct", grade.is_right.into())]).collect();
+        embed::post_to_host("answer", &values);
+    }
+}

@@ -1,0 +1,261 @@
+//! The page for user-created decks: import from a file or pasted text, edit, export and delete.
+//!
+//! Decks are stored in this browser and are studied alongside the built-in cards.
+
+mod editor;
+mod import;
+
+use yew::prelude::*;
+
+use crate::content::{self, TextBundle};
+use crate::platform::browser;
+use crate::platform::browser::storage::StorageError;
+use crate::platform::file_import::{self, ImportOptions};
+use crate::platform::loader::{LoadState, use_text_bundles};
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::Route;
+use crate::study::decks::import::toml;
+use crate::study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
+use crate::ui::format::format_thousands;
+use crate::ui::notice::notice;
+use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{button, client_only, confirming_button, placeholder, select};
+use editor::DeckEditor;
+use import::{ImportOutcome, ImportSource, import_deck, import_form, import_report};
+
+const TOML_MIME: &str = "application/toml";
+const CSV_MIME: &str = "text/csv";
+/// Starter deck with one card of each kind.
+const TEMPLATE_TOML: &str = include_str!("../../../study/decks/template.toml");
+const TEMPLATE_CSV: &str = include_str!("../../../study/decks/template.csv");
+
+/// The action in progress on one of the decks.
+#[derive(Debug, Clone, Default, PartialEq)]
+enum DeckAction {
+    #[default]
+    None,
+    /// Waiting for a second click to confirm removal of the deck with this id.
+    Removing(String),
+    Editing(String),
+}
+
+#[component]
+pub fn DecksPage() -> Html {
+    let decks = use_decks();
+    let outcome = use_state(ImportOutcome::default);
+    let paste_fields = [use_node_ref(), use_node_ref()];
+    let action = use_state(DeckAction::default);
+    let selected_topic = use_state(|| content::published_topics().next());
+    let loading = use_text_bundles(selected_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    let on_drop = {
+        let (decks, outcome) = (decks.clone(), outcome.setter());
+        Callback::from(move |event: DragEvent| {
+            if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
+                event.prevent_default();
+                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), outcome.clone());
+            }
+        })
+    };
+    file_import::use_prefetch_importers();
+    let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
+    html! {
+        <div class="page decks" ondragover={on_drag_over} ondrop={on_drop}>
+            <h1 tabindex="-1">{ "Your own decks" }</h1>
+            <p class="lead">
+                { "Import your own questions, or your teacher’s, to study them, use them in an exam or export them. \
+                   They stay in this browser and are sent nowhere." }
+            </p>
+            { client_only(|| html! {
+                <div>
+                    { status_notice(&decks.status) }
+                    { import_form(&decks, &outcome.setter(), &paste_fields) }
+                    { import_report(&outcome, &decks, &outcome.setter()) }
+                    { deck_list(&decks, &action) }
+                </div>
+            }) }
+            <h2>{ "Write a deck" }</h2>
+            { how_to() }
+            { client_only(|| templates(*selected_topic, &selected_topic.setter(), &loading)) }
+        </div>
+    }
+}
+
+/// Renders a notice about deck storage, if needed. Blocked storage and corrupt cards are reported above the page
+/// instead.
+fn status_notice(status: &StorageStatus) -> Html {
+    match status {
+        StorageStatus::MemoryOnly(StorageError::Full) => notice(
+            "The browser's storage is full",
+            html! { <p>{ "What you opened last lasts until you close the page. Remove a deck to make room; keep the files." }</p> },
+        ),
+        StorageStatus::NewerVersion(_) => notice(
+            "A newer Faultline saved your decks",
+            html! { <p>{ "They were left as they are, and new decks are saved beside them. Reload the page to get the newer version." }</p> },
+        ),
+        _ => placeholder(),
+    }
+}
+
+/// Lists the stored decks.
+fn deck_list(decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    if decks.collection.decks().is_empty() {
+        return html! { <p>{ "You have no decks in this browser yet." }</p> };
+    }
+    let entry = |deck: &UserDeck| html! { <li key={deck.id.clone()}>{ deck_view(deck, decks, action) }</li> };
+    html! { <ul class="shelf">{ for decks.collection.decks().iter().map(entry) }</ul> }
+}
+
+fn deck_view(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    let n = deck.cards.len();
+    let actions = if **action == DeckAction::Editing(deck.id.clone()) {
+        let action = action.setter();
+        let on_close = Callback::from(move |()| {
+            action.set(DeckAction::None);
+            browser::focus("h1");
+        });
+        html! { <DeckEditor decks={decks.clone()} deck={deck.clone()} {on_close} /> }
+    } else {
+        actions(deck, decks, action)
+    };
+    let title = decks.collection.distinct_title(deck);
+    html! {
+        <section aria-label={title.clone()}>
+            <h2>{ title }</h2>
+            <p class="soft">{ if n == 1 { "1 card".to_owned() } else { format!("{} cards", format_thousands(n as u64)) } }</p>
+            { actions }
+        </section>
+    }
+}
+
+fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    let save = |extension: &'static str, mime: &'static str, write: fn(&UserDeck) -> String| {
+        let name = format!("Save “{}” as {}", deck.title, extension.to_ascii_uppercase());
+        let deck = deck.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let _ = browser::save_file(&format!("{}.{extension}", deck.id), mime, &write(&deck));
+        });
+        html! { <button type="button" {onclick} aria-label={name}>{ extension.to_ascii_uppercase() }</button> }
+    };
+    let on_edit = {
+        let (action, id) = (action.setter(), deck.id.clone());
+        Callback::from(move |_| action.set(DeckAction::Editing(id.clone())))
+    };
+    let is_confirming = **action == DeckAction::Removing(deck.id.clone());
+    let on_remove = {
+        let (decks, action, id) = (decks.clone(), action.setter(), deck.id.clone());
+        Callback::from(move |()| {
+            if is_confirming {
+                decks.remove(&id);
+                browser::focus("h1");
+            }
+            action.set(if is_confirming { DeckAction::None } else { DeckAction::Removing(id.clone()) });
+        })
+    };
+    let query = |key: &str| query::write(&[(key, deck.topic_id())]);
+    html! {
+        <p class="transfer">
+            <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
+            <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
+            if deck.cards.iter().any(|card| card.kind != DraftKind::Recall) {
+                <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
+            } else {
+                <span class="hint">{ "No exam: its cards are all self-marked" }</span>
+            }
+            <Link to={Route::CardExport} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
+            { button("Edit", on_edit) }
+            { save("toml", TOML_MIME, toml::write) }
+            { save("csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }
+            { confirming_button(["Remove", "Yes, remove it"], is_confirming, on_remove) }
+        </p>
+    }
+}
+
+fn how_to() -> Html {
+    let column = |name: &'static str, meaning: &'static str| row(name, vec![meaning.to_owned()]);
+    html! {
+        <div class="prose">
+            <p>
+                { "When you open a file with the name or the " }<code>{ "id" }</code>
+                { " of a deck that is here, the page asks whether to replace it. Cards that keep their ids keep your progress. \
+                   A card with an error is skipped and listed, and the others are imported." }
+            </p>
+            <p>{ "An exam asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>
+            <p>
+                { "Texts may use " }<code>{ "*emphasis*" }</code>{ ", " }<code>{ "**strong**" }</code>{ " and " }
+                <code>{ "`code`" }</code>{ ". HTML and web addresses are shown as plain text." }
+            </p>
+            { table("Columns of a CSV file, and keys of TOML", &head(&["CSV", "TOML and meaning"]), vec![
+                column("question", "prompt: the question. Required."),
+                column("answer", "answer: the correct answer. Required, unless the card has steps."),
+                column("id", "id: lower-case letters, digits and hyphens. Without one, the question identifies the card."),
+                column("why", "why: shown with the answer."),
+                column("wrong 1, wrong 2 …", "distractors = [{ text = … }]: wrong choices, up to eight."),
+                column("answer position", "answer_position: the answer’s place among the choices, which are then not shuffled."),
+                column("why wrong 1 …", "wrong_because: why that choice is wrong."),
+                column("belief 1 …", "belief: the misconception behind that choice, as a sentence."),
+                column("step 1, step 2 …", "order = [ … ]: three to seven steps in their right order."),
+                column("unit", "numeric = { unit = … }: the answer is a number in duration, percent, count, share or ms."),
+                column("tolerance", "numeric = { tolerance = … }: 1%, exact, or an amount in the answer’s unit."),
+                column("lab, scenario", "evidence = { lab = …, scenario = … }: opens a lab at that state."),
+            ]) }
+        </div>
+    }
+}
+
+/// Renders download buttons for the templates and for a built-in topic's cards as TOML.
+fn templates(
+    selected: Option<&'static content::Topic>,
+    set_selected: &UseStateSetter<Option<&'static content::Topic>>,
+    loading: &LoadState,
+) -> Html {
+    let save = |name: &'static str, file: &'static str, mime: &'static str, text: &'static str| {
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let _ = browser::save_file(file, mime, text);
+        });
+        html! { <button type="button" {onclick}>{ name }</button> }
+    };
+    let options = crate::platform::course_path::topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
+    let on_select = {
+        let set_selected = set_selected.clone();
+        Callback::from(move |id: String| set_selected.set(content::topic(&id)))
+    };
+    let texts = selected.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some((topic, texts)) = texts {
+            let _ = browser::save_file(
+                &format!("{}.toml", topic.id),
+                TOML_MIME,
+                &toml::write(&topic_to_deck(topic, texts)),
+            );
+        }
+    });
+    html! {
+        <div>
+            <p class="transfer">
+                { save("A template in TOML", "deck.toml", TOML_MIME, TEMPLATE_TOML) }
+                { save("A template in CSV", "deck.csv", CSV_MIME, TEMPLATE_CSV) }
+            </p>
+            <div class="transfer">
+                { select("Or the cards of", options.collect(), selected.map_or("", |topic| topic.id), on_select) }
+                <button type="button" {onclick} disabled={texts.is_none()}>{ "Save them as TOML" }</button>
+            </div>
+            { if texts.is_none() { loading.view() } else { placeholder() } }
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::decks;
+
+    #[test]
+    fn templates_import_without_errors() {
+        for (name, text) in [("deck.toml", TEMPLATE_TOML), ("deck.csv", TEMPLATE_CSV)] {
+            let parsed = decks::parse(name, text, ImportOptions::default()).expect("the template is unambiguous");
+            assert_eq!(parsed.errors, [], "{name}");
+            assert!(parsed.cards.len() >= 3, "{name}");
+        }
+    }
+}

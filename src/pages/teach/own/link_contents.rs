@@ -1,0 +1,65 @@
+//! The decks and the course that a link holds.
+
+use crate::pages::teach::own_course::items::Contents;
+use crate::platform::attachment;
+use crate::study::decks::DeckCollection;
+use crate::study::own::course::Course;
+use crate::study::own::draft_tab::Document;
+use crate::study::own::pack::{Source, unpack};
+use crate::study::own::received_decks::{Delivery, receive};
+use crate::study::own::sent_deck::{self, Channel};
+use crate::study::progress::storage::Storage;
+
+#[derive(Clone, PartialEq)]
+pub struct LinkContents {
+    /// The link's own decks, followed by those of its course.
+    deliveries: Vec<Delivery>,
+    /// The course, with the value of its attachment.
+    pub course: Option<(Contents, String)>,
+}
+
+impl LinkContents {
+    /// Parses the `texts` of a link's attachments, of which a course is the last. `query` is that of its page.
+    ///
+    /// # Errors
+    /// Says what cannot be read, and why.
+    pub fn parse(attachments: &[(&str, String)], texts: &[String], query: &str) -> Result<LinkContents, String> {
+        let mut deliveries = Vec::new();
+        let mut course = None;
+        for ((key, link), text) in attachments.iter().zip(texts) {
+            if *key == attachment::DECK {
+                deliveries.push(Delivery::new(&sent_deck::parse(text)?, link, query));
+                continue;
+            }
+            let mut contents = Contents::from_file(&Course::parse(text)?)?;
+            let source = if contents.id.is_empty() { link.clone() } else { contents.id.clone() };
+            let deck_ids = std::mem::take(&mut contents.deck_ids);
+            for deck in contents.decks_mut() {
+                if let Some(ids) = deck_ids.get(&deck.id) {
+                    deck.id = ids.sent_id(Channel::Link);
+                }
+                deliveries.push(Delivery::new(deck, &source, query));
+            }
+            course = Some((contents, link.clone()));
+        }
+        Ok(LinkContents { deliveries, course })
+    }
+
+    /// Stores the decks, and returns the ids that they have in this browser. The course then uses those ids too.
+    pub fn store(&mut self, storage: &dyn Storage, decks: &mut DeckCollection) -> Vec<String> {
+        if self.deliveries.is_empty() {
+            return Vec::new();
+        }
+        let ids = receive(storage, decks, &self.deliveries);
+        if let Some((contents, _)) = &mut self.course {
+            let n_others = ids.len() - contents.decks_mut().count();
+            contents.decks_mut().zip(&ids[n_others..]).for_each(|(deck, id)| deck.id.clone_from(id));
+        }
+        ids
+    }
+}
+
+/// Returns whether a course's attachment names a file, which can change while the link stays the same.
+pub fn is_hosted(link: &str) -> bool {
+    matches!(unpack(link, attachment::COURSE), Ok(Source::File(_)))
+}

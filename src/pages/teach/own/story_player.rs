@@ -1,0 +1,107 @@
+//! A lab's page with a lecturer's story in place of its own.
+
+use faultline_content::story::Story;
+use yew::prelude::*;
+
+use super::{LabView, failure, use_attachments, waiting};
+use crate::content::{self, Lab, OwnStory, TextBundle};
+use crate::lab_kit::guest::Guest;
+use crate::pages::teach::byline::{byline, credit};
+use crate::pages::teach::own_work::{edit_location, save_as_draft};
+use crate::platform::loader::use_text_bundles;
+use crate::platform::navigation::{Link, Location, Site, use_site};
+use crate::platform::route::Route;
+use crate::platform::{attachment, browser, embed};
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{Draft, DraftStorage, Kind};
+use crate::study::own::story_file::{self, check, compile, finished};
+use crate::ui::icon::{self, icon};
+use crate::ui::term::Definitions;
+
+#[derive(Properties, PartialEq)]
+pub struct StoryPlayerProps {
+    pub lab: &'static Lab,
+    pub view: LabView,
+    /// The value of the attachment.
+    pub link: String,
+}
+
+#[component]
+pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> Html {
+    let site = use_site();
+    let texts = use_attachments(vec![(attachment::STORY, link.clone())]);
+    let glossary = use_text_bundles(vec![TextBundle::Glossary]);
+    let is_ready = TextBundle::Glossary.is_loaded() || glossary.has_failed();
+    let parsed = use_memo(texts, |texts| {
+        let story = texts.clone()?.and_then(|texts| story_file::parse(&texts[0], lab.id)).map(|story| finished(&story));
+        Some(story.and_then(|story| check(&story).map(|()| story)))
+    });
+    let story = (*parsed).as_ref().and_then(|parsed| parsed.as_ref().ok());
+    // A story that was pasted behind another lab's address opens in its own lab.
+    let other_lab = story.map(|story| Route::lab(story.lab.get_ref())).filter(|route| *route != Route::Lab(lab));
+    {
+        let (site, query) = (site.clone(), format!("{}={link}", attachment::STORY));
+        use_effect_with(other_lab.clone(), move |route| {
+            if let Some(route) = route.clone() {
+                browser::replace_url(&site.href(&route, &query));
+                site.push.emit(Location { route, query });
+            }
+        });
+    }
+    let story = story.filter(|_| is_ready && other_lab.is_none());
+    let opened = use_memo(story.is_some(), |_| story.map(|story| (leaked(lab, story, link), draft_of(story))));
+    let own = opened.as_ref().as_ref().map(|(own, _)| *own);
+    use_effect_with(own.map(|own| own.title.clone()), |title| {
+        title.iter().for_each(|title| browser::set_title(&format!("{title} · Faultline")));
+    });
+    match (&*parsed, story.zip(opened.as_ref().as_ref())) {
+        (Some(Err(error)), _) => failure(&Route::Lab(lab), error),
+        (_, Some((story, (own, draft)))) => html! {
+            <div class="page lab own-story">
+                <header class="lab-head">
+                    <h1 tabindex="-1" dir="auto">{ own.title.as_str() }</h1>
+                    <p>{ lab.title }</p>
+                    <nav aria-label="This story">
+                        { edit_button(&site, lab, story, draft.clone()) }
+                        <Link to={Route::Lab(lab)}>{ "Faultline’s own story" }</Link>
+                    </nav>
+                </header>
+                if embed::is_in_package() {
+                    { credit(&own.by) }
+                } else {
+                    // The style sheet shows the second in place of the first on slides and on paper.
+                    { byline("Written", &own.by) }
+                    { credit(&own.by) }
+                }
+                <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
+                <Definitions />
+            </div>
+        },
+        _ => waiting(),
+    }
+}
+
+/// Compiles a story. It is leaked, like all exercises, because the page's modes refer to its steps.
+fn leaked(lab: &Lab, story: &Story, link: &str) -> &'static OwnStory {
+    let topic = content::topic_of_lab(lab.id).map_or("", |topic| topic.id);
+    let terms: Vec<_> = content::terms().iter().filter(|term| term.topics.iter().any(|id| id == topic)).collect();
+    Box::leak(Box::new(compile(story, link.to_owned(), &terms)))
+}
+
+/// Returns the id of the draft in this browser that `story` was made from.
+fn draft_of(story: &Story) -> Option<String> {
+    let is_source = |draft: &Draft| {
+        let mut story = story.clone();
+        story.identify(&draft.id);
+        Story::parse_as(&draft.text, &draft.id).is_ok_and(|source| finished(&source) == story)
+    };
+    DraftStorage::list(Kind::Story).into_iter().find(is_source).map(|draft| draft.id)
+}
+
+fn edit_button(site: &Site, lab: &'static Lab, story: &Story, draft: Option<String>) -> Html {
+    let name = if draft.is_some() { "Back to editing" } else { "Edit a copy" };
+    let story = story.clone();
+    let onclick =
+        site.push.reform(move |_| edit_location(lab.id, &draft.clone().unwrap_or_else(|| save_as_draft(&story))));
+    html! { <button type="button" class="plain" {onclick}>{ icon(icon::PEN) }{ name }</button> }
+}

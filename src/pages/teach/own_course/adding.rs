@@ -1,0 +1,104 @@
+//! The two buttons that add to a course, and their dialogues.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::state::CourseHandle;
+use crate::content::{self, PARTS, Part};
+use crate::pages::teach::own_work::with_note;
+use crate::platform::course_path;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::decks::DeckCollection;
+use crate::study::own::course::Item;
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::study::own::sent_deck::is_sent;
+use crate::study::own::story_file::{self, Story};
+use crate::ui::dialog::Dialog;
+use crate::ui::format::pluralise;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::checkbox;
+
+const ADD_TOPICS: &str = "Add topics";
+const ADD_OWN: &str = "Add your own story or deck";
+
+#[derive(Properties, PartialEq)]
+pub struct AddButtonsProps {
+    pub course: CourseHandle,
+    pub decks: Rc<DeckCollection>,
+}
+
+#[component]
+pub fn AddButtons(AddButtonsProps { course, decks }: &AddButtonsProps) -> Html {
+    let open = use_state_eq(|| None::<&'static str>);
+    let button = |name: &'static str, path, class: &'static str| {
+        let open = open.setter();
+        html! { <button type="button" {class} aria-haspopup="dialog" onclick={move |_| open.set(Some(name))}>{ icon(path) }{ name }</button> }
+    };
+    let dialog = open.map(|title| {
+        let (choices, more) = if title == ADD_TOPICS { topics(course) } else { own(course, decks) };
+        let open = open.setter();
+        html! {
+            <Dialog {title} class="course-dialog" on_close={move |_| open.set(None)}>
+                { choices }
+                <form method="dialog" class="actions">{ more }<button class="primary">{ "Done" }</button></form>
+            </Dialog>
+        }
+    });
+    html! {
+        <div class="course-adding actions">
+            { button(ADD_TOPICS, icon::PLUS, if course.value.items.is_empty() { "primary" } else { "" }) }
+            { button(ADD_OWN, icon::PEN, "") }
+            <>{ for dialog }</>
+        </div>
+    }
+}
+
+fn option(course: &CourseHandle, item: Item, title: String, detail: String) -> Html {
+    let (is_on, course) = (course.value.items.contains(&item), course.clone());
+    html! { <li>{ checkbox("", title, is_on, move |is_on| course.set_item(item.clone(), is_on)) }<small>{ detail }</small></li> }
+}
+
+fn topics(course: &CourseHandle) -> (Html, Html) {
+    let part = |part: &'static Part| {
+        let topic = |topic: &content::Topic| {
+            option(course, Item::Topic(topic.id.to_owned()), topic.title.to_owned(), pluralise(topic.n_cards, "card"))
+        };
+        html! { <section><h3>{ part.title }</h3><ul>{ for course_path::topics_in(part).map(topic) }</ul></section> }
+    };
+    let on_all = course.callback(|course, _| {
+        course_path::topics().for_each(|topic| course.set_item(Item::Topic(topic.id.to_owned()), true));
+    });
+    (
+        html! { <div class="course-parts">{ for PARTS.iter().map(part) }</div> },
+        html! { <button type="button" class="plain" onclick={on_all}>{ "Select all" }</button> },
+    )
+}
+
+fn own(course: &CourseHandle, decks: &DeckCollection) -> (Html, Html) {
+    let stories = DraftStorage::list(Kind::Story).into_iter().filter_map(|draft| {
+        let story = Story::parse(&draft.text).ok()?;
+        let detail = format!("Story · {}", content::lab(story.lab.get_ref())?.title);
+        Some(option(course, Item::SavedStory(draft.id), with_note(story_file::name(&story), &draft.note), detail))
+    });
+    let decks = decks.decks().iter().filter(|deck| !is_sent(deck)).map(|deck| {
+        option(
+            course,
+            Item::SavedDeck(deck.id.clone()),
+            decks.distinct_title(deck),
+            format!("Deck · {}", pluralise(deck.cards.len(), "card")),
+        )
+    });
+    let options: Vec<Html> = stories.chain(decks).collect();
+    let heading = if options.is_empty() { "This browser has no stories or decks yet" } else { "In this browser" };
+    let links = html! {
+        <>
+            <Link to={Route::Teachers}>{ "Make a story" }</Link>
+            <Link to={Route::Deck}>{ "Write or import cards" }</Link>
+            <Link to={Route::ProtocolEditor}>{ "Set a programming task" }</Link>
+        </>
+    };
+    (html! { <section><h3>{ heading }</h3><ul>{ for options }</ul></section> }, links)
+}

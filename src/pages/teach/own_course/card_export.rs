@@ -1,0 +1,188 @@
+//! Exports the course's cards for Anki, Moodle and other tools, or prints them as a worksheet. A narrower selection is
+//! kept in the query string, where a link may also name other topics.
+
+use yew::prelude::*;
+
+use super::card_picker::CardPicker;
+use super::items::Contents;
+use super::selection::{Entry, KINDS, KindFilter, Selection};
+use super::worksheet::worksheet;
+use crate::content::{TextBundle, Topic};
+use crate::pages::common::query_state::use_query_state;
+use crate::platform::browser;
+use crate::platform::loader::use_text_bundles;
+use crate::platform::navigation::use_site;
+use crate::platform::query::with_value;
+use crate::platform::query::{QUERY_MAX, QueryParams};
+use crate::platform::query_values::choice_name;
+use crate::platform::route::Route;
+use crate::study::decks::{DecksHandle, StorageStatus};
+use crate::study::export::{Export, Format};
+use crate::ui::format::pluralise;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{checkbox, dynamic_text, hint, select, status};
+
+/// A way to take the cards away.
+struct Output {
+    name: &'static str,
+    /// The file format, or `None` for paper.
+    format: Option<Format>,
+    /// The label of the button.
+    action: &'static str,
+    help: &'static str,
+}
+
+const OUTPUTS: [Output; 5] = [
+    Output { name: "Paper", format: None, action: "Print", help: "A worksheet, with or without the answers." },
+    Output {
+        name: "Anki",
+        format: Some(Format::Anki),
+        action: "Download for Anki",
+        help: "A text file for File › Import. Importing a newer file updates the cards and keeps their schedules. If \
+               your Anki is not in English, choose its basic note type in the import dialogue.",
+    },
+    Output {
+        name: "Moodle",
+        format: Some(Format::Moodle),
+        action: "Download for Moodle",
+        help: "XML for the question bank, with a category for each topic. A calculation has its own, with up to five \
+               variants to draw from. Recall cards become essay questions. Delete the old “Faultline” category before you import again.",
+    },
+    Output {
+        name: "GIFT",
+        format: Some(Format::Gift),
+        action: "Download as GIFT",
+        help: "Plain text that Moodle and other systems read, and that is easy to edit by hand.",
+    },
+    Output {
+        name: "CSV",
+        format: Some(Format::Csv),
+        action: "Download as CSV",
+        help: "One row per card, for a spreadsheet. Text that looks like a formula starts with an apostrophe. “Your own \
+               decks” can open the file again.",
+    },
+];
+
+#[derive(Properties, PartialEq)]
+pub struct CardExportProps {
+    pub contents: Contents,
+    pub decks: DecksHandle,
+}
+
+#[component]
+pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html {
+    let site = use_site();
+    let mut all_topics = decks.all_topics();
+    let of_course = contents.topics_among(&all_topics);
+    all_topics.sort_by_key(|topic| of_course.iter().position(|own| own == topic).unwrap_or(usize::MAX));
+    let (mut selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
+    let has_topics = !of_course.is_empty();
+    let follows_course = has_topics && !QueryParams::parse(&site.location.query).has("topics");
+    if follows_course {
+        selection.topics.clone_from(&of_course);
+    }
+    let is_own_query = site.location.query.starts_with(super::ADD);
+    let warnings = if is_own_query || decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
+    let sources = selection.sources(&all_topics);
+    let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
+    let message = use_state(String::new);
+    let output = use_state(|| 0);
+    let latest = use_query_state(&selection);
+    let change = {
+        let (site, message) = (site.clone(), message.setter());
+        move |change: &dyn Fn(&mut Selection)| {
+            let before = latest.borrow().clone();
+            change(&mut latest.borrow_mut());
+            let query = latest.borrow().to_query();
+            let is_whole_course = has_topics && latest.borrow().topics == of_course;
+            let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
+            if query.len() > QUERY_MAX {
+                latest.replace(before);
+                return message.set(QUERY_TOO_LONG.to_owned());
+            }
+            site.replace_query.emit(query);
+        }
+    };
+    let cards = selection.entries(&all_topics);
+    let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
+    let root = site.href(&Route::Home, "");
+    let save = {
+        let (cards, message, root) = (cards.clone(), message.setter(), root.clone());
+        move |format: Format| {
+            let export = Export { cards: cards.clone(), root: browser::absolute_url(&root) };
+            let (name, mime) = format.file();
+            message.set(match browser::save_file(name, mime, &format.write(&export)) {
+                Ok(()) => format!("{} saved as {name}.", pluralise(export.cards.len(), "card")),
+                Err(_) => "The browser did not let the page save a file.".to_owned(),
+            });
+        }
+    };
+    let formats = OUTPUTS.iter().enumerate().map(|(nth, output)| (nth.to_string(), output.name.to_owned())).collect();
+    let on_format = output.setter();
+    let on_format = Callback::from(move |nth: String| on_format.set(nth.parse().unwrap_or_default()));
+    let on_follow = site.replace_query.reform(|_: MouseEvent| String::new());
+    let titles: Vec<&str> = sources.iter().map(|topic| topic.title).collect();
+    let from = if titles.len() < 4 { titles.join("; ") } else { pluralise(titles.len(), "topic") };
+    html! {
+        <div class="card-export">
+            { query_warnings(&warnings) }
+            <p class="hint" hidden={follows_course || titles.is_empty() && !has_topics}>
+                <span hidden={titles.is_empty()}>{ dynamic_text(format!("These cards are from {from}. ")) }</span>
+                <button type="button" class="plain" hidden={!has_topics} onclick={on_follow}>{ "Use your course’s cards" }</button>
+            </p>
+            { select("Format", formats, &output.to_string(), on_format) }
+            { hint(OUTPUTS[*output].help) }
+            { selection_form(&selection, &all_topics, OUTPUTS[*output].format.is_none(), change) }
+            <div class="actions">
+                { export_button(&OUTPUTS[*output], is_loaded && !cards.is_empty(), save) }
+                { status(format!("{} chosen.", pluralise(cards.len(), "card"))) }
+            </div>
+            <p class="message" role="status">{ &*message }</p>
+            { loading.error_view() }
+            <div>{ for (is_loaded && OUTPUTS[*output].format.is_none()).then(|| worksheet(&cards, &sources, selection.has_answers)) }</div>
+        </div>
+    }
+}
+
+/// Error shown if a change would make the query string too long.
+const QUERY_TOO_LONG: &str = "That is too many individual cards for one link. Add their topic to your course, then untick the cards you do not want.";
+
+/// Renders the form for card kinds, individual cards and whether to print answers.
+fn selection_form(
+    selection: &Selection,
+    all_topics: &[&'static Topic],
+    is_for_paper: bool,
+    change: impl Fn(&dyn Fn(&mut Selection)) + Clone + 'static,
+) -> Html {
+    let kinds = {
+        let change = change.clone();
+        let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
+        let options = options.map(|(word, name)| (word.to_owned(), name.to_owned())).to_vec();
+        let on_select = Callback::from(move |word: String| {
+            let chosen = KINDS.iter().find(|(known, _)| *known == word).map_or(KindFilter::All, |(_, kinds)| *kinds);
+            change(&|selection| selection.kinds = chosen);
+        });
+        select("Cards", options, choice_name(selection.kinds, KINDS), on_select)
+    };
+    let on_toggle_cards = {
+        let (change, all) = (change.clone(), all_topics.to_vec());
+        Callback::from(move |(entries, is_on): (Vec<Entry>, bool)| {
+            change(&|selection| selection.set_cards(&entries, is_on, &all));
+        })
+    };
+    let answers = checkbox("answers", "Print the answers".to_owned(), selection.has_answers, move |is_on| {
+        change(&|selection| selection.has_answers = is_on);
+    });
+    html! {
+        <div class="choosing">
+            <div class="fields">{ kinds }<div hidden={!is_for_paper}>{ answers }</div></div>
+            <CardPicker selection={selection.clone()} all_topics={all_topics.to_vec()} {on_toggle_cards} />
+        </div>
+    }
+}
+
+fn export_button(output: &Output, is_enabled: bool, save: impl Fn(Format) + 'static) -> Html {
+    let format = output.format;
+    let onclick = Callback::from(move |_: MouseEvent| format.map_or_else(browser::print, &save));
+    html! { <button type="button" class="primary" {onclick} disabled={!is_enabled}>{ dynamic_text(output.action) }</button> }
+}

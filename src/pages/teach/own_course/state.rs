@@ -1,0 +1,174 @@
+//! The course that is open: the latest draft in this browser, or another that the lecturer chooses.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::opened_file::OpenedFile;
+use crate::pages::teach::own_work::{new_id, now, save_as_draft};
+use crate::study::decks::{DeckCollection, DecksHandle};
+use crate::study::own::course::{Course, Item, N_ITEMS_MAX};
+use crate::study::own::draft_tab::{DraftTab, SaveStatus};
+use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::study::own::story_file::{self, Story};
+use crate::study::progress::storage_events::use_storage_listener;
+
+const NO_IDS: &str =
+    " Save it as a file again, and use that file from now on: it has the ids that keep students’ progress.";
+
+struct State {
+    tab: DraftTab<Course>,
+    message: String,
+    revision: u32,
+}
+
+/// The open course as of a render, and the handle that changes it.
+#[derive(Clone)]
+pub struct CourseHandle {
+    pub id: String,
+    pub value: Rc<Course>,
+    pub status: SaveStatus,
+    pub can_undo: bool,
+    /// A message about the latest press, or empty.
+    pub message: String,
+    /// Changes whenever the stories in this browser may have.
+    pub revision: u32,
+    state: Rc<RefCell<State>>,
+    redraw: UseForceUpdateHandle,
+}
+
+impl PartialEq for CourseHandle {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.id, &self.value, self.revision) == (&other.id, &other.value, other.revision)
+    }
+}
+
+/// Opens the course that was changed last, or a blank one.
+fn latest() -> DraftTab<Course> {
+    let ids = DraftStorage::list(Kind::Course).into_iter().map(|draft| draft.id).chain(std::iter::repeat_with(new_id));
+    ids.filter_map(|id| DraftTab::open(&DraftStorage, &id, Course::default()).ok()).next().expect("a new id is free")
+}
+
+#[hook]
+pub fn use_course() -> CourseHandle {
+    let state = use_mut_ref(|| State { tab: latest(), message: String::new(), revision: 0 });
+    let redraw = use_force_update();
+    let handle = {
+        let State { tab, message, revision } = &*state.borrow();
+        let (id, value, message) = (tab.id.clone(), Rc::new(tab.value.clone()), message.clone());
+        let (status, can_undo, revision) = (tab.status, tab.can_undo(), *revision);
+        CourseHandle { id, value, status, can_undo, message, revision, state: state.clone(), redraw }
+    };
+    let follower = handle.clone();
+    use_storage_listener(move || {
+        follower.update(|state| {
+            // A tab that has nothing of its own yet takes up the course that another has begun.
+            if state.tab.status == SaveStatus::Blank && !state.tab.can_undo() {
+                state.tab = latest();
+            }
+            state.tab.refresh(&DraftStorage);
+            state.revision += 1;
+        });
+    });
+    handle
+}
+
+impl CourseHandle {
+    pub fn callback<T>(&self, handle: impl Fn(&CourseHandle, T) + 'static) -> Callback<T> {
+        let course = self.clone();
+        Callback::from(move |value| handle(&course, value))
+    }
+
+    /// Changes the course. `field` names the field that is being typed in, or is empty.
+    pub fn edit(&self, field: &str, change: impl FnOnce(&mut Course)) {
+        self.update(|state| {
+            state.tab.change(&DraftStorage, now(), field, change);
+            state.message.clear();
+        });
+    }
+
+    /// Adds an item at the end, or removes it.
+    pub fn set_item(&self, item: Item, is_on: bool) {
+        let mut is_full = false;
+        self.edit("", |course| match is_on {
+            false => course.items.retain(|other| *other != item),
+            true if course.items.contains(&item) => {}
+            true if course.items.len() >= N_ITEMS_MAX => is_full = true,
+            true => course.items.push(item),
+        });
+        if is_full {
+            self.say(format!("A course has at most {N_ITEMS_MAX} items. Remove one to add another."));
+        }
+    }
+
+    pub fn undo(&self) {
+        self.update(|state| {
+            state.tab.undo(&DraftStorage, now());
+            state.message.clear();
+        });
+    }
+
+    pub fn open(&self, id: &str) {
+        match DraftTab::open(&DraftStorage, id, Course::default()) {
+            Ok(tab) => {
+                self.update(|state| *state = State { tab, message: String::new(), revision: state.revision + 1 })
+            }
+            Err(error) => self.say(error),
+        }
+    }
+
+    pub fn start_another(&self) {
+        self.open(&new_id());
+    }
+
+    pub fn delete(&self) {
+        // What is typed next is another course, which must not pass for this one in an LMS.
+        let mut blank = Course::default();
+        blank.id = new_id();
+        self.update(|state| state.tab.delete(&DraftStorage, blank));
+        self.say("The course is deleted. Undo brings it back. Its stories and decks stay in this browser.".to_owned());
+    }
+
+    /// Gives ids to the course's decks that have none.
+    pub fn identify_decks(&self, decks: &DeckCollection) {
+        self.update(|state| state.tab.amend(&DraftStorage, now(), |course| course.identify_decks(decks)));
+    }
+
+    /// Opens a course's file beside the courses that are here, or adds a file's stories to the open one.
+    pub fn open_file(&self, text: Result<String, String>, decks: &DecksHandle) {
+        match text.and_then(|text| OpenedFile::parse(&text)) {
+            Ok(OpenedFile::Stories(stories)) => self.add_stories(&stories),
+            Ok(OpenedFile::Course(file)) => {
+                let title = file.contents.title.clone();
+                let advice = if file.contents.id.is_empty() { NO_IDS } else { "" };
+                self.open(&decks.update(|decks| file.store(&DraftStorage, decks, now())));
+                self.say(format!("“{title}” is open. Nothing that was in this browser has been replaced.{advice}"));
+            }
+            Err(error) => self.say(error),
+        }
+    }
+
+    fn add_stories(&self, stories: &[Story]) {
+        if self.value.items.len() + stories.len() > N_ITEMS_MAX {
+            return self
+                .say(format!("A course has at most {N_ITEMS_MAX} items. Remove some, and open the file again."));
+        }
+        for story in stories {
+            self.set_item(Item::SavedStory(save_as_draft(story)), true);
+        }
+        self.say(match stories {
+            [story] => format!("The story “{}” is now in this course.", story_file::name(story)),
+            _ => format!("The file’s {} stories are now in this course.", stories.len()),
+        });
+    }
+
+    pub fn say(&self, message: String) {
+        self.update(|state| state.message = message);
+    }
+
+    fn update(&self, change: impl FnOnce(&mut State)) {
+        change(&mut self.state.borrow_mut());
+        self.redraw.force_update();
+    }
+}

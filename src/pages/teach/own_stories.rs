@@ -1,0 +1,120 @@
+//! The ways into the story editor: a new story in a chosen lab, a draft in this browser, or a file.
+
+use yew::prelude::*;
+
+use super::own_course::opened_file::OpenedFile;
+use super::own_work::{edit_location, file_button, icon_button, now, save_as_draft, with_note};
+use crate::content::{self, rows};
+use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::route::Route;
+use crate::platform::{attachment, course_path};
+use crate::study::decks::use_decks;
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{Draft, DraftStorage, Kind};
+use crate::study::own::story_file::{self, Story};
+use crate::study::progress::storage::Storage;
+use crate::study::progress::storage_events::use_storage_refresh;
+use crate::ui::format::pluralise;
+use crate::ui::icon;
+use crate::ui::lazy::{lazy_view, use_lazy};
+use crate::ui::widgets::{error_message, hint, select};
+
+lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); }
+
+#[component]
+pub fn OwnStories() -> Html {
+    let (lab, saved) = (use_state_eq(|| rows::QUORUM.id.to_owned()), use_lazy(&SAVED));
+    let labs =
+        course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
+    let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
+    let on_lab = lab.setter();
+    html! {
+        <>
+            { select("Lab", labs.collect(), &lab, Callback::from(move |id| on_lab.set(id))) }
+            <Link to={route} {query} class="button">{ "Make a story" }</Link>
+            { saved.render(&()) }
+        </>
+    }
+}
+
+fn render_saved((): &()) -> Html {
+    html! { <SavedStories /> }
+}
+
+/// The drafts in this browser, and the button that opens a file.
+#[component]
+fn SavedStories() -> Html {
+    let site = use_site();
+    let decks = use_decks();
+    let n_opened = use_state_eq(|| None::<usize>);
+    let (drafts, deleted, error) = (use_state_eq(Vec::new), use_state_eq(|| None::<Draft>), use_state_eq(|| None));
+    let reload = {
+        let drafts = drafts.setter();
+        move || drafts.set(DraftStorage::list(Kind::Story))
+    };
+    use_storage_refresh(reload.clone());
+    let on_file = {
+        let error = error.setter();
+        let reload = reload.clone();
+        let n_opened = n_opened.setter();
+        Callback::from(move |text: Result<String, String>| match text.and_then(|text| OpenedFile::parse(&text)) {
+            Ok(OpenedFile::Stories(stories)) => {
+                let ids: Vec<String> = stories.iter().map(save_as_draft).collect();
+                if let [id] = &ids[..] {
+                    return site.push.emit(edit_location(stories[0].lab.get_ref(), id));
+                }
+                error.set(None);
+                n_opened.set(Some(ids.len()));
+                reload();
+            }
+            Ok(OpenedFile::Course(file)) => {
+                // Your course opens the latest draft.
+                decks.update(|decks| file.store(&DraftStorage, decks, now()));
+                site.push.emit(Location { route: Route::OwnCourse, query: String::new() });
+            }
+            Err(why) => {
+                error.set(Some(why));
+                n_opened.set(None);
+            }
+        })
+    };
+    let item = |draft: &Draft| {
+        let story = Story::parse(&draft.text).ok()?;
+        let (title, lab) = (with_note(story_file::name(&story), &draft.note), content::lab(story.lab.get_ref())?);
+        let Location { route, query } = edit_location(lab.id, &draft.id);
+        let (key, draft, deleted, reload) = (draft.id.clone(), draft.clone(), deleted.setter(), reload.clone());
+        let on_delete = Callback::from(move |_| {
+            let _ = DraftStorage.remove(&Kind::Story.key(&draft.id));
+            deleted.set(Some(draft.clone()));
+            reload();
+        });
+        Some(html! {
+            <li {key}>
+                <Link to={route} {query}>{ title.clone() }</Link>
+                <small>{ format!("{} · {}", lab.title, pluralise(story.steps.len(), "step")) }</small>
+                { icon_button(icon::BIN, format!("Delete: {title}"), Some(on_delete)) }
+            </li>
+        })
+    };
+    let undo = (*deleted).clone().map(|draft| {
+        let (deleted, reload) = (deleted.setter(), reload.clone());
+        let onclick = Callback::from(move |_| {
+            // If storage refuses it, it lasts until the page is closed.
+            let _ = Kind::Story.add(&DraftStorage, draft.clone(), "restored");
+            deleted.set(None);
+            reload();
+        });
+        html! { <>{ "The story is deleted. " }<button type="button" class="plain" {onclick}>{ "Undo" }</button></> }
+    });
+    html! {
+        <>
+            { file_button("Open a story or course file", on_file) }
+            <div class="own-stories">
+                <div>{ for (*error).clone().map(error_message) }</div>
+                <div role="status">{ for n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list."))) }</div>
+                <ul aria-label="Your stories">{ for drafts.iter().filter_map(item) }</ul>
+                <div role="status">{ for undo }</div>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,118 @@
+//! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
+//! shares it as a link or an embed. The URL holds the whole task; nothing is uploaded.
+
+use faultline_script::challenges::{GUARANTEES, by_name};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::params::{EditorParams, QUESTION_MAX, Task};
+use super::strings;
+use crate::pages::teach::packages::STANDARDS;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::QUERY_MAX;
+use crate::platform::route::Route;
+use crate::platform::share_request::ShareRequest;
+use crate::ui::widgets::{button, checkbox, hint, paragraph, select};
+
+#[derive(Properties, PartialEq)]
+pub struct HomeworkProps {
+    /// The editor's current state. Its program and scenario can become part of the homework.
+    pub params: EditorParams,
+}
+
+/// The teacher's input in the form.
+#[derive(Clone, Default, PartialEq)]
+struct HomeworkOptions {
+    question: Option<String>,
+    /// Query value of a different guarantee to check, or empty.
+    guarantee: String,
+    has_program: bool,
+    has_run: bool,
+}
+
+impl HomeworkOptions {
+    fn task(&self, params: &EditorParams) -> Task {
+        let mut task = by_name(params.task.challenge.name).map_or_else(|| params.task.clone(), Task::new);
+        if let Some((_, guarantee, _)) = GUARANTEES.iter().find(|(slug, ..)| *slug == self.guarantee) {
+            task.challenge = task.challenge.with_guarantee(*guarantee);
+        }
+        let question = self.question.as_ref().map(|question| question.trim().to_owned());
+        task.question = question.filter(|question| !question.is_empty() && question != task.challenge.question);
+        let starter = Some(&params.program).filter(|program| self.has_program && !task.is_starter(program));
+        task.starter = starter.cloned();
+        if self.has_run {
+            task.run = params.scenario.steps.clone();
+        }
+        task
+    }
+}
+
+/// The form, shown when the user expands the homework section.
+#[component]
+pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
+    let site = use_site();
+    let options = use_state_eq(HomeworkOptions::default);
+    let task = options.task(params);
+    let set = {
+        let options = options.setter();
+        move |next: HomeworkOptions| options.set(next)
+    };
+    let on_question = {
+        let (options, set) = (options.clone(), set.clone());
+        Callback::from(move |event: InputEvent| {
+            let field: HtmlTextAreaElement = event.target_unchecked_into();
+            set(HomeworkOptions { question: Some(field.value()), ..(*options).clone() });
+        })
+    };
+    let on_guarantee = {
+        let (options, set) = (options.clone(), set.clone());
+        Callback::from(move |guarantee: String| set(HomeworkOptions { guarantee, ..(*options).clone() }))
+    };
+    let on_program = {
+        let (options, set) = (options.clone(), set.clone());
+        move |has_program: bool| set(HomeworkOptions { has_program, ..(*options).clone() })
+    };
+    let on_run = {
+        let options = options.clone();
+        move |has_run: bool| set(HomeworkOptions { has_run, ..(*options).clone() })
+    };
+    let challenge = by_name(params.task.challenge.name).unwrap_or(&faultline_script::challenges::CHALLENGES[0]);
+    let guarantees = GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
+    let guarantees = guarantees.map(|(slug, guarantee, goal)| {
+        let goal = if *guarantee == challenge.promise { challenge.goal } else { goal };
+        ((*slug).to_owned(), goal.to_owned())
+    });
+    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
+    let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
+    let query = task.to_query();
+    let request = ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None };
+    html! {
+        <div class="homework">
+            { paragraph(strings::HOMEWORK_LEAD) }
+            <label class="field">
+                <span>{ "What students read" }</span>
+                <textarea rows="3" maxlength={QUESTION_MAX.to_string()} value={question} oninput={on_question} />
+            </label>
+            { select("Guarantee to check", guarantees.collect(), selected.map_or("", |(slug, ..)| slug), on_guarantee) }
+            { checkbox("program", strings::WITH_PROGRAM.to_owned(), options.has_program, on_program) }
+            { checkbox("run", strings::WITH_RUN.to_owned(), options.has_run, on_run) }
+            if query.len() > QUERY_MAX {
+                { hint(strings::TOO_LONG) }
+            } else {
+                <p class="actions">
+                    { button("Share the task", site.share.reform(move |_| request.clone())) }
+                    <Link to={Route::ProtocolEditor} query={query.clone()}>{ "Open it as they see it" }</Link>
+                </p>
+            }
+            <p class="on-a-host">
+                { strings::PACKAGES }
+                { for STANDARDS.iter().map(|(slug, standard)| {
+                    let file = format!("faultline-{slug}-{}.zip", challenge.name);
+                    let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
+                    html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
+                }) }
+                <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,218 @@
+//! Run file player: replays a run that the user's Rust program recorded with `faultline-model`.
+//!
+//! The user opens the file here, or `faultline play FILE` serves it to this page. The file contains the whole run
+//! ([`RecordedRun`]), so the page needs no knowledge of the protocol. Nothing is uploaded.
+
+use std::rc::Rc;
+
+use faultline_model::run_file::RecordedRun;
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+use web_sys::{Blob, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use crate::platform::browser;
+use crate::platform::loader::fetch_text;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::QueryParams;
+use crate::platform::route::{CLI_RUN, Route};
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{dynamic_text, error_message, placeholder};
+use crate::viz::cluster::recorded::RecordedCluster;
+use crate::viz::cluster::recorded::view::RecordedView;
+use crate::viz::event_log::event_log;
+use crate::viz::playback::controls::{caption, playback_controls};
+use crate::viz::playback::trace_index::TraceIndex;
+use crate::viz::playback::use_playhead;
+
+/// An example run file that shows a stale read.
+const EXAMPLE: &str = include_str!("example.run");
+/// Maximum file size in bytes.
+const BYTES_MAX: f64 = 20_000_000.0;
+
+/// Code sample that shows how to record a run.
+const RECORDING_SAMPLE: &str = "let recorded = RecordedRun::record(&my_cluster, &setup);
+std::fs::write(\"my.run\", recorded.to_text())?;";
+
+/// The run being displayed.
+#[derive(Clone)]
+struct OpenedRun {
+    name: Rc<str>,
+    run: Rc<RecordedRun>,
+    trace_index: Rc<TraceIndex>,
+}
+
+impl OpenedRun {
+    fn new(name: &str, run: RecordedRun) -> OpenedRun {
+        let run = Rc::new(run);
+        OpenedRun { name: name.into(), trace_index: TraceIndex::new(run.clone()), run }
+    }
+
+    fn example() -> OpenedRun {
+        OpenedRun::new("an example", RecordedRun::from_text(EXAMPLE).unwrap_or_else(|_| RecordedRun::empty(3, 1)))
+    }
+
+    /// Returns the time of the last client response, or the end of the run if there is none.
+    fn last_answer(&self) -> Tick {
+        let answers = self.run.operations().iter().filter_map(|operation| operation.returned);
+        answers.max().unwrap_or(self.run.end())
+    }
+}
+
+/// Reads and parses a run file. The error is a message for the user.
+async fn read_run(name: String, file: Blob) -> Result<OpenedRun, String> {
+    if file.size() > BYTES_MAX {
+        return Err(format!("{name} is larger than 20 MB. Record a shorter run."));
+    }
+    let bytes = browser::read_slice(&file, 0, file.size() as usize).await;
+    let bytes = bytes.ok_or_else(|| format!("The browser could not read {name}. Open it again."))?;
+    let run = RecordedRun::from_text(&String::from_utf8_lossy(&bytes));
+    run.map(|run| OpenedRun::new(&name, run)).map_err(|error| format!("{name} was not opened: {error}."))
+}
+
+/// Fetches the run served by `faultline play`.
+async fn fetch_run(url: String) -> Result<OpenedRun, String> {
+    let text = fetch_text(&url)
+        .await
+        .map_err(|error| format!("The run could not be fetched: {error}. Open its file here."))?;
+    let run = RecordedRun::from_text(&text);
+    run.map(|run| OpenedRun::new("your run", run)).map_err(|error| format!("Your run was not opened: {error}."))
+}
+
+#[component]
+pub fn PlayPage() -> Html {
+    let site = use_site();
+    let parsed_query = use_memo(site.navigation_id, |_| {
+        let mut params = QueryParams::parse(&site.location.query);
+        let is_served = params.take_text(CLI_RUN[0]).is_some();
+        (is_served, params.finish(&CLI_RUN[..1]))
+    });
+    let run = use_state(OpenedRun::example);
+    let at = use_state(|| run.last_answer());
+    let error_text = use_state(String::new);
+    let on_pause = {
+        let at = at.setter();
+        Callback::from(move |paused_at| at.set(paused_at))
+    };
+    let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *at, &on_pause);
+    let on_loaded = {
+        let (run, at, error_text) = (run.setter(), at.setter(), error_text.setter());
+        Callback::from(move |result: Result<OpenedRun, String>| match result {
+            Ok(opened) => {
+                at.set(Tick::ZERO);
+                run.set(opened);
+                error_text.set(String::new());
+            }
+            Err(error) => error_text.set(error),
+        })
+    };
+    {
+        let (on_loaded, url) = (on_loaded.clone(), site.href(&Route::Play, "") + CLI_RUN[1]);
+        use_effect_with(parsed_query.0, move |is_served| {
+            if *is_served {
+                spawn_local(async move { on_loaded.emit(fetch_run(url).await) });
+            }
+        });
+    }
+    let open = Callback::from(move |(name, file): (String, Blob)| {
+        let on_loaded = on_loaded.clone();
+        spawn_local(async move { on_loaded.emit(read_run(name, file).await) });
+    });
+    let on_file = {
+        let open = open.clone();
+        Callback::from(move |event: Event| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            if let Some(file) = field.files().and_then(|files| files.get(0)) {
+                open.emit((file.name(), file.into()));
+            }
+            field.set_value("");
+        })
+    };
+    let on_drop = Callback::from(move |event: DragEvent| {
+        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
+            event.prevent_default();
+            open.emit((file.name(), file.into()));
+        }
+    });
+    let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
+    let recorded = run.run.clone();
+    let holdings_at = move |at| {
+        (0..recorded.n_replicas())
+            .map(|replica| recorded.stored_at(replica, at).iter().cloned().map(Into::into).collect())
+            .collect()
+    };
+    let cluster = RecordedCluster::new(run.trace_index.clone(), Rc::new(holdings_at), &run.run.wrong);
+    html! {
+        <div class="page simulated" ondragover={on_drag_over} ondrop={on_drop}>
+            <h1 tabindex="-1">{ Route::Play.title() }</h1>
+            <p class="lead">
+                { "Write a protocol in Rust, record a run of it, and watch here what each server did. The file stays in this \
+                   browser." }
+            </p>
+            { query_warnings(&parsed_query.1) }
+            <p class="transfer">
+                <label class="button file primary">
+                    <span>{ "Open a run" }</span>
+                    <input type="file" accept=".run,.txt,text/plain" onchange={on_file} />
+                </label>
+            </p>
+            { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
+            <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
+            <RecordedView {cluster} playhead={playhead.clone()} label="The servers of the run" />
+            { caption(&playhead, &run.trace_index) }
+            { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
+            { verdicts(&run.run) }
+            <details>
+                <summary>{ "Everything that happened, line by line" }</summary>
+                { event_log("log", "", &run.trace_index, &playhead) }
+            </details>
+            <h2>{ "Record a run" }</h2>
+            <p>
+                { "The package " }<code>{ "faultline-model" }</code>{ " runs your protocol and writes the file:" }
+            </p>
+            <pre><code>{ RECORDING_SAMPLE }</code></pre>
+            <p>
+                { "Open the file above, or let the installed program do it: " }<code>{ "faultline play my.run" }</code>{ "." }
+            </p>
+            <p>
+                { "To program a server in JavaScript instead, see " }<Link to={Route::ProtocolEditor}>{ "Write it yourself" }</Link>
+                { " needs no Rust." }
+            </p>
+        </div>
+    }
+}
+
+/// Lists the checked guarantees and marks those that were violated.
+fn verdicts(run: &RecordedRun) -> Html {
+    if run.verdicts.is_empty() {
+        return placeholder();
+    }
+    let verdict = |verdict: &String| {
+        let is_violated = verdict.contains(": broken");
+        html! { <li>{ if is_violated { "✗ " } else { "" } }{ dynamic_text(verdict.clone()) }</li> }
+    };
+    html! { <ul aria-label="Guarantees">{ for run.verdicts.iter().map(verdict) }</ul> }
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect_file;
+    use faultline_model::prelude::*;
+
+    #[test]
+    fn the_released_format_loads_whole() {
+        let text = include_str!("../../../../tests/saved/run-1.run");
+        assert_eq!(RecordedRun::from_text(text).expect("a released format parses").to_text(), text);
+    }
+
+    #[test]
+    fn example_run_is_up_to_date_and_violates_a_guarantee() {
+        let cluster = Leaderless::new(3, 1, 1);
+        let setup =
+            Setup::from_steps(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x").expect("steps");
+        let recorded = RecordedRun::record(&cluster, &setup);
+        expect_file!["example.run"].assert_eq(&recorded.to_text());
+        assert!(recorded.verdicts.iter().any(|verdict| verdict.starts_with("no stale read: broken")));
+    }
+}

@@ -12,6 +12,8 @@ use super::lock;
 pub struct OwnStory {
     /// The id under which the student's progress notes that it is finished.
     pub id: String,
+    /// The same for each step.
+    pub step_ids: Vec<String>,
     pub title: String,
     /// Who says that they wrote it, or empty.
     pub by: String,

@@ -238,14 +238,18 @@ fn host_options(guest: Option<Guest>) -> HostOptions {
 /// Saves each step of a story that the student opens, its end, and each challenge that they solve.
 #[hook]
 fn use_saved_progress<C: Config>(lab: &'static str, state: &PageState<C>) {
+    let own = state.own_story();
     let place = match state.mode() {
         _ if state.cause == Cause::Link => None,
-        Mode::Story { index, .. } => Some((Kind::Step, (index + 1).to_string())),
-        Mode::Summary => Some((Kind::Story, String::new())),
+        Mode::Story { index, .. } => {
+            Some((Kind::Step, own.map_or(lab, |own| &own.step_ids[*index]), (index + 1).to_string()))
+        }
+        Mode::Summary => Some((Kind::Story, own.map_or(lab, |own| &own.id), String::new())),
         _ => None,
     };
-    let story = state.own_story().map_or(lab, |own| own.id.as_str());
-    use_effect_with(place, move |place| place.iter().for_each(|(kind, item)| activity::record(*kind, story, item)));
+    use_effect_with(place, |place| {
+        place.iter().for_each(|(kind, subject, item)| activity::record(*kind, subject, item))
+    });
     use_effect_with(state.solved.last().copied(), move |solved| {
         solved.iter().for_each(|challenge| activity::record(Kind::of_challenge(challenge), lab, &challenge.id));
     });

@@ -2,9 +2,11 @@
 
 use crate::pages::own_course::items::Contents;
 use crate::platform::attachment;
-use crate::study::decks::DeckCollection;
+use crate::study::decks::{DeckCollection, UserDeck};
 use crate::study::own::course::Course;
 use crate::study::own::draft_tab::Document;
+use crate::study::own::edit_time;
+use crate::study::own::joined::Joined;
 use crate::study::own::pack::{Source, unpack};
 use crate::study::own::received_decks::{Delivery, receive};
 use crate::study::own::sent_deck::{self, Channel};
@@ -27,8 +29,9 @@ impl LinkContents {
         let mut deliveries = Vec::new();
         let mut course = None;
         for ((key, link), text) in attachments.iter().zip(texts) {
+            let edited_at = (!is_hosted(link)).then(|| edit_time::read(text));
             if *key == attachment::DECK {
-                deliveries.push(Delivery::new(&sent_deck::parse(text)?, link, query));
+                deliveries.push(Delivery::new(&sent_deck::parse(text)?, link, query, edited_at));
                 continue;
             }
             let mut contents = Contents::from_file(&Course::parse(text)?)?;
@@ -38,11 +41,17 @@ impl LinkContents {
                 if let Some(ids) = deck_ids.get(&deck.id) {
                     deck.id = ids.sent_id(Channel::Link);
                 }
-                deliveries.push(Delivery::new(deck, &source, query));
+                deliveries.push(Delivery::new(deck, &source, query, edited_at));
             }
             course = Some((contents, link.clone()));
         }
         Ok(LinkContents { deliveries, course })
+    }
+
+    /// Returns the link's decks whose cards differ from the `stored` version's.
+    pub fn decks_unlike(&self, stored: &DeckCollection) -> Vec<UserDeck> {
+        let differs = |deck: &&UserDeck| stored.deck(&deck.id).is_some_and(|it| it.cards != deck.cards);
+        self.deliveries.iter().map(|it| &it.deck).filter(differs).cloned().collect()
     }
 
     /// Stores the decks, and returns the ids that they have in this browser. The course then uses those ids too.
@@ -59,7 +68,19 @@ impl LinkContents {
     }
 }
 
-/// Returns whether a course's attachment names a file, which can change while the link stays the same.
+/// Returns whether an attachment names a file, which can change while the link stays the same.
 pub fn is_hosted(link: &str) -> bool {
     matches!(unpack(link, attachment::COURSE), Ok(Source::File(_)))
+}
+
+/// Returns whether the student follows a later version of the course in `link`.
+pub fn is_outdated(storage: &dyn Storage, link: &str) -> bool {
+    let version = |link: &str| match unpack(link, attachment::COURSE) {
+        Ok(Source::Text(text)) => Some((Course::parse(&text).ok()?, edit_time::read(&text))),
+        _ => None,
+    };
+    let Some((followed, followed_at)) = Joined::load(storage).and_then(|joined| version(&joined.link)) else {
+        return false;
+    };
+    version(link).is_some_and(|(course, at)| course.id == followed.id && at < followed_at && course != followed)
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::link_contents::{LinkContents, is_hosted};
+use super::link_contents::{LinkContents, is_hosted, is_outdated};
 use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::own_course::items::{Contents, Entry};
@@ -29,7 +29,7 @@ pub fn Receive() -> Html {
     let [page_query, _] = attachment::split(&site.location.query);
     let parse = |texts: Vec<String>| LinkContents::parse(&attachments, &texts, &page_query);
     let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(parse)));
-    let joined = use_state(|| None::<Contents>);
+    let joined = use_state(|| None::<(Contents, bool)>);
     let is_loaded = *progress.status != StorageStatus::NotLoaded && decks.status != StorageStatus::NotLoaded;
     let is_course_page = site.location.route == Route::Course;
     {
@@ -41,11 +41,15 @@ pub fn Receive() -> Html {
             let pairs = site.location.query.split('&').filter(|pair| !attachment::is_own(pair));
             let query = pairs.collect::<Vec<_>>().join("&");
             let mut received = received.clone();
-            let deck_ids = decks.update(|decks| received.store(&LocalStorage, decks));
+            let (deck_ids, other_versions) = decks.update(|decks| {
+                let ids = received.store(&LocalStorage, decks);
+                (ids, received.decks_unlike(decks))
+            });
             if let Some((contents, link)) = &received.course {
-                join(&progress, contents, link, &query);
+                let is_outdated = is_outdated(&LocalStorage, link);
+                join(&progress, contents, link, &query, is_outdated);
                 carry_over_stories(contents, &activity);
-                set_joined.set(Some(contents.clone()));
+                set_joined.set(Some((contents.clone(), is_outdated)));
             }
             match site.location.route {
                 Route::Course if received.course.is_some() => {}
@@ -61,7 +65,7 @@ pub fn Receive() -> Html {
                 }
                 Route::Quiz => site.replace_query.emit(String::new()),
                 Route::Exam => {
-                    received_link::remember(&site.location.query);
+                    received_link::remember(&site.location.query, &other_versions);
                     site.replace_query.emit(query);
                 }
                 _ => site.replace_query.emit(query),
@@ -70,7 +74,9 @@ pub fn Receive() -> Html {
     }
     match (&*received, &*joined) {
         (Some(Err(error)), _) => failure(&site.location.route, error),
-        (_, Some(contents)) if is_course_page => student_course(&site, &progress, &activity, contents),
+        (_, Some((contents, is_outdated))) if is_course_page => {
+            student_course(&site, &progress, &activity, contents, *is_outdated)
+        }
         _ => waiting(),
     }
 }
@@ -95,13 +101,15 @@ fn carry_over_stories(contents: &Contents, activity: &Activity) {
     }
 }
 
-/// Makes the course the student's. A quiz link may limit its topics, and give the date of the exam.
-fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str) {
+/// Makes the course the student's, unless it `is_outdated`. A quiz link may limit the topics, and date the exam.
+fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str, is_outdated: bool) {
     let mut params = QueryParams::parse(query);
     let n_entries: Option<usize> = params.take_text(attachment::UP_TO).and_then(|text| text.parse().ok());
     // Returning to the course's page must not undo the student's later choice of topics.
-    let is_new = Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
-    Joined::join(&LocalStorage, link, &progress.selected_topics);
+    let is_new = !is_outdated && Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
+    if is_new {
+        Joined::join(&LocalStorage, link, &progress.selected_topics);
+    }
     let all_topics: Vec<String> = contents.distinct().filter_map(Entry::topic_id).collect();
     let has_changed = is_hosted(link) && Joined::note_topics(&LocalStorage, &all_topics);
     let entries = contents.entries.iter().take(n_entries.unwrap_or(usize::MAX));

@@ -14,14 +14,20 @@ use crate::study::decks;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
 use crate::study::own::pack::pack;
-use crate::study::own::story_ids::{former_progress_id, progress_id};
+use crate::study::own::story_ids::{former_progress_id, progress_id, step_progress_ids};
 use crate::study::progress::ProgressHandle;
 use crate::study::progress::activity::{Activity, Kind};
 use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
-pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activity, contents: &Contents) -> Html {
+pub fn student_course(
+    site: &Site,
+    progress: &ProgressHandle,
+    activity: &Activity,
+    contents: &Contents,
+    is_outdated: bool,
+) -> Html {
     let leave = {
         let progress = progress.clone();
         site.push.reform(move |_: MouseEvent| {
@@ -44,6 +50,12 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
         <div class="page student-course">
             <header class="page-intro"><h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
             { byline("Put together", "") }
+            if is_outdated {
+                <p class="notice">
+                    { "This link has an older version of your course. Your cards keep their corrections. " }
+                    <Link to={Route::Course}>{ "Open the latest version" }</Link>
+                </p>
+            }
             <h2 class="hidden-name">{ "Contents" }</h2>
             <ol class="course-list">{ for contents.entries.iter().enumerate().map(item) }</ol>
             <p>
@@ -74,8 +86,8 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
             let ids = [progress_id(story), former_progress_id(story)];
             let n_steps = story.steps.len().max(1);
             let is_finished = ids.iter().any(|id| activity.contains(Kind::Story, id, ""));
-            let step = activity.step(&ids[0]).unwrap_or(1).min(n_steps);
-            return (if is_finished { n_steps } else { step - 1 }, n_steps);
+            let n_passed = activity.latest_step(&step_progress_ids(story)).unwrap_or(0);
+            return (if is_finished { n_steps } else { n_passed }, n_steps);
         }
         Entry::Deck(deck) => {
             let topic = format!("{}{}", decks::PREFIX, deck.id);

@@ -11,6 +11,7 @@ use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::content::{CARD_EDITION, TextBundle};
 use crate::pages::exam::{NO_EXAM_CARDS, size_fields};
+use crate::pages::own_work::now;
 use crate::pages::share::copy::{CopyButton, link_field, local_warning};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
@@ -19,7 +20,10 @@ use crate::platform::route::Route;
 use crate::study::decks::DecksHandle;
 use crate::study::exam::{ExamConfig, QuestionSet};
 use crate::study::own::course::HandoutSettings;
+use crate::study::own::edit_time;
 use crate::study::own::pack::LINK_MAX;
+use crate::study::own::sent_deck::Channel;
+use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{checkbox, error_message, hint, select, status};
@@ -35,26 +39,33 @@ pub struct HandoutsProps {
     pub contents: Contents,
     /// Why the course cannot be handed out yet.
     pub problem: Option<String>,
+    /// The same without its stories, which an exam does not hold.
+    pub card_problem: Option<String>,
     pub decks: DecksHandle,
 }
 
 #[component]
-pub fn Handouts(HandoutsProps { course, contents, problem, decks }: &HandoutsProps) -> Html {
+pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }: &HandoutsProps) -> Html {
     let site = use_site();
-    let query = use_memo(contents.clone(), course_query);
+    let version = use_memo(contents.clone(), |contents| {
+        let edited_at = edit_time::record(&LocalStorage, &contents.id, &contents.sent(Channel::Link).to_file(), now());
+        (edited_at, course_query(contents, edited_at))
+    });
+    let (edited_at, query) = &*version;
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
     let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
     let unless = |reason: Option<&String>, form: Html| reason.map_or(form, |reason| hint(reason.clone()));
-    let for_cards = |form| unless(blocker.as_ref().or(no_cards.as_ref()), form);
+    let quiz_blocker = blocker.as_ref().or(no_cards.as_ref());
+    let exam_blocker = card_problem.as_ref().or(no_cards.as_ref());
     let is_export = site.location.route == Route::CardExport;
     let contents = || contents.clone();
     html! {
         <section class="handouts" aria-labelledby="handouts">
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
-                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, &query))) }
-                { handout("Quiz", "Daily practice with these cards", false, for_cards(html! { <QuizForm course={course.clone()} contents={contents()} query={(*query).clone()} /> })) }
-                { handout("Practice exam or homework", "Timed questions, one link for the class", false, for_cards(html! { <ExamForm course={course.clone()} contents={contents()} decks={decks.clone()} /> })) }
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, query))) }
+                { handout("Quiz", "Daily practice with these cards", false, unless(quiz_blocker, html! { <QuizForm course={course.clone()} contents={contents()} query={query.clone()} /> })) }
+                { handout("Practice exam or homework", "Timed questions, one link for the class", false, unless(exam_blocker, html! { <ExamForm course={course.clone()} contents={contents()} edited_at={*edited_at} decks={decks.clone()} /> })) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} decks={decks.clone()} /> }) }
                 { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm course={course.clone()} contents={contents()} {blocker} /> }) }
             </div>
@@ -139,7 +150,7 @@ fn use_n_available(contents: &Contents, decks: &DecksHandle, config: &ExamConfig
     let bundles: Vec<TextBundle> = topics.iter().copied().map(TextBundle::Cards).collect();
     let is_known = topics.len() == n_wanted && bundles.iter().all(|bundle| bundle.is_loaded());
     use_text_bundles(bundles);
-    is_known.then(|| QuestionSet::n_eligible(&ExamConfig { topics, edition: CARD_EDITION, ..config.clone() }))
+    is_known.then(|| QuestionSet::n_eligible(&ExamConfig { topics, ..config.clone() }))
 }
 
 /// Says so if the course has fewer questions than the exam should ask.
@@ -161,6 +172,7 @@ fn shortage(contents: &Contents, n_available: Option<usize>, n_wanted: usize) ->
 struct ExamFormProps {
     course: CourseHandle,
     contents: Contents,
+    edited_at: u64,
     decks: DecksHandle,
 }
 
@@ -174,7 +186,7 @@ fn exam_config(CourseHandle { value, .. }: &CourseHandle) -> ExamConfig {
 }
 
 #[component]
-fn ExamForm(ExamFormProps { course, contents, decks }: &ExamFormProps) -> Html {
+fn ExamForm(ExamFormProps { course, contents, edited_at, decks }: &ExamFormProps) -> Html {
     let site = use_site();
     let config = exam_config(course);
     let change = {
@@ -187,8 +199,12 @@ fn ExamForm(ExamFormProps { course, contents, decks }: &ExamFormProps) -> Html {
     };
     let n_available = use_n_available(contents, decks, &config);
     let (on_numbers, on_reseed) = (change.clone(), change.clone());
-    let on_reseed =
-        Callback::from(move |_| on_reseed(&|config| config.seed = browser::new_seed().unwrap_or(config.seed + 1)));
+    let on_reseed = Callback::from(move |_| {
+        on_reseed(&|config| {
+            config.seed = browser::new_seed().unwrap_or(config.seed + 1);
+            config.edition = CARD_EDITION;
+        })
+    });
     html! {
         <>
             { size_fields(&config, change) }
@@ -196,7 +212,7 @@ fn ExamForm(ExamFormProps { course, contents, decks }: &ExamFormProps) -> Html {
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers(&|config| config.has_own_numbers = is_on)) }
             { hint("Everyone gets the same questions. Only the numbers in calculations can differ, if the exam has any.") }
             <div class="exam-link" hidden={n_available == Some(0)}>
-                { link(&site, &Route::Exam, &exam_query(contents, &config), ["Exam link", "Copy exam link", "Try it"]) }
+                { link(&site, &Route::Exam, &exam_query(contents, &config, *edited_at), ["Exam link", "Copy exam link", "Try it"]) }
             </div>
             <p class="actions">
                 <button type="button" class="plain" onclick={on_reseed}>{ "Draw other questions" }</button>

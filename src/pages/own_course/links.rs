@@ -1,12 +1,12 @@
 //! The queries of the links that hand a course out: the course itself, its quiz and its exam.
 
 use super::items::{Contents, Entry};
-use crate::content::CARD_EDITION;
 use crate::platform::attachment::UP_TO;
 use crate::platform::route::EXAM_DATE;
 use crate::platform::{attachment, query};
 use crate::study::decks::import::toml;
 use crate::study::exam::ExamConfig;
+use crate::study::own::edit_time::stamp;
 use crate::study::own::pack::{pack, unpack};
 use crate::study::own::sent_deck::Channel;
 
@@ -16,8 +16,8 @@ pub fn can_be_unpacked(query: &str) -> bool {
     attachments.filter_map(|pair| pair.split_once('=')).all(|(key, value)| unpack(value, key).is_ok())
 }
 
-pub fn course_query(contents: &Contents) -> String {
-    format!("{}={}", attachment::COURSE, pack(&contents.sent(Channel::Link).to_file()))
+pub fn course_query(contents: &Contents, edited_at: u64) -> String {
+    format!("{}={}", attachment::COURSE, pack(&stamp(&contents.sent(Channel::Link).to_file(), edited_at)))
 }
 
 /// Returns the query for the cards of the first `n_items`. `date` may be empty.
@@ -27,13 +27,13 @@ pub fn quiz_query(course_query: &str, n_items: usize, date: &str) -> String {
 }
 
 /// Returns the query of an exam on the course's cards, with its decks attached. The topics of `config` are ignored.
-pub fn exam_query(contents: &Contents, config: &ExamConfig) -> String {
+pub fn exam_query(contents: &Contents, config: &ExamConfig, edited_at: u64) -> String {
     let entries = contents.sent(Channel::Link).distinct().cloned().collect::<Vec<_>>();
     let topics: Vec<String> = entries.iter().filter_map(Entry::topic_id).collect();
     let deck = |entry: &Entry| match entry {
-        Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&toml::write(deck)))),
+        Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&stamp(&toml::write(deck), edited_at)))),
         _ => None,
     };
-    let exam = ExamConfig { edition: CARD_EDITION, ..config.clone() }.to_query_about(&topics);
+    let exam = config.to_query_about(&topics);
     entries.iter().filter_map(deck).fold(exam, |query, deck| query + &deck)
 }

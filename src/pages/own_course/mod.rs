@@ -75,10 +75,13 @@ fn Builder() -> Html {
             items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()
         });
     let contents = Contents::new(&course.value, found.iter().flatten().cloned().collect());
-    let problem = (1..).zip(found.iter()).find_map(|(nth, entry)| {
-        let problem = entry.as_ref().map_or_else(|error| Some(error.clone()), Entry::problem)?;
-        Some(format!("Item {nth} is not ready. {problem} Mend it or remove it."))
-    });
+    let problem_at = |index: usize| {
+        let problem = found[index].as_ref().map_or_else(|error| Some(error.clone()), Entry::problem)?;
+        Some(format!("Item {} is not ready. {problem} Mend it or remove it.", index + 1))
+    };
+    let has_cards = |index: &usize| !matches!(course.value.items[*index], Item::SavedStory(_) | Item::Story { .. });
+    let problem = (0..found.len()).find_map(problem_at);
+    let card_problem = (0..found.len()).filter(has_cards).find_map(problem_at);
     let total = match contents.entries.is_empty() {
         true => String::new(),
         false => format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card")),
@@ -111,7 +114,7 @@ fn Builder() -> Html {
                     <adding::AddButtons course={course.clone()} decks={decks.collection.clone()} />
                     { other_courses(&course) }
                 </section>
-                <handouts::Handouts course={course.clone()} {contents} {problem} {decks} />
+                <handouts::Handouts course={course.clone()} {contents} {problem} {card_problem} {decks} />
             </div>
         </>
     }

@@ -15,6 +15,7 @@ use crate::study::decks::import::toml;
 use crate::study::decks::{self, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
 use crate::study::own::course::{Course, Item};
 use crate::study::own::draft_tab::{Document, DraftTab};
+use crate::study::own::edit_time::stamp;
 use crate::study::own::pack::pack;
 use crate::study::own::sent_deck::{self, Channel};
 use crate::study::own::story_file::{Story, StoryStep};
@@ -229,6 +230,21 @@ fn a_students_edit_stays_until_the_sender_changes_the_deck_and_is_then_kept_as_a
 }
 
 #[test]
+fn an_older_link_never_undoes_a_correction() {
+    let file = Browser::with_file(WEEK_1).contents().sent(Channel::Link).to_file();
+    let links = [file.clone(), stamp(&file, 1), stamp(&file.replace("writs", "writes"), 2)];
+    for order in [[0, 1, 2], [0, 2, 0], [1, 2, 1], [2, 1, 0]] {
+        let mut student = Browser::default();
+        for nth in order {
+            student.visit(&pack(&links[nth]), &links[nth]);
+        }
+        assert!(!student.decks.to_text().contains("writs"), "{order:?}");
+        student.visit(HOSTED, &file.replace("writs", "updates"));
+        assert!(student.decks.to_text().contains("updates"), "a hosted file is always the latest");
+    }
+}
+
+#[test]
 fn opening_a_file_twice_adds_nothing() {
     let mut lecturer = Browser::with_file(WEEK_1);
     let stored = lecturer.disk.dump();
@@ -270,7 +286,7 @@ fn a_deck_of_any_size_opens_from_the_files_that_are_saved() {
         lecturer.edit_deck(|deck| deck.cards.clone_from(&cards));
         let reopened = Browser::with_file(&lecturer.saved_file()).contents();
         assert!(deck_of(&reopened).cards == cards);
-        assert_eq!(can_be_unpacked(&course_query(&reopened)), n_cards == 0);
+        assert_eq!(can_be_unpacked(&course_query(&reopened, 1)), n_cards == 0);
         for text in [toml::write(&deck_of(&reopened)), csv::for_spreadsheets(&cards)].iter().filter(|_| n_cards > 0) {
             assert!(decks::parse("", text, Default::default()).unwrap().cards == cards);
         }

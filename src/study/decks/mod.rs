@@ -34,7 +34,7 @@ pub use collection::DeckCollection;
 pub use edit::{Edit, editable_texts};
 pub use reimport::{has_most_cards_of, n_new, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
-pub use topic::{deck_to_topic, topic_to_deck};
+pub use topic::{deck_to_topic, standalone_cards, topic_to_deck};
 
 use crate::platform::file_import::{ImportBlocked, ImportOptions};
 

@@ -15,6 +15,17 @@ pub fn deck_to_topic(deck: &UserDeck) -> UserTopic {
     UserTopic { id: deck.topic_id(), title: deck.title.clone(), texts }
 }
 
+/// Converts the cards of a deck that is not registered. Each wrong choice holds its explanation, which could not be
+/// looked up.
+pub fn standalone_cards(deck: &UserDeck) -> Vec<Card> {
+    let Texts { mut cards, misconceptions, .. } = deck_to_topic(deck).texts;
+    for (distractor, misconception) in cards.iter_mut().flat_map(|card| &mut card.distractors).zip(misconceptions) {
+        distractor.misconception.clear();
+        distractor.because = misconception.explanation;
+    }
+    cards
+}
+
 fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) -> Card {
     let mut distractors = Vec::new();
     if let DraftKind::Choice(wrong) = &draft.kind {

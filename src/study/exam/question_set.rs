@@ -4,6 +4,7 @@ use faultline_model::prng::{self, Fnv1a};
 
 use super::attempt::Attempt;
 use super::config::ExamConfig;
+use super::received_link::cards_in_link;
 use super::sampling::{Pool, sample};
 use crate::content::{Card, CardKind, TextBundle, Topic, plain};
 use crate::study::question::{Question, QuestionKind};
@@ -20,7 +21,7 @@ pub struct QuestionSet {
 impl QuestionSet {
     /// Samples the questions for `config` from the cards that have loaded.
     pub fn new(config: &ExamConfig) -> QuestionSet {
-        let eligible = |topic: &'static Topic| cards_of(topic).iter().filter(|card| config.is_eligible(card));
+        let eligible = |topic: &'static Topic| cards_of(config, topic).iter().filter(|card| config.is_eligible(card));
         let pool = |topic: &&'static Topic| Pool {
             topic: topic.id,
             cards: eligible(topic).map(|card| card.id.as_str()).collect(),
@@ -50,20 +51,20 @@ impl QuestionSet {
 
     /// Counts the loaded cards that the exam could ask.
     pub fn n_eligible(config: &ExamConfig) -> usize {
-        let texts = config.topics.iter().filter_map(|topic| TextBundle::Cards(topic).texts());
-        texts.flat_map(|texts| &texts.cards).filter(|card| config.is_eligible(card)).count()
+        config.topics.iter().flat_map(|topic| cards_of(config, topic)).filter(|card| config.is_eligible(card)).count()
     }
 }
 
-fn cards_of(topic: &'static Topic) -> &'static [Card] {
-    TextBundle::Cards(topic).texts().map_or(&[], |texts| &texts.cards)
+fn cards_of(config: &ExamConfig, topic: &'static Topic) -> &'static [Card] {
+    let loaded = TextBundle::Cards(topic).texts().map(|texts| texts.cards.as_slice());
+    cards_in_link(config.seed, topic.id).or(loaded).unwrap_or_default()
 }
 
 /// Instantiates the card with this id, if it is in one of the exam's topics. A calculation draws from the seed
 /// `numbers`, if there is one.
 fn find(config: &ExamConfig, id: &str, numbers: Option<u64>) -> Option<Question> {
     config.topics.iter().find_map(|topic| {
-        let card = cards_of(topic).iter().find(|card| card.id == id)?;
+        let card = cards_of(config, topic).iter().find(|card| card.id == id)?;
         let is_calculation = matches!(card.kind, CardKind::Numeric(_));
         let own = numbers.filter(|_| is_calculation).and_then(|seed| QuestionKind::from_card(card, seed));
         Some(Question { topic, card, kind: own.or_else(|| QuestionKind::from_card(card, config.seed))? })

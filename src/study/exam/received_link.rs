@@ -3,26 +3,45 @@
 
 use std::cell::RefCell;
 
+use crate::content::Card;
 use crate::platform::attachment;
-use crate::platform::query::QueryParams;
-use crate::study::decks::PREFIX;
+use crate::platform::query::{QueryParams, value_of};
+use crate::study::decks::{PREFIX, UserDeck, standalone_cards};
 
-thread_local! {
-    /// The queries of the exam links that were opened during this visit, oldest first.
-    static RECEIVED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+struct ReceivedLink {
+    query: String,
+    /// The cards of each deck of which the student has another version, by the id of its topic.
+    cards: Vec<(String, &'static [Card])>,
 }
 
-/// Records the query of an exam's link, with its attachments.
-pub fn remember(query: &str) {
-    RECEIVED.with_borrow_mut(|received| received.push(query.to_owned()));
+thread_local! {
+    /// The exam links that were opened during this visit, oldest first.
+    static RECEIVED: RefCell<Vec<ReceivedLink>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Records the query of an exam's link, with its attachments, and its `decks` that differ from the stored ones.
+pub fn remember(query: &str, decks: &[UserDeck]) {
+    // Leaked, like all cards, because questions refer to them.
+    let cards = decks.iter().map(|deck| (deck.topic_id(), &*standalone_cards(deck).leak())).collect();
+    RECEIVED.with_borrow_mut(|received| received.push(ReceivedLink { query: query.to_owned(), cards }));
+}
+
+/// Returns a deck's cards as the link of the exam with this seed has them, if the student has another version. One link
+/// must ask a whole class the same questions.
+pub fn cards_in_link(seed: u64, topic: &str) -> Option<&'static [Card]> {
+    let seed = seed.to_string();
+    RECEIVED.with_borrow(|received| {
+        let link = received.iter().rfind(|link| value_of(&link.query, "seed") == Some(&seed))?;
+        link.cards.iter().find(|(id, _)| id == topic).map(|(_, cards)| *cards)
+    })
 }
 
 /// Returns an exam's query with the attachments of the latest link that brought one of its decks, if any did.
 pub fn with_decks(query: &str) -> Option<String> {
     let asked = deck_topics(query);
     RECEIVED.with_borrow(|received| {
-        let link = received.iter().rfind(|link| deck_topics(link).iter().any(|topic| asked.contains(topic)))?;
-        Some(attachment::carried_over(link, query.to_owned()))
+        let link = received.iter().rfind(|link| deck_topics(&link.query).iter().any(|topic| asked.contains(topic)))?;
+        Some(attachment::carried_over(&link.query, query.to_owned()))
     })
 }
 
@@ -37,7 +56,7 @@ mod tests {
 
     #[test]
     fn only_an_exam_on_a_received_deck_carries_it() {
-        remember("seed=1&topics=cap,own-sent-a&deck=1.abc");
+        remember("seed=1&topics=cap,own-sent-a&deck=1.abc", &[]);
         assert_eq!(with_decks("seed=2&topics=own-sent-a").as_deref(), Some("seed=2&topics=own-sent-a&deck=1.abc"));
         assert_eq!(with_decks("seed=1&topics=cap,own-mine"), None);
     }

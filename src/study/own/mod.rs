@@ -10,6 +10,7 @@
 pub mod course;
 pub mod draft_tab;
 pub mod drafts;
+pub mod edit_time;
 pub mod joined;
 pub mod pack;
 pub mod received_decks;

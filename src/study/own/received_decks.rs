@@ -1,10 +1,12 @@
 //! Stores the decks of a link in a student's browser. A corrected deck takes the place of the earlier version, and so
-//! keeps its answers. The student's own decks and edits are never overwritten.
+//! keeps its answers. The student's own decks and edits are never overwritten, and nor is a later version.
 //!
 //! ```text
 //! faultline-received,1
-//! sent-4q0c7xe,sent-4q0c7xe,9k2m0aq     the sender's id, the id in this browser, and a hash of the cards as sent
+//! sent-4q0c7xe,sent-4q0c7xe,9k2m0aq,1798902259643
 //! ```
+//!
+//! A line has the sender's id, the id in this browser, a hash of the cards as sent, and the time of that version.
 
 use super::hashed_id;
 use super::sent_deck::{cards_hash, has_sent_id, is_sent, received_title, senders_title, sent_id};
@@ -19,7 +21,9 @@ const UNEDITED: u64 = 0;
 /// A deck in a link.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Delivery {
-    deck: UserDeck,
+    pub deck: UserDeck,
+    /// The [time](super::edit_time) of this version, or `None` for a hosted file, which is always the latest.
+    edited_at: Option<u64>,
     /// The id that stays the same in all of the sender's versions.
     senders_id: String,
     /// Whether the link's page asks for the deck by its id, as an exam does. It then cannot take another.
@@ -29,7 +33,7 @@ pub struct Delivery {
 impl Delivery {
     /// Describes a deck that came with the page's `query`. `source` names its file or course, because many senders
     /// choose an id such as `week-1`.
-    pub fn new(deck: &UserDeck, source: &str, query: &str) -> Delivery {
+    pub fn new(deck: &UserDeck, source: &str, query: &str, edited_at: Option<u64>) -> Delivery {
         let mut id = deck.id.clone();
         let mut senders_id = deck.id.clone();
         if !has_sent_id(deck) {
@@ -38,7 +42,7 @@ impl Delivery {
         }
         let is_named = query.contains(&id);
         let deck = UserDeck { id, at: UNEDITED, title: received_title(deck), cards: deck.cards.clone() };
-        Delivery { deck, senders_id, is_named }
+        Delivery { deck, edited_at, senders_id, is_named }
     }
 }
 
@@ -47,6 +51,7 @@ struct Receipt {
     senders_id: String,
     stored_id: String,
     cards_hash: String,
+    edited_at: u64,
 }
 
 /// Adds or updates the decks of one link. Returns the id that each has in `decks`.
@@ -62,14 +67,19 @@ pub fn receive(storage: &dyn Storage, decks: &mut DeckCollection, deliveries: &[
         }
         let known = places[index].clone().filter(|_| !places[..index].contains(&places[index]));
         let stored_id = known.unwrap_or_else(|| similar_or_free_id(delivery, decks, &places));
-        let receipt =
-            Receipt { senders_id: delivery.senders_id.clone(), stored_id, cards_hash: cards_hash(&delivery.deck) };
-        let last = receipts.iter().rfind(|it| it.stored_id == receipt.stored_id);
+        places[index] = Some(stored_id.clone());
+        let last = receipts.iter().rfind(|it| it.stored_id == stored_id);
+        let last_edited_at = last.map_or(0, |it| it.edited_at);
+        let edited_at = delivery.edited_at.unwrap_or(last_edited_at);
+        if edited_at < last_edited_at && decks.deck(&stored_id).is_some() {
+            continue;
+        }
+        let senders_id = delivery.senders_id.clone();
+        let receipt = Receipt { senders_id, stored_id, cards_hash: cards_hash(&delivery.deck), edited_at };
         // Without a receipt, the id is the hash of the cards as they were sent.
         let is_unchanged =
             last.map_or(receipt.stored_id == sent_id(&receipt.cards_hash), |it| it.cards_hash == receipt.cards_hash);
         store(decks, delivery, &receipt.stored_id, is_unchanged);
-        places[index] = Some(receipt.stored_id.clone());
         receipts.retain(|it| it.senders_id != receipt.senders_id || it.stored_id != receipt.stored_id);
         receipts.push(receipt);
     }
@@ -125,14 +135,20 @@ fn load(storage: &dyn Storage) -> Vec<Receipt> {
     let text = storage.read(KEY).ok().flatten().unwrap_or_default();
     let receipt = |line: &str| {
         let mut cells = line.split(',').map(str::to_owned);
-        let receipt = Receipt { senders_id: cells.next()?, stored_id: cells.next()?, cards_hash: cells.next()? };
+        let receipt = Receipt {
+            senders_id: cells.next()?,
+            stored_id: cells.next()?,
+            cards_hash: cells.next()?,
+            edited_at: cells.next().and_then(|time| time.parse().ok()).unwrap_or_default(),
+        };
         (slug(&receipt.stored_id, DECK_ID_MAX) == receipt.stored_id).then_some(receipt)
     };
     text.strip_prefix(HEADER).unwrap_or_default().lines().filter_map(receipt).collect()
 }
 
 fn save(storage: &dyn Storage, receipts: &[Receipt]) {
-    let lines = receipts.iter().map(|it| format!("{},{},{}\n", it.senders_id, it.stored_id, it.cards_hash));
+    let lines =
+        receipts.iter().map(|it| format!("{},{},{},{}\n", it.senders_id, it.stored_id, it.cards_hash, it.edited_at));
     // Without receipts, decks are still matched by their ids and their cards.
     let _ = storage.write(KEY, &format!("{HEADER}{}", lines.collect::<String>()));
 }

@@ -177,6 +177,7 @@ pub fn compile(story: &Story, link: String, terms: &[&Term]) -> OwnStory {
     let learned = story.learned.iter().map(|sentence| text.linked(sentence)).collect();
     OwnStory {
         id: story_ids::progress_id(story),
+        step_ids: story_ids::step_progress_ids(story),
         title: printable(name(story)),
         by: printable(story.by.trim()),
         link,

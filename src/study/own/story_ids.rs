@@ -54,6 +54,12 @@ pub fn progress_id(story: &Story) -> String {
     }
 }
 
+/// Returns the subjects under which the activity notes that each step was opened. A step's number may change.
+pub fn step_progress_ids(story: &Story) -> Vec<String> {
+    let story_id = progress_id(story);
+    story.steps.iter().map(|step| format!("{story_id}-{}", hashed_id(&step.id))).collect()
+}
+
 /// Returns the subject that the story had before it got its id.
 pub fn former_progress_id(story: &Story) -> String {
     format!("own-{}", story.former_id)

@@ -31,6 +31,11 @@ test("a course link resumes a half-played story at its step", async ({ page }) =
   await open(page, "teachers/course/");
   await page.getByLabel("Open a file").setInputFiles({ name: "story.toml", mimeType: "text/plain", buffer: Buffer.from(STORY) });
   const link = await linkOf(page, "Course link", "Course link");
+  await page.getByRole("link", { name: /^Edit ?: Week 6/ }).click();
+  await storyEditor(page).steps.first().click();
+  await storyEditor(page).press("Delete this step");
+  await open(page, "teachers/course/");
+  const shortened = await linkOf(page, "Course link", "Course link");
   await switchBrowser(page);
   await open(page, link);
   await page.getByRole("link", { name: /^Start ?: Week 6/ }).click();
@@ -39,6 +44,29 @@ test("a course link resumes a half-played story at its step", async ({ page }) =
   await open(page, link);
   await page.getByRole("link", { name: /^Continue ?: Week 6/ }).click();
   await expect(page.locator(".story [aria-current=step]")).toHaveAccessibleName("Step 2");
+  for (const name of ["The latest value", "Set R to 2"]) await labPage(page, "quorum").story.follow(name);
+  await expect(page).toHaveURL(/step=3/);
+  await open(page, shortened);
+  await expect(page.getByRole("link", { name: /^Continue ?: Week 6/ })).toHaveAttribute("href", /step=2/);
+});
+
+test("older links keep a correction, and an older exam keeps its questions", async ({ page }) => {
+  await openCourseFile(page, WEEK_1);
+  const oldCourse = await linkOf(page, "Course link", "Course link");
+  const oldExam = await linkOf(page, "Practice exam", "Exam link");
+  await openCourseFile(page, (await saveCourseFile(page)).replaceAll('?"', ' (corrected)?"'));
+  const newCourse = await linkOf(page, "Course link", "Course link");
+  await switchBrowser(page);
+  await open(page, newCourse);
+  await expect(page.getByRole("link", { name: /: Week 1$/ })).toBeVisible();
+  await open(page, oldExam);
+  await page.getByRole("button", { name: /^Start/ }).click();
+  await expect(cardPage(page).question).toHaveText(/(writs|majority)\?$/);
+  await open(page, oldCourse);
+  await page.getByRole("link", { name: "Open the latest version" }).click();
+  await expect(page).toHaveURL(newCourse);
+  await page.getByRole("link", { name: /: Week 1$/ }).click();
+  await expect(cardPage(page).question).toContainText("(corrected)");
 });
 
 for (const standard of ["scorm12", "scorm2004"]) {

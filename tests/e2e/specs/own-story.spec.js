@@ -32,7 +32,9 @@ test("a story with a question, a number and a goal plays from its link and in an
   await playQuorumStory(page);
   expect(page.url()).toContain(new URL(link).hash);
   const stored = await page.evaluate(() => Object.values(localStorage).join(""));
-  expect(stored.trim(), "it does not count as the lab's story").toMatch(/^story,own-quorum-[0-9a-z]+,,\d+$/);
+  const entries = stored.split("\n").filter((line) => line && line !== "faultline-activity,1");
+  const shapes = entries.map((line) => line.replace(/own-quorum-[0-9a-z-]+(,\d*),\d+$/, "own$1")).sort();
+  expect(shapes, "it does not count as the lab's story").toEqual(["step,own,2", "step,own,3", "step,own,4", "story,own,"]);
 
   await page.setViewportSize({ width: 704, height: 800 });
   await page.goto(await host(element.replace("<faultline-lab ", '<faultline-lab hide="title" ')));

@@ -50,9 +50,10 @@ fn lab_index(lab: &str) -> usize {
 }
 
 impl Activity {
-    /// Returns the step of a story that was opened last, from 1.
-    pub fn step(&self, story: &str) -> Option<usize> {
-        self.entry(Kind::Step, story, "")?.item.parse().ok()
+    /// Returns the index of the step that was opened last, in a story whose steps have their own ids.
+    pub fn latest_step(&self, step_ids: &[String]) -> Option<usize> {
+        let opened_at = |index: usize| Some((self.entry(Kind::Step, &step_ids[index], "")?.at, index));
+        (0..step_ids.len()).filter_map(opened_at).max().map(|(_, index)| index)
     }
 
     /// Returns the progress in a lab. Counts are limited to what the lab has today.
@@ -60,7 +61,7 @@ impl Activity {
         let index = lab_index(lab.id);
         let (n_steps, n_challenges) = (usize::from(STORY_LENGTHS[index]), usize::from(CHALLENGE_COUNTS[index]));
         let is_finished = self.contains(Kind::Story, lab.id, "");
-        let step = self.step(lab.id);
+        let step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
         let is_challenge =
             |entry: &&Entry| matches!(entry.kind, Kind::Goal | Kind::Prediction) && entry.subject == lab.id;
         LabProgress {

@@ -155,10 +155,7 @@ mod tests {
         #[test]
         fn warnings_are_short_for_any_input(expected in "\\PC*") {
             let n_chars = mismatch_warning(&expected, "9pf9z79").map_or(0, |(_, text)| text.chars().count());
-            // A link of the first version lists every change since, and each further one has its own limit.
-            let n_later: Vec<usize> = CHANGES[1..].iter().map(|(_, change)| change.chars().count() + 20).collect();
-            prop_assert!(n_later.iter().all(|n| *n < 300));
-            prop_assert!(n_chars < 400 + n_later.iter().sum::<usize>());
+            prop_assert!(n_chars < 400);
         }
     }
 }

@@ -40,17 +40,11 @@ pub const VERSION: u32 = 3;
 /// User-facing description of how each version's runs differ from the previous version's, oldest first. Each text
 /// completes a sentence such as "since version 2 …": "a crash also loses what was not yet synced".
 pub const CHANGES: &[(u32, &str)] = &[
-    (
-        2,
-        "a client that gives up on its replica no longer goes to one that it cannot reach, where it waited in vain; and a \
-     confirmed write counts as lost if the others go on without it and without a later write that had seen it",
-    ),
-    (
-        3,
-        "a live quorum run never counts a client as a replica, keeps siblings only of concurrent writes, and is not slowed \
-     into timeouts by repairs; a live run changes midway only the settings beside its picture; and a retry storm is \
-     over only once requests are answered again",
-    ),
+    // A confirmed write counts as lost if the others go on without it, and without a later write that had seen it.
+    (2, "a client skips replicas that it cannot reach, and more lost writes are detected"),
+    // A client never stands in for a replica, only concurrent writes are siblings, and repairs cause no timeouts. Only
+    // the settings beside the picture change midway. A storm is over once requests are answered again.
+    (3, "hints, siblings, repairs and setting changes in live runs are corrected, as is a storm’s recovery"),
 ];
 
 /// Golden outage simulations: diagram, seed, and the fingerprint of its simulation with [`Settings::new`].

@@ -63,7 +63,7 @@ test.describe("without JavaScript", () => {
     await page.keyboard.press("Escape");
 
     await test.step("a topic can be read, and its links lead on", async () => {
-      await expect(page.getByRole("heading", { level: 2, name: "What do components in series cost?" })).toBeVisible();
+      await expect(page.getByRole("heading", { level: 2, name: "Series: when every part is needed" })).toBeVisible();
       await expect(page.getByText("Only the ratio counts")).toBeVisible();
       await page.getByRole("link", { name: "Open the lab" }).click();
       await expect(page.getByText("Ana is ordering from a shop")).toBeVisible();

@@ -4,6 +4,7 @@
 //! [`TextBundle`]s. The browser fetches these on demand; native builds always have them ([`text_files`]).
 
 mod bundles;
+mod card_tiers;
 mod exercises;
 mod files;
 mod user_topics;
@@ -22,6 +23,7 @@ pub use faultline_content::types::{
 };
 
 pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_names, prompts, term, terms};
+pub use self::card_tiers::{essential_cards, extra_cards, is_in_edition};
 pub use self::exercises::{OwnStory, exercises, loaded_exercises, register_exercises};
 pub use self::files::text_files;
 use self::user_topics::USER_TOPICS;
@@ -29,7 +31,7 @@ pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 
 /// The latest edition of the cards. A link with a seed draws only the cards of its own edition and earlier ones, so new
 /// cards do not change its questions.
-pub const CARD_EDITION: u8 = 2;
+pub const CARD_EDITION: u8 = 3;
 
 /// A course topic.
 #[derive(Debug)]
@@ -40,6 +42,8 @@ pub struct Topic {
     pub is_published: bool,
     pub labs: &'static [&'static str],
     pub n_cards: usize,
+    /// The number of its [`essential_cards`].
+    pub n_essential: usize,
 }
 
 /// A group of topics in the course.

@@ -14,9 +14,12 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 /// Renders the bar, or a placeholder on a first visit. `thumbnail` draws a lab's small picture.
 pub fn continue_bar(activity: &Activity, progress: &Progress, thumbnail: fn(&'static Lab) -> Html) -> Html {
     let Some(point) = activity.resume_point(progress) else { return placeholder() };
-    let cards = progress.count(content::TOPICS.iter().flat_map(|topic| content::card_ids(topic.id)).copied());
+    let cards = progress.count(content::TOPICS.iter().flat_map(content::essential_cards).copied());
     let (n_finished, n_labs) = (activity.n_labs_finished(), LABS.len());
-    let totals = format!("{n_finished} of {n_labs} labs finished · {} of {} cards known", cards.n_known, cards.n_cards);
+    let totals = format!(
+        "{n_finished} of {n_labs} labs finished · {} of {} essential cards known",
+        cards.n_known, cards.n_cards
+    );
     html! {
         <section class="continue-bar" aria-label="Where you stopped">
             <div class="preview" hidden={point.lab.is_none()}>{ for point.lab.map(thumbnail) }</div>

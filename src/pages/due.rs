@@ -81,7 +81,10 @@ impl StudyScope {
     }
 
     fn includes(&self, card: &str) -> bool {
-        self.only.is_none_or(|topic| content::topic_has_card(topic, card))
+        let Some(topic) = self.only else { return true };
+        let is_studied_here =
+            || content::essential_cards(topic).contains(&card) || content::extra_cards(topic).contains(&card);
+        content::topic_has_card(topic, card) || is_studied_here()
     }
 
     /// Returns the cards of every topic.
@@ -90,17 +93,20 @@ impl StudyScope {
         cards.copied().filter(|id| self.includes(id)).collect()
     }
 
-    /// Returns the cards of the active topics, in the order in which they are introduced.
+    /// Returns the cards of the active topics, in the order in which they are introduced: essential ones first.
     pub fn teaching_order(&self) -> Vec<&'static str> {
-        self.interleaved().into_iter().filter(|id| self.includes(id)).collect()
+        let essential = self.interleaved(content::essential_cards);
+        let extra = self.interleaved(content::extra_cards);
+        essential.into_iter().chain(extra).filter(|id| self.includes(id)).collect()
     }
 
     /// Takes the active topics in turn. A topic starts with the cards that follow its stories, which need no lesson.
-    fn interleaved(&self) -> Vec<&'static str> {
+    fn interleaved(&self, cards_of: fn(&Topic) -> &'static [&'static str]) -> Vec<&'static str> {
         let cards = |topic: &&'static Topic| {
             let labs = self.first_labs.iter().filter(|lab| topic.labs.contains(&lab.id));
             let mut cards: Vec<&'static str> = labs.flat_map(|lab| lab.story_cards()).copied().collect();
-            let others: Vec<_> = content::card_ids(topic.id).iter().filter(|id| !cards.contains(id)).collect();
+            cards.retain(|id| cards_of(topic).contains(id));
+            let others: Vec<_> = cards_of(topic).iter().filter(|id| !cards.contains(id)).collect();
             cards.extend(others);
             cards
         };
@@ -108,13 +114,16 @@ impl StudyScope {
         interleave(&topics.iter().map(Vec::as_slice).collect::<Vec<_>>())
     }
 
-    /// Builds the schedule at `now`.
+    /// Builds the schedule at `now`. It introduces the essential cards, and reviews every card that has been started.
     pub fn schedule(&self, progress: &Progress, now: LocalTime) -> Schedule<'static> {
-        let others = self.all_topics.iter().filter(|topic| !self.active.contains(topic));
-        let others: Vec<&str> = others.flat_map(|topic| content::card_ids(topic.id)).copied().collect();
+        let planned = self.interleaved(content::essential_cards);
+        let mut sorted = planned.clone();
+        sorted.sort_unstable();
+        let all = self.all_topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied();
+        let others: Vec<&str> = all.filter(|id| sorted.binary_search(id).is_err()).collect();
         let masteries = progress.masteries(&others);
         let seen = others.iter().zip(masteries).filter(|(_, mastery)| *mastery != Mastery::New).map(|(id, _)| *id);
-        Schedule::with_reviews(self.interleaved(), &seen.collect::<Vec<_>>(), progress, now)
+        Schedule::with_reviews(planned, &seen.collect::<Vec<_>>(), progress, now)
     }
 
     /// Returns the queue for the day of `now`.
@@ -136,6 +145,10 @@ mod tests {
         StudyScope::new(content::published_topics().collect(), selected_ids, activity, progress)
     }
 
+    fn essential(topic: &str) -> &'static [&'static str] {
+        content::essential_cards(content::topic(topic).expect("a topic"))
+    }
+
     fn topics(selected_ids: &[&str], activity: &Activity, progress: &Progress) -> Vec<&'static str> {
         let selected_ids: Vec<String> = selected_ids.iter().map(|id| (*id).to_owned()).collect();
         let queue = scope(&selected_ids, activity, progress).plan(progress, NOW).queue;
@@ -150,7 +163,7 @@ mod tests {
         let (nothing, mut progress) = (Activity::default(), Progress::default());
         assert_eq!(topics(&["cap", "quorums"], &nothing, &progress), ["quorums", "cap", "quorums", "cap"]);
         // A card seen in another topic is still reviewed when due.
-        let card = content::card_ids("sharding")[0];
+        let card = essential("sharding")[0];
         progress.merge(&[Review::parse(&format!("{card},1763700000000,again,choice,,0")).expect("a review")]);
         assert_eq!(topics(&["cap"], &nothing, &progress), ["sharding", "cap"]);
     }
@@ -164,7 +177,23 @@ mod tests {
         let after_raft = activity("story,raft,,1");
         assert_eq!(topics(&[], &after_raft, &progress), ["consensus"]);
         let queue = scope(&[], &after_raft, &progress).plan(&progress, NOW).queue;
-        assert_eq!(queue[..5], *content::rows::RAFT.story_cards());
+        let mut of_story = content::rows::RAFT.story_cards().to_vec();
+        of_story.retain(|id| essential("consensus").contains(id));
+        assert!(of_story.len() >= 3);
+        assert_eq!(queue[..of_story.len()], of_story);
+    }
+
+    #[test]
+    fn every_started_card_is_reviewed_but_only_essential_ones_are_introduced() {
+        let selected = ["fault-tolerance".to_owned()];
+        let extra = content::extra_cards(content::topic(&selected[0]).expect("a topic"))[0];
+        for card in [extra, "failure-most-frequent", "explain-k8s-node-crash"] {
+            let mut progress = Progress::default();
+            progress.settings.new_per_day = 100;
+            progress.merge(&[Review::parse(&format!("{card},1763700000000,again,choice,,0")).expect("a review")]);
+            let queue = scope(&selected, &Activity::default(), &progress).plan(&progress, NOW).queue;
+            assert_eq!(queue, [&[card], essential(&selected[0])].concat());
+        }
     }
 
     #[test]
@@ -179,12 +208,12 @@ mod tests {
         let progress = Progress::default();
         let plan =
             scope(&[], &Activity::default(), &progress).limited_to(content::topic("sharding")).plan(&progress, NOW);
-        assert_eq!(plan.queue, content::card_ids("sharding")[..10]);
+        assert_eq!(plan.queue, essential("sharding")[..10]);
     }
 
     #[test]
     fn a_card_of_another_topic_does_not_use_up_the_quota() {
-        let (card, mut progress) = (content::card_ids("sharding")[0], Progress::default());
+        let (card, mut progress) = (essential("sharding")[0], Progress::default());
         progress.merge(&[Review::parse(&format!("{card},{},again,choice,,0", NOW.at - 1)).expect("a review")]);
         let n_started = |topic: &str| {
             scope(&[topic.to_owned()], &Activity::default(), &progress).schedule(&progress, NOW).n_started()

@@ -21,7 +21,8 @@ const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &ro
 pub fn Home() -> Html {
     let progress = use_progress().progress;
     let activity = use_activity();
-    let cards = progress.count(content::TOPICS.iter().flat_map(|topic| content::card_ids(topic.id).iter().copied()));
+    let cards =
+        progress.count(content::TOPICS.iter().flat_map(|topic| content::essential_cards(topic).iter().copied()));
     html! {
         <div class="page home">
             { continue_bar(&activity, &progress, thumbnail) }

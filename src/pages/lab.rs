@@ -48,7 +48,7 @@ fn topic_links(topic: &'static Topic) -> Html {
     html! {
         <>
             <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
-            <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_cards) }</Link>
+            <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_essential) }</Link>
         </>
     }
 }

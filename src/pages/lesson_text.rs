@@ -3,18 +3,54 @@
 use yew::prelude::*;
 
 use super::lesson_figure::LessonFigure;
+use super::lesson_fold::fold;
 use crate::content::{Block, Inline, plain};
 use crate::ui::rich_text::rich_text;
 use crate::ui::table::{Row, table};
 
-/// Renders the body of a lesson, numbering its figures. The page scrolls to the heading with the anchor `section`.
-pub fn blocks(blocks: &'static [Block], section: Option<&str>) -> Html {
-    let mut n_figures = 0;
-    let block = |item: &'static Block| {
-        n_figures += usize::from(matches!(item, Block::Figure(_)));
-        block(item, n_figures, section)
+/// The anchor of the heading that starts a lesson's advanced part.
+const ADVANCED: &str = "advanced";
+
+/// A heading with its text, or the text before the first heading.
+pub struct Section<'a> {
+    pub blocks: &'a [Block],
+    /// Whether it is closed at first, as subsections and advanced topics are.
+    pub is_folded: bool,
+}
+
+pub fn sections(lesson: &[Block]) -> Vec<Section<'_>> {
+    let mut sections = Vec::new();
+    let mut is_advanced = false;
+    for blocks in lesson.chunk_by(|_, next| !matches!(next, Block::Heading { .. })) {
+        let is_subsection = matches!(blocks[0], Block::Heading { level: 3.., .. });
+        sections.push(Section { blocks, is_folded: is_advanced || is_subsection });
+        is_advanced |= anchor(&blocks[0]) == Some(ADVANCED);
+    }
+    sections
+}
+
+fn anchor(block: &Block) -> Option<&str> {
+    if let Block::Heading { id, .. } = block { Some(id) } else { None }
+}
+
+/// Renders the body of a lesson. The page opens the section with the anchor `asked`, and scrolls to it.
+pub fn blocks(lesson: &'static [Block], asked: Option<&str>) -> Html {
+    let sections = sections(lesson);
+    // Folded figures are numbered last, so that the open text has no gaps.
+    let (folded, open): (Vec<_>, Vec<_>) = sections.iter().partition(|section| section.is_folded);
+    let in_order = open.into_iter().chain(folded).flat_map(|section| section.blocks);
+    let figures: Vec<&Block> = in_order.filter(|item| matches!(item, Block::Figure(_))).collect();
+    let view = |item: &'static Block| {
+        let n_before = figures.iter().take_while(|figure| !std::ptr::eq(**figure, item)).count();
+        block(item, n_before + 1, asked)
     };
-    html! { <>{ for blocks.iter().map(block) }</> }
+    let section_view = |section: &Section<'static>| match section.blocks {
+        [heading, text @ ..] if section.is_folded => {
+            fold(view(heading), anchor(heading) == asked, text.iter().map(view).collect())
+        }
+        all => all.iter().map(view).collect(),
+    };
+    sections.iter().map(section_view).collect()
 }
 
 /// Renders one block. `nth` is its number if it is a figure.

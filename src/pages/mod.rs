@@ -28,6 +28,7 @@ mod lab_gallery;
 mod lab_tile;
 mod lesson_end;
 pub mod lesson_figure;
+mod lesson_fold;
 mod lesson_text;
 mod metadata;
 pub mod myths;

@@ -90,7 +90,9 @@ impl PracticeParams {
     fn cards(&self) -> Option<Vec<&'static Card>> {
         let texts: Vec<_> =
             self.sources().into_iter().map(|topic| TextBundle::Cards(topic).texts()).collect::<Option<_>>()?;
-        let is_wanted = |card: &&Card| self.template.as_ref().map_or(card.edition <= self.edition, |id| card.id == *id);
+        let is_wanted = |card: &&Card| {
+            self.template.as_ref().map_or(content::is_in_edition(card, self.edition), |id| card.id == *id)
+        };
         let numeric =
             texts.iter().flat_map(|texts| &texts.cards).filter(|card| matches!(card.kind, CardKind::Numeric(_)));
         let mut templates: Vec<&'static Card> = numeric.filter(is_wanted).collect();

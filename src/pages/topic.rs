@@ -3,17 +3,17 @@
 use yew::prelude::*;
 
 use super::lesson_end::LessonEnd;
-use super::lesson_text::blocks;
+use super::lesson_fold::{fold, use_fold_opening};
+use super::lesson_text::{Section, blocks, sections};
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
+use crate::platform::course_path;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
 use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
 
-/// The anchor of the heading that starts a lesson's advanced part.
-const ADVANCED: &str = "advanced";
 const SECTION_KEY: &str = "section";
 const WORDS_PER_MINUTE: usize = 200;
 
@@ -21,12 +21,17 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let Texts { concept: lesson, myths, .. } = texts;
     let texts = lesson.iter().flat_map(Block::texts).chain(myths.iter().map(|myth| myth.correction.as_slice()));
     let definitions = definitions(texts);
+    let myth_list = myths.iter().map(|myth| myth_view(myth, false)).collect();
     html! {
         <div class="page">
             <p class="crumbs"><Link to={Route::Course}>{ "Course" }</Link></p>
             <h1 tabindex="-1">{ topic.title }</h1>
             <p class="lead">{ content::outline(topic).question }</p>
             <p class="meta">{ reading_time(lesson) }</p>
+            <p class="lesson-labs" hidden={topic.labs.is_empty()}>
+                { "Play the story first:" }
+                { for course_path::labs_of(topic).map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("{} lab", lab.title) }</Link> }) }
+            </p>
             <details class="folded-contents">
                 <summary>{ "On this page" }</summary>
                 { contents(lesson, !myths.is_empty()) }
@@ -36,21 +41,13 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                 <div class="prose">
                     <Lesson lesson={lesson.as_slice()} />
                     <LessonEnd {topic} />
-                    { for topic.labs.iter().filter_map(|id| content::lab(id)).map(|lab| html! {
-                        <aside key={lab.id} class="lab-teaser" aria-label={format!("{} lab", lab.title)}>
-                            <p><strong>{ format!("{} lab", lab.title) }</strong>{ " " }{ lab.question }</p>
-                            <p><Link to={Route::Lab(lab)} class="button primary">{ "Open the lab" }</Link></p>
-                        </aside>
-                    }) }
-                    <section hidden={myths.is_empty()}>
-                        <h2 id="doubts">{ "Common myths" }</h2>
-                        { for myths.iter().map(|myth| myth_view(myth, false)) }
-                        <p><Link to={Route::Myths}>{ "All common myths" }</Link></p>
-                    </section>
+                    if !myths.is_empty() {
+                        { fold(html! { <h2 id="doubts">{ "Common myths" }</h2> }, false, myth_list) }
+                    }
                     <section>
                         <h2 id="cards">{ "Cards" }</h2>
                         <p>
-                            { format!("{} questions on this topic, in rounds of ten. ", topic.n_cards) }
+                            { format!("{} essential questions on this topic, and {} more for extra practice. ", topic.n_essential, content::extra_cards(topic).len()) }
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
                         </p>
                     </section>
@@ -75,23 +72,23 @@ struct LessonProps {
 #[component]
 fn Lesson(props: &LessonProps) -> Html {
     let section = QueryParams::parse(&use_site().location.query).take_text(SECTION_KEY);
+    use_fold_opening();
     blocks(props.lesson, section.as_deref())
 }
 
-/// Returns a lesson's reading time as a label. An advanced part is counted separately.
+/// Returns a lesson's reading time as a label. Its folded sections are counted separately.
 fn reading_time(lesson: &[Block]) -> String {
-    match lesson.iter().position(|block| matches!(block, Block::Heading { id, .. } if id == ADVANCED)) {
-        Some(at) => {
-            let (essentials, advanced) = lesson.split_at(at);
-            format!("{} min read, plus {} min of advanced topics", minutes(essentials), minutes(advanced))
-        }
-        None => format!("{} min read", minutes(lesson)),
+    let (folded, open): (Vec<_>, Vec<_>) = sections(lesson).into_iter().partition(|section| section.is_folded);
+    match minutes(&folded) {
+        0 => format!("{} min read", minutes(&open)),
+        n_more => format!("{} min read, plus {n_more} min of optional detail", minutes(&open)),
     }
 }
 
-/// Returns the minutes needed to read `blocks`, rounded up.
-fn minutes(blocks: &[Block]) -> usize {
-    let n_words: usize = blocks.iter().flat_map(Block::texts).map(|text| plain(text).split_whitespace().count()).sum();
+/// Returns the minutes needed to read `sections`, rounded up.
+fn minutes(sections: &[Section]) -> usize {
+    let texts = sections.iter().flat_map(|section| section.blocks).flat_map(Block::texts);
+    let n_words: usize = texts.map(|text| plain(text).split_whitespace().count()).sum();
     n_words.div_ceil(WORDS_PER_MINUTE)
 }
 
@@ -117,11 +114,23 @@ mod tests {
     }
 
     #[test]
-    fn reading_time_rounds_up_and_counts_the_advanced_part_separately() {
+    fn reading_time_rounds_up_and_counts_folded_sections_separately() {
         assert_eq!(reading_time(&[paragraph(200), paragraph(1)]), "2 min read");
-        let heading =
-            Block::Heading { level: 2, id: ADVANCED.to_owned(), covers: Vec::new(), text: Vec::new(), line: 0 };
-        let lesson = [paragraph(200), heading, paragraph(600)];
-        assert_eq!(reading_time(&lesson), "1 min read, plus 3 min of advanced topics");
+        let heading = |level, id: &str| Block::Heading {
+            level,
+            id: id.to_owned(),
+            covers: Vec::new(),
+            text: Vec::new(),
+            line: 0,
+        };
+        let lesson = [
+            heading(3, "detail"),
+            paragraph(200),
+            heading(2, "advanced"),
+            paragraph(200),
+            heading(2, "more"),
+            paragraph(400),
+        ];
+        assert_eq!(reading_time(&lesson), "1 min read, plus 3 min of optional detail");
     }
 }

@@ -1,4 +1,4 @@
-//! The course as one path: each topic's lesson, then its labs, then its cards.
+//! The course as one path: each topic's labs, then its lesson, then its cards. A lesson would answer a story's questions.
 //!
 //! The parts in `content/topics.toml` give the order. That of its topic rows differs, because exam links and the order
 //! of new cards depend on it.
@@ -31,17 +31,14 @@ pub fn labs_of(topic: &'static Topic) -> impl Iterator<Item = &'static Lab> {
     topic.labs.iter().filter_map(|id| content::lab(id))
 }
 
+/// Returns a topic's pages in order.
+pub fn steps_of(topic: &'static Topic) -> impl Iterator<Item = Route> {
+    labs_of(topic).map(Route::Lab).chain([Route::Topic(topic), Route::TopicCards(topic)])
+}
+
 /// Returns every page of the course in order.
 pub fn steps() -> impl Iterator<Item = Route> {
-    let mut steps = Vec::new();
-    for topic in topics() {
-        steps.push(Route::Topic(topic));
-        for lab in labs_of(topic) {
-            steps.push(Route::Lab(lab));
-        }
-        steps.push(Route::TopicCards(topic));
-    }
-    steps.into_iter()
+    topics().flat_map(steps_of)
 }
 
 /// Returns the page that follows `route`, or `None` if it is the last one or is not part of the course.
@@ -53,18 +50,16 @@ pub fn next(route: &Route) -> Option<Route> {
 
 /// Returns the page to open after a lab's story, and a short label for its link.
 ///
-/// The core labs form a cycle, because a student may start with any of them. Any other lab leads to the next lab or
-/// lesson of the course.
+/// The core labs form a cycle, because a student may start with any of them. Any other lab leads to its topic's next
+/// lab or its lesson.
 pub fn after_story(lab: &str) -> (Route, String) {
     if let Some(at) = CORE_LABS.iter().position(|(core, _)| core.id == lab) {
         let (next, name) = CORE_LABS[(at + 1) % CORE_LABS.len()];
         return (Route::Lab(next), format!("Next: {name}"));
     }
-    let current = Route::lab(lab);
-    let mut later = steps().skip_while(|step| *step != current).skip(1);
-    match later.find(|step| !matches!(step, Route::TopicCards(_))) {
+    match next(&Route::lab(lab)) {
         Some(to @ Route::Lab(_)) => (to, "Next lab".to_owned()),
-        Some(to) => (to, "Next lesson".to_owned()),
+        Some(to) => (to, "Next: Lesson".to_owned()),
         None => (Route::Course, "Next: Course".to_owned()),
     }
 }
@@ -72,9 +67,9 @@ pub fn after_story(lab: &str) -> (Route, String) {
 /// Returns the name of a step for a link such as "Next: Raft consensus lab". Any other route is named as the course.
 pub fn label(route: &Route) -> String {
     match route {
-        Route::Topic(topic) => topic.title.to_owned(),
+        Route::Topic(topic) => format!("{} lesson", topic.title),
         Route::Lab(lab) => format!("{} lab", lab.title),
-        Route::TopicCards(topic) => format!("{} quiz cards", topic.n_cards),
+        Route::TopicCards(topic) => format!("{} quiz cards", topic.n_essential),
         _ => "course overview".to_owned(),
     }
 }
@@ -111,12 +106,12 @@ mod tests {
     }
 
     #[test]
-    fn a_topic_runs_from_its_lesson_through_its_labs_to_its_cards() {
+    fn a_topic_runs_from_its_labs_through_its_lesson_to_its_cards() {
         let mut expected = Vec::new();
         for topic in PARTS.iter().flat_map(|part| part.topics).filter_map(|id| content::topic(id)) {
             if topic.is_published {
-                expected.push(format!("topics/{}/", topic.id));
                 expected.extend(topic.labs.iter().map(|lab| format!("labs/{lab}/")));
+                expected.push(format!("topics/{}/", topic.id));
                 expected.push(format!("cards/{}/", topic.id));
             }
         }

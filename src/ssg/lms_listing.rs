@@ -2,8 +2,8 @@
 //!
 //! ```text
 //! topic   cap    CAP and consistency    What must be given up …
-//! step    read   topics/cap/            CAP and consistency
 //! step    lab    labs/cap/              CAP
+//! step    read   topics/cap/            CAP and consistency
 //! step    cards  cards/cap/             Cards: CAP and consistency
 //! also    labs/quorum/
 //! chunk   studying
@@ -60,8 +60,8 @@ fn challenge_course(challenge: &Challenge) -> String {
 fn topic_course(topic: &'static Topic) -> String {
     let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
     let labs_of_topic: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
-    let mut steps = vec![("read", Route::Topic(topic))];
-    steps.extend(labs_of_topic.iter().map(|lab| ("lab", lab.clone())));
+    let mut steps: Vec<_> = labs_of_topic.iter().map(|lab| ("lab", lab.clone())).collect();
+    steps.push(("read", Route::Topic(topic)));
     steps.push(("cards", Route::TopicCards(topic)));
     for (kind, route) in &steps {
         lines += &line(&["step", kind, &route.path(), &route.title()]);
@@ -144,10 +144,10 @@ mod tests {
     }
 
     #[test]
-    fn a_course_lists_lesson_then_labs_then_cards() {
+    fn a_course_lists_labs_then_lesson_then_cards() {
         let steps: Vec<String> =
             course("quorums").lines().filter(|line| line.starts_with("step")).map(str::to_owned).collect();
-        let expect = ["read\ttopics/quorums/", "lab\tlabs/quorum/", "lab\tlabs/families/", "cards\tcards/quorums/"];
+        let expect = ["lab\tlabs/quorum/", "lab\tlabs/families/", "read\ttopics/quorums/", "cards\tcards/quorums/"];
         assert_eq!(steps.len(), expect.len(), "{steps:?}");
         for (step, expect) in steps.iter().zip(expect) {
             assert!(step.starts_with(&format!("step\t{expect}\t")), "{step}");

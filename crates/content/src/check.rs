@@ -332,6 +332,7 @@ impl<'a> Checker<'a, '_> {
         }
         self.evidence(at, card.evidence.as_ref());
         self.references(at, "term", card.term.as_slice(), |known| &known.terms);
+        self.references(at, "topic", card.studied_in.as_slice(), |known| &known.topics);
         self.picture(at, card);
     }
 

@@ -20,15 +20,18 @@ pub fn generate_index(content: &Content) -> String {
         writeln!(out, "pub static {name}: &[{kind}] = {rows};").expect("writing to a string");
     };
     let topics = &content.topics;
-    table("TOPICS", "Topic", list(topics, topic));
+    table("TOPICS", "Topic", list(topics, |entry| topic(entry, content)));
     table("PARTS", "Part", list(&content.parts, part));
     table("OUTLINES", "Outline", list(topics, outline));
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
+    table("ESSENTIAL_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Essential))));
+    table("EXTRA_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Extra))));
+    table("TRIVIA_CARDS", "&str", ids(topics.iter().flat_map(|entry| content.studied_cards(entry, Tier::Trivia))));
     let n_problems =
-        |entry: &TopicContent| entry.cards.iter().filter(|card| card.numeric.is_some()).count().to_string();
+        |entry: &TopicContent| examined_cards(entry).filter(|card| card.numeric.is_some()).count().to_string();
     table("PROBLEM_COUNTS", "u8", list(topics, n_problems));
     let n_gradable = |entry: &TopicContent| {
-        let kinds = entry.cards.iter().map(|card| crate::load::convert_card(card).kind);
+        let kinds = examined_cards(entry).map(|card| crate::load::convert_card(card).kind);
         kinds.filter(|kind| !matches!(kind, crate::types::CardKind::Recall)).count().to_string()
     };
     table("GRADABLE_COUNTS", "u16", list(topics, n_gradable));
@@ -70,19 +73,28 @@ fn lab_macros(labs: &[Lab]) -> String {
 }
 
 fn card_ids(entry: &TopicContent) -> String {
-    let ids: Vec<String> = entry.cards.iter().map(|card| card.id.get_ref().clone()).collect();
-    format!("({:?}, {})", entry.topic.id.get_ref(), strings(&ids))
+    format!("({:?}, {})", entry.topic.id.get_ref(), ids(entry.cards.iter()))
 }
 
-fn topic(entry: &TopicContent) -> String {
+fn ids<'a>(cards: impl Iterator<Item = &'a Card>) -> String {
+    strings(&cards.map(|card| card.id.get_ref().clone()).collect::<Vec<_>>())
+}
+
+/// Returns the cards that a new exam may draw from.
+fn examined_cards(entry: &TopicContent) -> impl Iterator<Item = &Card> {
+    entry.cards.iter().filter(|card| card.tier != Tier::Trivia)
+}
+
+fn topic(entry: &TopicContent, content: &Content) -> String {
     let topic = &entry.topic;
     format!(
-        "Topic {{ id: {:?}, title: {:?}, is_published: {}, labs: {}, n_cards: {} }}",
+        "Topic {{ id: {:?}, title: {:?}, is_published: {}, labs: {}, n_cards: {}, n_essential: {} }}",
         topic.id.get_ref(),
         topic.title,
         topic.state == TopicState::Open,
         strings(&topic.labs),
         entry.cards.len(),
+        content.studied_cards(entry, Tier::Essential).count(),
     )
 }
 

@@ -55,12 +55,20 @@ pub struct TopicContent {
 }
 
 impl Content {
-    /// Returns the ids of the syllabus entries that no card covers, in syllabus order.
+    /// Returns the ids of the syllabus entries that no essential card covers, in syllabus order.
     pub fn uncovered(&self) -> Vec<&str> {
-        let cards = self.topics.iter().flat_map(|topic| &topic.cards);
+        let cards = self.topics.iter().flat_map(|topic| &topic.cards).filter(|card| card.tier == Tier::Essential);
         let covered: Vec<&str> = cards.flat_map(|card| &card.syllabus).map(String::as_str).collect();
         let ids = self.syllabus.iter().map(|entry| entry.id.get_ref().as_str());
         ids.filter(|id| !covered.contains(id)).collect()
+    }
+
+    /// Returns the cards of a tier that are studied with a topic, starting with those in its own file.
+    pub fn studied_cards<'a>(&'a self, entry: &'a TopicContent, tier: Tier) -> impl Iterator<Item = &'a Card> {
+        let own = entry.cards.iter().filter(|card| card.studied_in.is_none());
+        let all = self.topics.iter().flat_map(|topic| &topic.cards);
+        let postponed = all.filter(|card| card.studied_in.as_ref() == Some(entry.topic.id.get_ref()));
+        own.chain(postponed).filter(move |card| card.tier == tier)
     }
 }
 

@@ -308,6 +308,24 @@ pub struct Card {
     pub picture: Picture,
     /// The edition that added the card, if it is not the first. Exam links of earlier editions never ask it.
     pub edition: Option<u8>,
+    /// How much the card matters for an exam.
+    #[serde(default)]
+    pub tier: Tier,
+    /// The id of a later topic whose rounds ask the card. Exams keep it in the topic of its file.
+    pub studied_in: Option<String>,
+}
+
+/// How much a card matters for an exam.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Tier {
+    /// Rounds start with it, and progress counts it.
+    Essential,
+    /// Further practice.
+    #[default]
+    Extra,
+    /// No new round or exam asks it. It stays for the links and the saved answers that name it.
+    Trivia,
 }
 
 /// A numeric question with randomly drawn inputs.

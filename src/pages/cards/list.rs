@@ -7,6 +7,7 @@
 use yew::prelude::*;
 
 use super::interview::{self, AnswerSheet};
+use super::topic_list::TopicList;
 use super::{Ending, RoundKind, RoundPlayer, SUMMARY, card_query, use_round};
 use crate::content::{self, Lab, ListEntry, TextBundle, Texts};
 use crate::pages::deck_topics::use_deck_topics;
@@ -18,6 +19,7 @@ use crate::platform::{browser, embed};
 use crate::study::decks;
 use crate::study::progress::{self, Mastery, Progress, use_progress};
 use crate::study::round::{ROUND_LENGTH, round_around};
+use crate::ui::format::pluralise;
 use crate::ui::next_link::{after_story_link, next_link};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::client_only;
@@ -51,6 +53,7 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
         None => Vec::new(),
     };
     let (list, warnings) = List::parse(route, deck.clone(), available, params);
+    use_text_bundles(list.tier.map(TopicList::bundles).unwrap_or_default());
     let range = round_around(list.at, list.entries.len());
     let ids: Vec<String> = list.entries[range.clone()].iter().map(|entry| entry.id.clone()).collect();
     let key = format!("{} {}", route.path(), ids.join(","));
@@ -81,7 +84,10 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
         let (list, range) = (list.clone(), range.clone());
         site.push_in_page.reform(move |to: Option<usize>| match to {
             Some(at) => list.location(Some(range.start + at), false),
-            None => list.location((range.end < list.entries.len()).then_some(range.start), true),
+            None => {
+                let needs_card = range.end < list.entries.len() || matches!(list.tier, Some(TopicList::Extra(_)));
+                list.location(needs_card.then_some(range.start), true)
+            }
         })
     };
     let n_rounds = round_around(list.entries.len(), list.entries.len()).start / ROUND_LENGTH + 1;
@@ -97,7 +103,11 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     let title = match own {
         Some(topic) => topic.title.to_owned(),
         None if is_everything && list.is_chosen => "Cards".to_owned(),
-        None => list.story.map_or_else(|| route.title(), |lab| format!("Cards: {}", lab.title)),
+        None => match (list.story, list.tier) {
+            (Some(lab), _) => format!("Cards: {}", lab.title),
+            (_, Some(tier @ TopicList::Extra(topic))) => format!("{}: {}", tier.name(), topic.title),
+            _ => route.title(),
+        },
     };
     let aside = interview.map(|texts| interview::spoken_answer(texts, &list.entries[list.at].id)).unwrap_or_default();
     let (ending, notices) = (list.ending(range.end, &site.push_in_page), query_warnings(&warnings));
@@ -125,6 +135,8 @@ struct List {
     /// The lab whose story these cards follow.
     story: Option<&'static Lab>,
     is_chosen: bool,
+    /// Which of a topic's cards these are.
+    tier: Option<TopicList>,
     entries: Vec<ListEntry>,
     at: usize,
     page: Option<&'static str>,
@@ -141,10 +153,17 @@ impl List {
         let lab = |id: &str| {
             content::lab(id).filter(|_| matches!(route, Route::TopicCards(topic) if topic.labs.contains(&id)))
         };
-        let story =
-            params.take_known(ROUND_KEY, lab, |id| format!("there is no round `{id}` here; these are all the cards"));
+        let story = params
+            .take_known(ROUND_KEY, lab, |id| format!("there is no round `{id}` here; these are the topic’s cards"));
         let find = |id: &str| available.iter().find(|entry| entry.id == id).cloned();
-        let chosen_ids = params.take_text(CHOSEN_KEY);
+        let card_id = params.take_text("card");
+        let mut chosen_ids = params.take_text(CHOSEN_KEY);
+        let mut tier = None;
+        // A package scores every card of the topic's file.
+        if let (Route::TopicCards(topic), None, None, false) = (route, story, &chosen_ids, embed::is_in_package()) {
+            tier = TopicList::with_card(topic, card_id.as_deref().unwrap_or_default());
+            chosen_ids = card_id.clone().filter(|_| tier.is_none());
+        }
         let mut chosen = Vec::new();
         for id in chosen_ids.iter().flat_map(|ids| ids.split(',')).map(str::trim).filter(|id| !id.is_empty()) {
             match find(id) {
@@ -159,20 +178,22 @@ impl List {
         let entries = match story {
             _ if is_chosen => chosen,
             Some(lab) => lab.story_cards().iter().filter_map(|id| find(id)).collect(),
-            None => available,
+            None => tier.map_or(available, TopicList::entries),
         };
         let pages = if *route == Route::InterviewPrep { &[SUMMARY, ANSWERS][..] } else { &[SUMMARY] };
         let page = |name: &str| pages.iter().copied().find(|page| *page == name);
         let page = params.take_known("page", page, |page| format!("there is no page `{page}`"));
         let position = |id: &str| entries.iter().position(|entry| entry.id == id);
-        let card =
-            params.take_known("card", position, |id| format!("there is no card `{id}` here; this is the first one"));
+        let card = card_id.as_deref().and_then(position);
+        if let (Some(id), None) = (&card_id, card) {
+            params.warn("card", format!("there is no card `{}` here; this is the first one", query::truncate(id)));
+        }
         let at = card.unwrap_or(if page.is_some() { entries.len().saturating_sub(1) } else { 0 });
         let selection = [("deck", deck), (ROUND_KEY, story.map(|lab| lab.id.to_owned())), (CHOSEN_KEY, chosen_ids)];
         let selection = selection.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
         let names_position = card.is_some() || page.is_some();
         (
-            List { route: route.clone(), selection, story, is_chosen, entries, at, page, names_position },
+            List { route: route.clone(), selection, story, is_chosen, tier, entries, at, page, names_position },
             params.finish(&["card"]),
         )
     }
@@ -198,7 +219,17 @@ impl List {
             Some(lab) => after_story_link(lab.id, "button primary"),
             None => next_link(&self.route),
         };
-        Ending { note, next: Some(next), ..Ending::default() }
+        let ends_essentials = end == self.entries.len() && matches!(self.tier, Some(TopicList::Essential(_)));
+        let others = self.other_tier_link("button").filter(|_| ends_essentials).unwrap_or_default();
+        Ending { note, next: Some(next), others }
+    }
+
+    /// Renders the link from a topic's essential cards to its extra practice, or back.
+    fn other_tier_link(&self, class: &'static str) -> Option<Html> {
+        let other = self.tier?.other();
+        let query = card_query(other.ids().first()?);
+        let text = format!("{}: {}", other.name(), pluralise(other.ids().len(), "card"));
+        Some(html! { <Link to={self.route.clone()} {query} {class}>{ text }</Link> })
     }
 
     fn masteries(&self, progress: &Progress) -> Vec<Mastery> {
@@ -219,7 +250,12 @@ impl List {
         html! {
             <details class="all-cards">
                 <summary>{ match self.entries.len() { 1 => "The question".to_owned(), 2 => "Both questions".to_owned(), n => format!("All {n} questions") } }</summary>
-                <ol>{ for self.entries.iter().zip(self.masteries(progress)).enumerate().map(row) }</ol>
+                <ol>
+                    { for self.entries.iter().zip(self.masteries(progress)).enumerate().map(row) }
+                    if let Some(link) = self.other_tier_link("") {
+                        <li>{ link }</li>
+                    }
+                </ol>
             </details>
         }
     }
@@ -295,7 +331,18 @@ mod tests {
     #[test]
     fn an_unknown_card_or_round_warns_and_falls_back_to_the_first_card() {
         let (ids, at, n_warnings) = parse("cards/cap/", "card=no-such&round=quorum&colour=red");
-        assert_eq!((ids.len(), at, n_warnings), (content::card_ids("cap").len(), 0, 3));
+        assert_eq!((ids.len(), at, n_warnings), (content::topic("cap").unwrap().n_essential, 0, 3));
+    }
+
+    #[test]
+    fn a_link_to_any_card_opens_it_among_cards_of_its_tier() {
+        for topic in content::published_topics() {
+            for id in content::card_ids(topic.id) {
+                let (ids, at, n_warnings) = parse(&format!("cards/{}/", topic.id), &format!("card={id}"));
+                assert_eq!((ids[at].as_str(), n_warnings), (*id, 0));
+                assert!(ids == content::essential_cards(topic) || ids == content::extra_cards(topic) || ids == [*id]);
+            }
+        }
     }
 
     #[test]

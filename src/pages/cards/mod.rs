@@ -8,6 +8,7 @@ mod list;
 mod player;
 mod state;
 mod summary;
+mod topic_list;
 
 pub use self::daily::{DailyCards, DailySet};
 pub use self::header::{Mark, progress_line};

@@ -42,7 +42,7 @@ pub fn student_course(
             true => ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" }),
             false => ("button", "Open"),
         };
-        item(index, entry, done[index], button)
+        item(index, entry, activity, done[index], button)
     };
     let n_cards = contents.n_cards();
     let quiz = html! { <Link to={Route::Quiz} class="button">{ dynamic_text(quiz_label(contents, &progress.selected_topics)) }</Link> };
@@ -69,7 +69,8 @@ pub fn student_course(
 /// Names the quiz with its number of cards, which a quiz link or the student may have limited to `selected` topics.
 fn quiz_label(contents: &Contents, selected: &[String]) -> String {
     let chosen = contents.distinct().filter(|entry| entry.topic_id().is_some_and(|id| selected.contains(&id)));
-    let (n_chosen, n_cards) = (chosen.map(Entry::n_cards).sum::<usize>(), contents.n_cards());
+    let n_chosen: usize = chosen.map(Entry::n_essential).sum();
+    let n_cards: usize = contents.distinct().map(Entry::n_essential).sum();
     let part = if (1..n_cards).contains(&n_chosen) { format!("{n_chosen} of ") } else { String::new() };
     format!("Quiz: {part}{}", pluralise(n_cards, "card"))
 }
@@ -101,6 +102,7 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
 fn item(
     index: usize,
     entry: &Entry,
+    activity: &Activity,
     (n_done, n_all): (usize, usize),
     (class, name): (&'static str, &'static str),
 ) -> Html {
@@ -110,12 +112,15 @@ fn item(
                 .map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("Lab: {}", lab.title) }</Link> });
             let detail = html! {
                 <>
-                    <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
                     { for labs }
-                    <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_cards, "card") }</Link>
+                    <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
+                    <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_essential, "card") }</Link>
                 </>
             };
-            (Route::Topic(topic), String::new(), detail)
+            match course_path::labs_of(topic).find(|lab| !activity.lab(lab).is_finished) {
+                Some(lab) => (Route::Lab(lab), activity.lab(lab).query(), detail),
+                None => (Route::Topic(topic), String::new(), detail),
+            }
         }
         Entry::Story { story, .. } => {
             let place = if (1..n_all).contains(&n_done) { format!("step={}&", n_done + 1) } else { String::new() };
@@ -137,7 +142,8 @@ mod tests {
     fn the_quiz_button_counts_the_chosen_topics() {
         let ids = ["consensus", "quorums"].map(str::to_owned);
         let contents = Contents::from_file(&Course::new(String::new(), ids.clone().map(Item::Topic).into())).unwrap();
-        let (n_first, n_all) = (contents.entries[0].n_cards(), contents.n_cards());
+        let n_first = contents.entries[0].n_essential();
+        let n_all = n_first + contents.entries[1].n_essential();
         assert_eq!(quiz_label(&contents, &ids), format!("Quiz: {n_all} cards"));
         assert_eq!(quiz_label(&contents, &ids[..1]), format!("Quiz: {n_first} of {n_all} cards"));
     }

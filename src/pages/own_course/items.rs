@@ -78,6 +78,11 @@ impl Entry {
         }
     }
 
+    /// Counts the cards that the daily quiz introduces.
+    pub fn n_essential(&self) -> usize {
+        if let Entry::Topic(topic) = self { topic.n_essential } else { self.n_cards() }
+    }
+
     /// Returns the id under which its cards are studied.
     pub fn topic_id(&self) -> Option<String> {
         match self {

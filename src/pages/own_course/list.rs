@@ -59,7 +59,11 @@ fn detail(entry: &Entry, decks: &DeckCollection) -> Html {
     let Location { route, query } = match entry {
         Entry::Topic(topic) => {
             let labs = (!topic.labs.is_empty()).then(|| pluralise(topic.labs.len(), "lab"));
-            let parts = [Some("Lesson".to_owned()), labs, Some(pluralise(topic.n_cards, "card"))];
+            let parts = [
+                labs,
+                Some("Lesson".to_owned()),
+                Some(format!("{} cards, {} essential", topic.n_cards, topic.n_essential)),
+            ];
             return html! { { parts.into_iter().flatten().collect::<Vec<_>>().join(" · ") } };
         }
         Entry::Story { id, story } => edit_location(story.lab.get_ref(), id),

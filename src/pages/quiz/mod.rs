@@ -102,7 +102,7 @@ fn teacher_note(query: &str, own_exam: Option<Day>) -> Option<String> {
 
 /// Renders how many of a topic's cards have been started, as a link to all of them.
 fn cards_link(progress: &Progress, topic: &'static Topic) -> Html {
-    let CardCounts { n_cards, n_answered, .. } = progress.count(content::card_ids(topic.id).iter().copied());
+    let CardCounts { n_cards, n_answered, .. } = progress.count(content::essential_cards(topic).iter().copied());
     let count = if n_answered == 0 { pluralise(n_cards, "card") } else { format!("{n_answered} of {n_cards} started") };
     let (route, query) = cards_location(topic);
     html! { <Link to={route} {query}>{ dynamic_text(count) }<span class="hidden-name">{ format!(": {}", topic.title) }</span></Link> }

@@ -109,7 +109,7 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
 
 /// Describes the daily workload for these topics and the exam date in `typed`. `n_started` cards were new today.
 fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: Day, n_started: usize) -> String {
-    let counts = progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied());
+    let counts = progress.count(topics.iter().flat_map(|topic| content::essential_cards(topic)).copied());
     let n_unseen = counts.n_cards - counts.n_answered;
     let cards = pluralise(n_unseen, "card");
     let exam = Day::parse(typed).filter(|day| *day > today);
@@ -163,7 +163,7 @@ mod tests {
     fn cards_started_today_count_towards_the_daily_figure() {
         let today = Day::parse("2026-11-21").expect("a date");
         let topics: Vec<&'static Topic> = content::published_topics().take(1).collect();
-        let n_daily = (content::card_ids(topics[0].id).len() + 14).div_ceil(7);
+        let n_daily = (content::essential_cards(topics[0]).len() + 14).div_ceil(7);
         let sentence = workload(&Progress::default(), &topics, "2026-11-28", today, 14);
         assert!(
             sentence.contains(&format!("up to {n_daily} new")) && sentence.ends_with("done 14 today."),

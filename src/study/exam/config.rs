@@ -120,7 +120,7 @@ impl ExamConfig {
             QuestionFilter::Predictions => matches!(card.kind, CardKind::Predict(_)),
             QuestionFilter::Calculations => matches!(card.kind, CardKind::Numeric(_)),
         };
-        is_wanted && card.edition <= self.edition && QuestionKind::from_card(card, self.seed).is_some()
+        is_wanted && content::is_in_edition(card, self.edition) && QuestionKind::from_card(card, self.seed).is_some()
     }
 
     /// Returns the time limit in milliseconds.
@@ -199,7 +199,7 @@ mod tests {
             assert_eq!(ExamConfig::from_query(&config.to_query(), &known()).0, config, "{query}");
         }
         let (config, _) = ExamConfig::from_query("topics=quorums,cap", &known());
-        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=2");
+        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=3");
         assert_eq!(config.to_unseeded_query(), "n=20&minutes=20&topics=quorums,cap");
         assert_eq!([config.to_query(), config.to_unseeded_query()].map(|it| ExamConfig::has_seed(&it)), [true, false]);
     }

@@ -17,7 +17,7 @@ test("the home page leads to a lesson, its lab and its cards, and Back returns",
   const heading = page.getByRole("heading", { level: 1 });
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
   await expect(heading).toHaveText("CAP and consistency");
-  await follow(page, main.getByRole("link", { name: "Open the lab" }).first(), "**/labs/cap/**");
+  await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/cap/**");
   await expect(labPage(page, "cap").story.region).toBeVisible();
   await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/cap/");
   await expect(cardPage(page).question).toBeVisible();

@@ -9,13 +9,27 @@ for (const topic of ["quorums", "cap", "reliability"]) {
   test(`the ${topic} lesson starts with its text and marks its advanced part`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await open(page, `topics/${topic}/`);
-    await expect(page.getByText(/^\d+ min read, plus \d+ min of advanced topics$/)).toBeInViewport();
+    await expect(page.getByText(/^\d+ min read, plus \d+ min of optional detail$/)).toBeInViewport();
     await expect(page.locator(".define > p").nth(1)).toBeInViewport({ ratio: 0.5 });
     await page.locator("summary", { hasText: "On this page" }).click();
     await page.getByRole("link", { name: "Advanced topics" }).click();
     await expect(page.getByRole("heading", { name: "Advanced topics" })).toBeInViewport();
   });
 }
+
+test("a folded section opens for a link to it, and for printing", async ({ page }) => {
+  const opened = page.locator(".lesson-fold[open] > summary > *");
+  for (const link of ["?section=delay", "#delay"]) {
+    await page.goto("about:blank");
+    await open(page, `topics/cap/${link}`);
+    await expect(opened).toHaveId("delay");
+    await expect(opened).toBeInViewport();
+  }
+  await page.getByRole("navigation", { name: "On this page" }).getByRole("link", { name: "Common myths" }).click();
+  await expect(opened).toHaveCount(2);
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await expect(page.locator(".lesson-fold:not([open])")).toHaveCount(0);
+});
 
 test("myths show no internal labels", async ({ page }) => {
   await open(page, "doubts/");

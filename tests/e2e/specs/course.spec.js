@@ -450,11 +450,13 @@ test.describe("with the pages of the site", () => {
     const shell = await openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard: "scorm12" });
     const inside = shell.frameLocator("main iframe");
     const steps = shell.getByRole("navigation", { name: "Steps" });
+    await expect(steps.getByRole("button", { name: "Lab: CAP theorem (seen)" })).toBeVisible({ timeout: 15_000 });
+    await steps.getByRole("button", { name: "Read" }).click();
     await expect(inside.getByRole("heading", { level: 1, name: "CAP and consistency" })).toBeVisible();
     await expect(steps.getByRole("button", { name: "Read (seen)" })).toBeVisible({ timeout: 15_000 });
     await expect(inside.getByRole("navigation", { name: "Main" })).toBeHidden();
 
-    await inside.getByRole("link", { name: "Open the lab" }).click();
+    await inside.getByRole("link", { name: "CAP theorem lab" }).click();
     const lab = steps.getByRole("button", { name: "Lab: CAP theorem (seen)" });
     await expect(lab).toHaveAttribute("aria-current", "step", { timeout: 15_000 });
     await expect(inside.getByRole("link", { name: "Open in Faultline" })).toBeHidden();

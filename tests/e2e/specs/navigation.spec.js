@@ -15,7 +15,7 @@ test("links, Back and the search box navigate without a page load", async ({ pag
 
   await follow(page, main.getByRole("link", { name: "Leaderless replication and quorums" }).first(), "**/topics/quorums/");
   await expect(title(page)).toHaveText("Leaderless replication and quorums");
-  await follow(page, main.getByRole("link", { name: "Open the lab" }).first(), "**/labs/quorum/**");
+  await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/quorum/**");
   await expect(title(page)).toContainText("Quorums");
   await expect(title(page)).toBeFocused();
   await page.getByRole("slider", { name: /\(R\)$/ }).first().press("End");
@@ -26,7 +26,7 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   await expect(page.getByRole("article").getByRole("heading").first()).toBeVisible();
   await navLink(page, "Course").click();
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
-  await follow(page, main.getByRole("link", { name: "Open the lab" }).first(), "**/labs/cap/**");
+  await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/cap/**");
   await expect(page.getByRole("button", { name: /^(Play|Pause)$/ }).first()).toBeVisible();
 
   for (const _ of [1, 2, 3, 4]) await page.goBack();
@@ -77,7 +77,7 @@ test.describe("whoever saves no data", () => {
     await open(page, "topics/messaging/");
     await expect.poll(() => [...missing], { timeout: 30_000 }).toEqual([]);
     await page.route("**/*.bin", (route) => route.abort());
-    await page.getByRole("main").getByRole("link", { name: "Open the lab" }).first().click();
+    await page.getByRole("main").getByRole("link", { name: / lab$/ }).first().click();
     await expect(labPage(page, "once").picture).toBeVisible();
   });
 });
@@ -94,7 +94,7 @@ test("a part of the program that does not come is missed in words, and fetched w
   const isOwn = (url) => own.some((file) => url.pathname.endsWith(`/${file}`));
   await page.route(isOwn, (route) => route.abort());
   await open(page, "topics/messaging/");
-  await page.getByRole("main").getByRole("link", { name: "Open the lab" }).first().click();
+  await page.getByRole("main").getByRole("link", { name: / lab$/ }).first().click();
   await expect(page.getByRole("alert")).toContainText("could not be fetched: a part of the program did not arrive");
   await page.unroute(isOwn);
   await page.getByRole("button", { name: "Try again" }).click();

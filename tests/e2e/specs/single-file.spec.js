@@ -54,7 +54,7 @@ test("from the course to a topic, a lab, a run and the cards, and back", async (
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Leaderless replication and quorums");
   await expect(page.getByText("Fetching this part")).toHaveCount(0);
 
-  await follow(page, page.getByRole("link", { name: "Open the lab" }).first(), /#\/labs\/quorum\//);
+  await follow(page, page.getByRole("link", { name: / lab$/ }).first(), /#\/labs\/quorum\//);
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Quorums");
   await expect(page).toHaveTitle(`${labField("quorum", "title")} · Faultline`);
   await sliderOf(page, "r").press("End");

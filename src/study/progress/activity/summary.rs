@@ -78,11 +78,12 @@ impl Activity {
         LABS.iter().filter(|lab| self.contains(Kind::Story, lab.id, "")).count()
     }
 
-    /// Returns whether a topic's lesson has been read, its labs have been finished and all of its cards are known.
+    /// Returns whether a topic's lesson has been read, its labs have been finished and its essential cards are known.
     pub fn is_topic_finished(&self, topic: &Topic, progress: &Progress) -> bool {
-        self.has_read(topic)
-            && topic.labs.iter().all(|lab| self.contains(Kind::Story, lab, ""))
-            && progress.count(content::card_ids(topic.id).iter().copied()).n_known == topic.n_cards
+        let knows = |cards: &[&str]| progress.masteries(cards).iter().all(|mastery| *mastery == Mastery::Known);
+        // Essential cards from another topic's file must not reopen a topic that was finished without them.
+        let knows_cards = knows(content::essential_cards(topic)) || knows(content::card_ids(topic.id));
+        self.has_read(topic) && topic.labs.iter().all(|lab| self.contains(Kind::Story, lab, "")) && knows_cards
     }
 
     /// Returns the lab or lesson that the student used last or, if that is finished, the next unfinished part of the
@@ -116,11 +117,14 @@ impl Activity {
                 let point = point(content::topic_of_lab(lab.id), lab.title, note);
                 Some(ResumePoint { lab: Some(lab), query: done.query(), ..point })
             }
-            // A student who started with a lab has not passed the lesson, and the cards test it.
-            Route::TopicCards(topic) if !self.has_read(topic) => self.resume_at(&Route::Topic(topic), progress),
-            // Knowing a card takes days of reviews, so the course moves on once every card has been tried.
             Route::TopicCards(topic) => {
-                let cards = content::card_ids(topic.id);
+                // The cards test the topic's stories and its lesson, which the student may have skipped.
+                let mut earlier = course_path::steps_of(topic).take_while(|step| step != route);
+                if let Some(skipped) = earlier.find_map(|step| self.resume_at(&step, progress)) {
+                    return Some(skipped);
+                }
+                // Knowing a card takes days of reviews, so the course moves on once each has been tried.
+                let cards = content::essential_cards(topic);
                 let masteries = progress.masteries(cards);
                 let first_new = masteries.iter().position(|mastery| *mastery == Mastery::New)?;
                 let note = match masteries.iter().filter(|mastery| **mastery != Mastery::New).count() {
@@ -177,14 +181,32 @@ mod tests {
     }
 
     #[test]
-    fn continue_leads_through_an_unread_lesson_and_its_cards_to_the_next_lesson() {
-        let cards = content::card_ids("cap");
+    fn continue_leads_through_an_unread_lesson_and_its_cards_to_the_next_topic() {
+        let cards = content::essential_cards(content::topic("cap").expect("a topic"));
         let labs = content::topic("cap").expect("a topic").labs;
         let finished = labs.iter().map(|lab| format!("story,{lab},,1")).collect::<Vec<_>>().join(" ");
         assert_eq!(resumes_at(&finished, &[]).as_deref(), Some("topics/cap/?"));
         let finished = format!("lesson,cap,,1 {finished}");
         assert_eq!(resumes_at(&finished, &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
         assert_eq!(resumes_at(&finished, cards), Some(after("cards/cap/")));
+    }
+
+    #[test]
+    fn a_topic_is_finished_by_its_essential_cards_or_by_its_released_cards() {
+        let released: Vec<&str> = include_str!("../../../../tests/saved/cards.txt").lines().collect();
+        for topic in content::published_topics() {
+            let stories: String = topic.labs.iter().map(|lab| format!(" story,{lab},,1")).collect();
+            let activity = activity(&format!("lesson,{},,1{stories}", topic.id));
+            let is_finished = |cards: &[&str]| {
+                let twice = |card| format!("{card},1,good,choice,,0\n{card},900000000,good,choice,,0\n");
+                let reviews: String = cards.iter().map(twice).collect();
+                let (progress, _) = Progress::parse(&format!("faultline-progress,2\n{reviews}")).expect("a review log");
+                activity.is_topic_finished(topic, &progress)
+            };
+            let own: Vec<&str> = released.iter().copied().filter(|id| content::topic_has_card(topic, id)).collect();
+            let essential = content::essential_cards(topic);
+            assert_eq!([&own, essential, &essential[1..]].map(is_finished), [true, true, false], "{}", topic.id);
+        }
     }
 
     #[test]

@@ -4,6 +4,7 @@ pub mod capacity_calculator;
 pub mod course_progress;
 mod lesson_end;
 pub mod lesson_figure;
+mod lesson_fold;
 mod lesson_text;
 pub mod myths;
 pub mod topic;

@@ -14,14 +14,20 @@ use crate::study::decks;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::joined::Joined;
 use crate::study::own::pack::pack;
-use crate::study::own::story_ids::{former_progress_id, progress_id};
+use crate::study::own::story_ids::{former_progress_id, progress_id, step_progress_ids};
 use crate::study::progress::ProgressHandle;
 use crate::study::progress::activity::{Activity, Kind};
 use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
-pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activity, contents: &Contents) -> Html {
+pub fn student_course(
+    site: &Site,
+    progress: &ProgressHandle,
+    activity: &Activity,
+    contents: &Contents,
+    is_outdated: bool,
+) -> Html {
     let leave = {
         let progress = progress.clone();
         site.push.reform(move |_: MouseEvent| {
@@ -36,7 +42,7 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
             true => ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" }),
             false => ("button", "Open"),
         };
-        item(index, entry, done[index], button)
+        item(index, entry, activity, done[index], button)
     };
     let n_cards = contents.n_cards();
     let quiz = html! { <Link to={Route::Quiz} class="button">{ dynamic_text(quiz_label(contents, &progress.selected_topics)) }</Link> };
@@ -44,6 +50,12 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
         <div class="page student-course">
             <header class="page-intro"><h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
             { byline("Put together", "") }
+            if is_outdated {
+                <p class="notice">
+                    { "This link has an older version of your course. Your cards keep their corrections. " }
+                    <Link to={Route::Course}>{ "Open the latest version" }</Link>
+                </p>
+            }
             <h2 class="hidden-name">{ "Contents" }</h2>
             <ol class="course-list">{ for contents.entries.iter().enumerate().map(item) }</ol>
             <p>
@@ -57,7 +69,8 @@ pub fn student_course(site: &Site, progress: &ProgressHandle, activity: &Activit
 /// Names the quiz with its number of cards, which a quiz link or the student may have limited to `selected` topics.
 fn quiz_label(contents: &Contents, selected: &[String]) -> String {
     let chosen = contents.distinct().filter(|entry| entry.topic_id().is_some_and(|id| selected.contains(&id)));
-    let (n_chosen, n_cards) = (chosen.map(Entry::n_cards).sum::<usize>(), contents.n_cards());
+    let n_chosen: usize = chosen.map(Entry::n_essential).sum();
+    let n_cards: usize = contents.distinct().map(Entry::n_essential).sum();
     let part = if (1..n_cards).contains(&n_chosen) { format!("{n_chosen} of ") } else { String::new() };
     format!("Quiz: {part}{}", pluralise(n_cards, "card"))
 }
@@ -74,8 +87,8 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
             let ids = [progress_id(story), former_progress_id(story)];
             let n_steps = story.steps.len().max(1);
             let is_finished = ids.iter().any(|id| activity.contains(Kind::Story, id, ""));
-            let step = activity.step(&ids[0]).unwrap_or(1).min(n_steps);
-            return (if is_finished { n_steps } else { step - 1 }, n_steps);
+            let n_passed = activity.latest_step(&step_progress_ids(story)).unwrap_or(0);
+            return (if is_finished { n_steps } else { n_passed }, n_steps);
         }
         Entry::Deck(deck) => {
             let topic = format!("{}{}", decks::PREFIX, deck.id);
@@ -89,6 +102,7 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
 fn item(
     index: usize,
     entry: &Entry,
+    activity: &Activity,
     (n_done, n_all): (usize, usize),
     (class, name): (&'static str, &'static str),
 ) -> Html {
@@ -98,12 +112,15 @@ fn item(
                 .map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("Lab: {}", lab.title) }</Link> });
             let detail = html! {
                 <>
-                    <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
                     { for labs }
-                    <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_cards, "card") }</Link>
+                    <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
+                    <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_essential, "card") }</Link>
                 </>
             };
-            (Route::Topic(topic), String::new(), detail)
+            match course_path::labs_of(topic).find(|lab| !activity.lab(lab).is_finished) {
+                Some(lab) => (Route::Lab(lab), activity.lab(lab).query(), detail),
+                None => (Route::Topic(topic), String::new(), detail),
+            }
         }
         Entry::Story { story, .. } => {
             let place = if (1..n_all).contains(&n_done) { format!("step={}&", n_done + 1) } else { String::new() };
@@ -125,7 +142,8 @@ mod tests {
     fn the_quiz_button_counts_the_chosen_topics() {
         let ids = ["consensus", "quorums"].map(str::to_owned);
         let contents = Contents::from_file(&Course::new(String::new(), ids.clone().map(Item::Topic).into())).unwrap();
-        let (n_first, n_all) = (contents.entries[0].n_cards(), contents.n_cards());
+        let n_first = contents.entries[0].n_essential();
+        let n_all = n_first + contents.entries[1].n_essential();
         assert_eq!(quiz_label(&contents, &ids), format!("Quiz: {n_all} cards"));
         assert_eq!(quiz_label(&contents, &ids[..1]), format!("Quiz: {n_first} of {n_all} cards"));
     }

@@ -108,7 +108,7 @@ impl Chunk {
             Route::Lab(lab) => Chunk::Lab(lab.id),
             Route::Study => Chunk::Daily,
             Route::Cards | Route::TopicCards(_) | Route::InterviewPrep => Chunk::Studying,
-            Route::Quiz | Route::Progress => Chunk::Progress,
+            Route::Quiz => Chunk::Quiz,
             Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
             Route::Deck => Chunk::UserDecks,
@@ -116,7 +116,7 @@ impl Chunk {
             Route::Teachers | Route::OwnCourse | Route::CardExport | Route::ClassResults => Chunk::Teaching,
             Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
             Route::Home => Chunk::Home,
-            Route::Labs | Route::Course => Chunk::Catalogue,
+            Route::Labs | Route::Course | Route::Progress => Chunk::Catalogue,
             Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
         }
     }
@@ -128,7 +128,7 @@ impl Chunk {
             Chunk::Lab(id) => vec![id],
             Chunk::Home => vec![PAGE_STYLES, "home"],
             Chunk::Studying | Chunk::Daily | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
-            Chunk::Catalogue | Chunk::Progress | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
+            Chunk::Catalogue | Chunk::Quiz | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
             _ => vec![PAGE_STYLES],
         }
     }

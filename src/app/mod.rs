@@ -26,7 +26,6 @@ use crate::platform::share_request::ShareRequest;
 use crate::platform::{attachment, browser, embed};
 use crate::ui::icon::{self, icon};
 use crate::ui::lazy::{lazy_view, use_lazy_if};
-use crate::ui::search_box::search_box;
 use crate::ui::theme::use_theme_picker;
 
 lazy_view! { static OWN_PAGE: OwnPageProps = own_material::load_own_page(own::render); }
@@ -238,7 +237,7 @@ fn use_history(
     });
 }
 
-/// Renders the site header. On a phone it is one row, and the tools are behind a menu button.
+/// Renders the site header. On a phone it is one row, and the theme picker is behind a menu button.
 ///
 /// `menu_opened_at` is the navigation during which the menu was opened, so the next one closes it.
 fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
@@ -252,42 +251,25 @@ fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>)
                 { crate::ui::brand::logo() }
                 <span>{ "Faultline" }</span>
             </Link>
-            <nav aria-label="Main">{ nav_links(MAIN_LINKS) }</nav>
+            <nav aria-label="Main">{ for MAIN_LINKS.map(nav_link) }</nav>
             <button type="button" class="more" aria-label="Menu" aria-expanded={expanded} {onclick}>
                 { icon(icon::MENU) }
             </button>
-            <div class="site-tools">{ search_box(site) }{ nav_links(TOOL_LINKS) }{ theme }</div>
+            <div class="site-tools">{ theme }</div>
         </header>
     }
 }
 
-type NavLinks = &'static [(Route, &'static str)];
+const MAIN_LINKS: [Route; 5] = [Route::Labs, Route::Course, Route::Quiz, Route::Teachers, Route::Search];
 
-const MAIN_LINKS: NavLinks = &[
-    (Route::Labs, "Labs"),
-    (Route::Course, "Course"),
-    (Route::Quiz, "Quiz"),
-    (Route::ProtocolEditor, "Write"),
-    (Route::Teachers, "Teach"),
-];
-const TOOL_LINKS: NavLinks = &[(Route::Glossary, "Glossary"), (Route::Progress, "Progress")];
-const FOOTER_LINKS: NavLinks = &[
-    (Route::Myths, "Common myths"),
-    (Route::CapacityCalculator, "Your own service"),
-    (Route::Play, "Your own run"),
-    (Route::Embedding, "Embedding"),
-];
-
-fn nav_links(links: NavLinks) -> Html {
-    let link = |(route, name): &(Route, &'static str)| html! { <Link to={route.clone()} is_nav=true>{ *name }</Link> };
-    links.iter().map(link).collect()
+fn nav_link(route: Route) -> Html {
+    html! { <Link to={route.clone()} is_nav=true>{ route.title() }</Link> }
 }
 
 fn footer() -> Html {
     html! {
         <footer class="site-footer">
             <p>{ "Everything is computed in your browser, and your answers stay there." }</p>
-            <nav aria-label="More">{ nav_links(FOOTER_LINKS) }</nav>
         </footer>
     }
 }
@@ -315,16 +297,18 @@ fn Page(props: &PageProps) -> Html {
     };
     let was_loading = use_mut_ref(|| false);
     let kind = site.navigation_kind;
+    // A student who presses Search is about to type.
+    let start = if *route == Route::Search && page.is_some() { "[role=search] input" } else { "h1" };
     use_effect_with((site.navigation_id, page.is_some()), move |(navigation_id, is_loaded)| {
         let just_loaded = was_loading.replace(!is_loaded) && *is_loaded;
         match kind {
             NavigationKind::InPage if just_loaded => browser::focus_if_lost("h1"),
             NavigationKind::InPage => {}
             _ if *navigation_id == 0 => {}
-            // The placeholder's heading is gone. If it had the focus, move the focus to the page's heading.
+            // The placeholder's heading is gone. If it had the focus, move the focus to the start of the page.
             NavigationKind::Link => {
                 browser::scroll_to_target();
-                if just_loaded { browser::focus_if_lost("h1") } else { browser::focus("h1") }
+                if just_loaded { browser::focus_if_lost(start) } else { browser::focus(start) }
             }
             NavigationKind::History => browser::restore_scroll(),
         }

@@ -50,9 +50,8 @@ impl RouteDeps {
 /// Returns the text bundles that a route needs for its first render.
 pub fn text_bundles(route: &Route) -> Vec<TextBundle> {
     match route {
-        // These pages fetch their bundles after mounting, as needed. For search, the bundles would be most of the
-        // page's size.
-        Route::Home | Route::Lab(_) | Route::Search | Route::NotFound(_) => Vec::new(),
+        // These pages fetch their bundles after mounting, as needed.
+        Route::Home | Route::Lab(_) | Route::NotFound(_) => Vec::new(),
         Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::CapacityCalculator => Vec::new(),
         Route::Labs | Route::Course | Route::CardExport | Route::ProtocolEditor | Route::Play => Vec::new(),
         Route::Quiz | Route::OwnCourse => Vec::new(),
@@ -62,7 +61,7 @@ pub fn text_bundles(route: &Route) -> Vec<TextBundle> {
         // A first visit starts with the first topic. Other topics' cards are fetched when they come up.
         Route::Study | Route::Cards => content::published_topics().take(1).map(TextBundle::Cards).collect(),
         Route::InterviewPrep => vec![TextBundle::InterviewPrep],
-        Route::Glossary => vec![TextBundle::Glossary],
+        Route::Search | Route::Glossary => vec![TextBundle::Glossary],
         Route::Myths => vec![TextBundle::Myths],
     }
 }

@@ -19,8 +19,10 @@ pub enum TextBundle {
     Myths,
     /// All glossary terms.
     Glossary,
-    /// All card prompts, misconception names and search keywords.
+    /// All card prompts and misconception names.
     Lists,
+    /// Search keywords, and the terms in lesson sections and challenges.
+    Search,
     /// The cards that come up most often in interviews.
     InterviewPrep,
 }
@@ -37,7 +39,13 @@ impl TextBundle {
     pub fn all() -> Vec<TextBundle> {
         let of_topics = published_topics().flat_map(|topic| [TextBundle::Concept(topic), TextBundle::Cards(topic)]);
         of_topics
-            .chain([TextBundle::Myths, TextBundle::Glossary, TextBundle::Lists, TextBundle::InterviewPrep])
+            .chain([
+                TextBundle::Myths,
+                TextBundle::Glossary,
+                TextBundle::Lists,
+                TextBundle::Search,
+                TextBundle::InterviewPrep,
+            ])
             .collect()
     }
 
@@ -49,6 +57,7 @@ impl TextBundle {
             TextBundle::Myths => "doubts".to_owned(),
             TextBundle::Glossary => "glossary".to_owned(),
             TextBundle::Lists => "lists".to_owned(),
+            TextBundle::Search => "search".to_owned(),
             TextBundle::InterviewPrep => "tonight".to_owned(),
         }
     }

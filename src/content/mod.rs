@@ -15,11 +15,12 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 pub use faultline_content::exercise::{
     Answer, Exercise, LabExercises, N_LISTED, Outcome, Requirement, Scene, exercises_file,
 };
+pub use faultline_content::lesson;
 pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
     Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,
-    Misconception, Myth, Numeric, Picture, Predict, Target, Term, Texts, TimedOperation, Tolerance, Unit, plain,
-    quoted,
+    Misconception, Myth, Numeric, Passage, Picture, Place, Predict, Target, Term, Texts, TimedOperation, Tolerance,
+    Unit, plain, quoted,
 };
 
 pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_names, prompts, term, terms};
@@ -70,6 +71,8 @@ pub struct Outline {
     pub question: &'static str,
     pub summary: &'static str,
     pub pillars: &'static [&'static str],
+    /// The reading time of the lesson, without its folded sections.
+    pub lesson_minutes: u8,
 }
 
 /// Teaching notes for a lab. The fields are documented in `content/labs.toml`.

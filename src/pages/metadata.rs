@@ -26,7 +26,7 @@ impl Route {
             Route::CapacityCalculator => "Your own service".to_owned(),
             Route::Deck => "Your own decks".to_owned(),
             Route::ProtocolEditor => "Write it yourself".to_owned(),
-            Route::Play => "Play your own run".to_owned(),
+            Route::Play => "Open a Rust run".to_owned(),
             Route::Teachers => "Teach".to_owned(),
             Route::OwnCourse => "Your course".to_owned(),
             Route::CardExport => "Export or print cards".to_owned(),
@@ -50,8 +50,8 @@ impl Route {
         match self {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
             Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
-            Route::Course => "Every topic in order: read the lesson, try the labs, then answer the cards.".to_owned(),
-            Route::Quiz => "Revise the topics you choose with cards, problems or an exam.".to_owned(),
+            Route::Course => "Every topic in order: play the story, read the lesson, then answer the cards.".to_owned(),
+            Route::Quiz => "Revise the topics you choose with cards, problems or an exam. Your settings and backups are here too.".to_owned(),
             Route::Topic(topic) => content::outline(topic).summary.to_owned(),
             Route::Lab(lab) => lab.question.to_owned(),
             Route::Study => {
@@ -66,7 +66,7 @@ impl Route {
             }
             Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
             Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
-            Route::Search => "Find a lab, lesson, term, card or page.".to_owned(),
+            Route::Search => "Find a term, lab, lesson, challenge or card.".to_owned(),
             Route::Teachers => "Present a lab in a lecture, make your own story, or put a course together.".to_owned(),
             Route::OwnCourse => {
                 "Choose your topics, add your own stories and decks, and get a link, an exam or a SCORM package.".to_owned()
@@ -95,7 +95,7 @@ impl Route {
             }
             Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),
             Route::Deck => "Your own questions beside ours, from a file that never leaves this browser.".to_owned(),
-            Route::Progress => "Your answers, kept in this browser: look at them, export them, import them.".to_owned(),
+            Route::Progress => "How far you are in the course, and which cards you know.".to_owned(),
             Route::NotFound(_) => "There is no page at this address.".to_owned(),
         }
     }

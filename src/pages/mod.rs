@@ -33,21 +33,21 @@ pub fn home_page(route: &Route) -> Option<Html> {
 
 /// Renders the gallery of labs or the course page.
 pub fn catalogue_page(route: &Route) -> Option<Html> {
-    let page = match route {
-        Route::Labs => html! { <labs::gallery::LabGallery /> },
-        Route::Course => html! { <course::CoursePage /> },
-        _ => return None,
-    };
-    Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
+    match route {
+        Route::Labs => Some(html! { <ProgressProvider><labs::gallery::LabGallery /></ProgressProvider> }),
+        Route::Course | Route::Progress => Some(
+            html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><course::CoursePage /></ProgressProvider> },
+        ),
+        _ => None,
+    }
 }
 
-/// Renders a lesson, the glossary, the myths page, search or the 404 page.
+/// Renders a lesson, the myths page, search or the 404 page.
 pub fn reading_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Topic(topic) => course::topic::topic_page(topic, TextBundle::Concept(topic).texts()?),
-        Route::Glossary => html! { <search::glossary::Glossary /> },
         Route::Myths => html! { <course::myths::MythsPage texts={TextBundle::Myths.texts()?} /> },
-        Route::Search => html! { <search::Search /> },
+        Route::Search | Route::Glossary => html! { <search::Search /> },
         _ => not_found(&route.path()),
     };
     Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
@@ -72,14 +72,9 @@ pub fn card_list_page(route: &Route) -> Option<Html> {
     Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
 }
 
-/// Renders the Quiz page, or the progress and backup page.
-pub fn progress_page(route: &Route) -> Option<Html> {
-    let page = match route {
-        Route::Quiz => html! { <quiz::QuizPage /> },
-        Route::Progress => html! { <quiz::progress::ProgressPage /> },
-        _ => return None,
-    };
-    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
+/// Renders the Quiz page.
+pub fn quiz_page(_: &Route) -> Option<Html> {
+    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><quiz::QuizPage /></ProgressProvider> })
 }
 
 /// Renders the exam or a round of problems.

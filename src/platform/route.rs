@@ -11,6 +11,8 @@ pub const CLI_RUN: [&str; 2] = ["given", "given.run"];
 
 /// The query that scrolls [`Route::Course`] to its table of pillars.
 pub const PILLARS_QUERY: &str = "show=pillars";
+/// The query that opens the settings and backups on [`Route::Quiz`].
+pub const SETTINGS_QUERY: &str = "show=settings";
 
 /// The query key that limits [`Route::TopicCards`] to a round of five cards. Its value is the id of one of the topic's
 /// labs.
@@ -41,10 +43,12 @@ pub enum Route {
     TopicCards(&'static Topic),
     /// The most common interview questions, with model answers.
     InterviewPrep,
+    /// The search page, as the target of links to a term.
     Glossary,
     /// Common myths and their corrections, for all topics.
     Myths,
     Search,
+    /// The course page, with the student's cards unfolded.
     Progress,
     /// A timed exam, identical for everyone with the same URL.
     Exam,

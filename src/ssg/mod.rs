@@ -90,7 +90,7 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
 /// Returns the names of the lazily loaded style sheets that a page needs.
 fn stylesheets_of(route: &Route) -> Vec<&str> {
     let mut labs: Vec<&str> = match route {
-        Route::ProtocolEditor => vec![EDITOR_STYLES],
+        Route::ProtocolEditor | Route::Play => vec![EDITOR_STYLES],
         Route::Topic(topic) => {
             let blocks = TextBundle::Concept(topic).texts().map(|texts| texts.concept.iter()).into_iter().flatten();
             let lab = |block: &'static Block| if let Block::Figure(figure) = block { Some(&*figure.lab) } else { None };

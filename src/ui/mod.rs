@@ -13,7 +13,6 @@ pub mod notice;
 pub mod portal;
 pub mod presenter_link;
 pub mod rich_text;
-pub mod search_box;
 pub mod shortcuts;
 pub mod slider;
 pub mod sortable_list;

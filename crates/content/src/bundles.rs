@@ -7,7 +7,8 @@
 //! cards-<topic>     its cards, their misconceptions and terms            flashcards
 //! doubts            all myths, the terms they use                        the myths page
 //! glossary          all terms                                            glossary, search
-//! lists             card prompts, misconception names, search index      all cards, search, progress
+//! lists             card prompts, misconception names                    all cards, search, progress
+//! search            keywords, the terms of sections and challenges       search
 //! tonight           the top interview cards, with model answers          interview preparation
 //! ```
 //!
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 
 use crate::types::{
     Block, Card, CardKind, Catalog, Evidence, Inline, InterviewQuestion, ListEntry, Myth, Target, Term, Texts,
-    TopicText, plain,
+    TopicText,
 };
 
 /// Builds all bundles, each with its name.
@@ -29,6 +30,7 @@ pub fn bundles(catalog: &Catalog) -> Vec<(String, Texts)> {
         ("doubts", myths),
         ("glossary", glossary),
         ("lists", lists_bundle(catalog)),
+        ("search", search_bundle(catalog)),
         ("tonight", interview_bundle(catalog)),
     ];
     let global = global.map(|(name, texts)| (name.to_owned(), texts));
@@ -39,11 +41,13 @@ pub fn bundles(catalog: &Catalog) -> Vec<(String, Texts)> {
     global.into_iter().chain(per_topic).collect()
 }
 
-/// Bundles the myths that pass a filter, in file order.
+/// Bundles the myths that pass a filter, in file order with the errata last.
 fn myths_bundle(catalog: &Catalog, is_wanted: impl Fn(&Myth) -> bool) -> Texts {
     let wanted = catalog.myths.iter().filter(|myth| is_wanted(myth));
     let myths = wanted.map(|myth| Myth { evidence: myth.evidence.as_ref().map(without_assertions), ..myth.clone() });
-    with_terms(Texts { myths: myths.collect(), ..Texts::default() }, catalog)
+    let mut myths: Vec<Myth> = myths.collect();
+    myths.sort_by_key(|myth| myth.is_erratum);
+    with_terms(Texts { myths, ..Texts::default() }, catalog)
 }
 
 fn concept_bundle(topic: &TopicText, catalog: &Catalog) -> Texts {
@@ -85,16 +89,16 @@ fn lists_bundle(catalog: &Catalog) -> Texts {
     let misconception_names = catalog.misconceptions.iter().filter(|it| used.contains(it.id.as_str()));
     let misconception_names =
         misconception_names.map(|it| ListEntry { id: it.id.clone(), text: it.name.clone() }).collect();
-    let (keywords, questions) = (catalog.keywords.clone(), catalog.questions.clone());
-    let headings = catalog.topics.iter().flat_map(headings).collect();
-    Texts { prompts, misconception_names, keywords, questions, headings, ..Texts::default() }
+    Texts { prompts, misconception_names, ..Texts::default() }
 }
 
-fn headings(topic: &TopicText) -> impl Iterator<Item = ListEntry> {
-    topic.concept.iter().filter_map(|block| match block {
-        Block::Heading { id, text, .. } => Some(ListEntry { id: format!("{}#{id}", topic.id), text: plain(text) }),
-        _ => None,
-    })
+fn search_bundle(catalog: &Catalog) -> Texts {
+    Texts {
+        keywords: catalog.keywords.clone(),
+        questions: catalog.questions.clone(),
+        passages: catalog.passages.clone(),
+        ..Texts::default()
+    }
 }
 
 fn without_assertions(evidence: &Evidence) -> Evidence {
@@ -223,6 +227,7 @@ mod tests {
             source: "notes".into(),
             claim: "so".into(),
             correction: text("[no](term:of-a-doubt)"),
+            is_erratum: false,
             evidence: evidence(),
         };
         let terms = ["of-a", "of-a-belief", "of-a-card", "of-a-choice", "of-a-doubt", "other"].map(term);
@@ -233,6 +238,7 @@ mod tests {
             myths: vec![myth],
             keywords: vec![ListEntry { id: "a-lab".to_owned(), text: "what it shows".to_owned() }],
             questions: Vec::new(),
+            passages: Vec::new(),
             interview: vec![("a-card".to_owned(), InterviewQuestion::default())],
         }
     }
@@ -261,7 +267,7 @@ mod tests {
         assert_eq!(summary("doubts"), "0 blocks; cards; doubts d; beliefs; terms of-a-doubt");
         let interview = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
         assert_eq!(summary("tonight"), interview);
-        assert_eq!(bundles(&catalog()).len(), 8, "two bundles per topic and four global ones");
+        assert_eq!(bundles(&catalog()).len(), 9, "two bundles per topic and five global ones");
         assert!(summary("glossary").ends_with("terms of-a of-a-belief of-a-card of-a-choice of-a-doubt other"));
     }
 

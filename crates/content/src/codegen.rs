@@ -7,6 +7,7 @@
 use std::fmt::Write;
 
 use crate::compile_exercises::lab_exercises;
+use crate::lesson;
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
 
@@ -104,12 +105,15 @@ fn part(Part { title, tagline, topics }: &Part) -> String {
 
 fn outline(entry: &TopicContent) -> String {
     let topic = &entry.topic;
+    let mut open_sections = lesson::sections(&entry.concept);
+    open_sections.retain(|section| !section.is_folded);
     format!(
-        "Outline {{ topic: {:?}, question: {:?}, summary: {:?}, pillars: {} }}",
+        "Outline {{ topic: {:?}, question: {:?}, summary: {:?}, pillars: {}, lesson_minutes: {} }}",
         topic.id.get_ref(),
         topic.question,
         topic.summary,
         strings(&topic.pillars),
+        lesson::minutes(&open_sections),
     )
 }
 

@@ -20,6 +20,7 @@
 
 pub mod compile_story;
 pub mod exercise;
+pub mod lesson;
 pub mod outcomes;
 pub mod story;
 pub mod term_links;
@@ -47,6 +48,8 @@ mod load;
 mod markdown;
 #[cfg(feature = "compile")]
 mod output;
+#[cfg(feature = "compile")]
+mod passages;
 #[cfg(feature = "compile")]
 pub mod schema;
 

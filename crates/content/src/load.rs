@@ -9,6 +9,7 @@ use crate::card_kinds;
 use crate::check;
 use crate::diagnostic::{Diagnostic, Diagnostics, line_at};
 use crate::markdown::{parse_blocks, parse_inline};
+use crate::passages::passages;
 use crate::schema::*;
 use crate::types::{self, Block, CardKind, Catalog, Evidence, Inline, TopicText};
 
@@ -75,13 +76,11 @@ impl Content {
 impl Content {
     /// Converts the content to the types that the app reads.
     pub fn catalog(&self) -> Catalog {
+        let published = self.topics.iter().filter(|topic| topic.topic.state == TopicState::Open);
+        let topics: Vec<_> = published.map(TopicContent::catalog).collect();
         Catalog {
-            topics: self
-                .topics
-                .iter()
-                .filter(|topic| topic.topic.state == TopicState::Open)
-                .map(TopicContent::catalog)
-                .collect(),
+            passages: passages(self, &topics),
+            topics,
             terms: self.terms.iter().map(convert_term).collect(),
             misconceptions: self.misconceptions.iter().map(convert_misconception).collect(),
             myths: self.myths.iter().map(convert_myth).collect(),
@@ -138,6 +137,7 @@ fn convert_myth(myth: &Myth) -> types::Myth {
         source: myth.source.clone(),
         claim: myth.says.clone(),
         correction: text(&myth.holds),
+        is_erratum: myth.erratum,
         evidence: myth.evidence.clone(),
     }
 }

@@ -251,6 +251,9 @@ pub struct Myth {
     pub says: String,
     /// Inline Markdown: the correction.
     pub holds: String,
+    /// Whether it is a slip in the notes rather than a common belief. It is then shown as a footnote.
+    #[serde(default)]
+    pub erratum: bool,
     /// The run that proves the correction.
     pub evidence: Option<Evidence>,
 }

@@ -146,6 +146,8 @@ pub struct Catalog {
     pub keywords: Vec<ListEntry>,
     /// The questions of the course notes, by the id of the card that asks each.
     pub questions: Vec<ListEntry>,
+    /// The lesson sections and listed challenges, for search.
+    pub passages: Vec<Passage>,
     /// The most common interview questions, each with its card's id.
     pub interview: Vec<(String, InterviewQuestion)>,
 }
@@ -171,8 +173,8 @@ pub struct Texts {
     pub keywords: Vec<ListEntry>,
     /// The questions of the course notes, by the id of the card that asks each.
     pub questions: Vec<ListEntry>,
-    /// The lessons' headings, by `topic#anchor`.
-    pub headings: Vec<ListEntry>,
+    /// The lesson sections and listed challenges, for search.
+    pub passages: Vec<Passage>,
     /// The interview question for each of `cards`.
     pub interview_questions: Vec<InterviewQuestion>,
 }
@@ -193,6 +195,38 @@ pub struct ListEntry {
     pub id: String,
     /// The plain text.
     pub text: String,
+}
+
+/// A lesson section or a challenge, reduced to the terms by which it is found.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Passage {
+    /// Where it is.
+    pub place: Place,
+    /// Its heading or title.
+    pub title: String,
+    /// The terms in its id, which names its subject even if the title does not.
+    pub subjects: Vec<String>,
+    /// The terms in its text, once for each use.
+    pub mentions: Vec<String>,
+}
+
+/// The location of a [`Passage`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Place {
+    /// A section of a lesson.
+    Section {
+        /// The topic's id.
+        topic: String,
+        /// The heading's anchor.
+        anchor: String,
+    },
+    /// A challenge in a lab.
+    Challenge {
+        /// The lab's id.
+        lab: String,
+        /// The challenge's id.
+        id: String,
+    },
 }
 
 /// A topic's lesson and cards.
@@ -254,6 +288,8 @@ pub struct Myth {
     pub claim: String,
     /// The correction.
     pub correction: Vec<Inline>,
+    /// Whether it is a slip in the notes rather than a common belief.
+    pub is_erratum: bool,
     /// The run that proves the correction.
     pub evidence: Option<Evidence>,
 }

@@ -12,14 +12,14 @@ chunk_table! {
         Home: opening, pages::home_page, precached: true;
         /// The gallery of labs and the course page.
         Catalogue: catalogue, pages::catalogue_page, precached: true;
-        /// Topics, glossary, myths and search.
+        /// Lessons, myths and search.
         Reading: reading, pages::reading_page, precached: true;
         /// Rounds of cards from a list.
         Studying: studying, pages::card_list_page, precached: true;
         /// Rounds of cards from the student's schedule.
         Daily: daily, pages::daily_page, precached: true;
-        /// The Quiz page and the progress page.
-        Progress: progress, pages::progress_page, precached: true;
+        /// The Quiz page.
+        Quiz: quiz, pages::quiz_page, precached: true;
         /// Exams and problems.
         Assessment: examining, pages::assessment_page, precached: false;
         /// The capacity calculator.
@@ -39,6 +39,6 @@ chunk_table! {
         story_editor: Chunk::Lab(_), precached: false;
         presenter: Chunk::Lab(_), precached: true;
         real_system: Chunk::Lab(_), precached: false;
-        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Progress, precached: false;
+        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Quiz, precached: false;
     }
 }

@@ -1,6 +1,6 @@
 //! Views and hooks that several parts of the site share.
 
-pub mod door;
+pub mod fold;
 pub mod lab_tile;
 pub mod progress_marks;
 pub mod query_state;

@@ -4,34 +4,10 @@ use yew::prelude::*;
 
 use super::lesson_figure::LessonFigure;
 use super::lesson_fold::fold;
+use crate::content::lesson::{Section, anchor, sections};
 use crate::content::{Block, Inline, plain};
 use crate::ui::rich_text::rich_text;
 use crate::ui::table::{Row, table};
-
-/// The anchor of the heading that starts a lesson's advanced part.
-const ADVANCED: &str = "advanced";
-
-/// A heading with its text, or the text before the first heading.
-pub struct Section<'a> {
-    pub blocks: &'a [Block],
-    /// Whether it is closed at first, as subsections and advanced topics are.
-    pub is_folded: bool,
-}
-
-pub fn sections(lesson: &[Block]) -> Vec<Section<'_>> {
-    let mut sections = Vec::new();
-    let mut is_advanced = false;
-    for blocks in lesson.chunk_by(|_, next| !matches!(next, Block::Heading { .. })) {
-        let is_subsection = matches!(blocks[0], Block::Heading { level: 3.., .. });
-        sections.push(Section { blocks, is_folded: is_advanced || is_subsection });
-        is_advanced |= anchor(&blocks[0]) == Some(ADVANCED);
-    }
-    sections
-}
-
-fn anchor(block: &Block) -> Option<&str> {
-    if let Block::Heading { id, .. } = block { Some(id) } else { None }
-}
 
 /// Renders the body of a lesson. The page opens the section with the anchor `asked`, and scrolls to it.
 pub fn blocks(lesson: &'static [Block], asked: Option<&str>) -> Html {

@@ -1,40 +1,52 @@
-//! The course page: every topic as a numbered stop on one path, then the ten pillars for revision.
+//! The course page: the student's progress, every topic as a numbered stop on one path, and the ten pillars.
+//!
+//! At `progress/`, it opens with the student's cards unfolded.
 
 pub mod capacity_calculator;
-pub mod course_progress;
+mod card_progress;
 mod lesson_end;
 pub mod lesson_figure;
 mod lesson_fold;
 mod lesson_text;
 pub mod myths;
+mod path;
 pub mod topic;
+mod totals;
 
 use yew::prelude::*;
 
-use crate::content::{self, Lab, PARTS, Part, Pillar, Topic};
-use crate::pages::common::progress_marks::{done_mark, lab_done_mark};
-use crate::pages::common::thumbnail::thumbnail;
+use self::path::Path;
+use self::totals::{activity_warning, course_totals};
+use crate::content::{self, PARTS, Pillar, Topic};
+use crate::pages::common::fold::use_lazy_fold;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::platform::{attachment, course_path};
 use crate::study::own::joined::Joined;
-use crate::study::progress::activity::{Activity, use_activity};
+use crate::study::progress::activity::use_activity;
 use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::{Progress, use_progress};
+use crate::study::progress::use_progress;
 use crate::ui::icon::{self, icon};
+use crate::ui::lazy::lazy_view;
+
+lazy_view! { static CARDS: () = catalogue_cards::load_card_progress(card_progress::render); }
 
 #[component]
 pub fn CoursePage() -> Html {
     let site = use_site();
     let is_at_pillars = site.location.query == PILLARS_QUERY;
+    let is_at_cards = site.location.route == Route::Progress;
+    let title = site.location.route.title();
+    let cards = use_lazy_fold("Your cards and reviews", is_at_cards, &CARDS, ());
     // A student who has opened a lecturer's course gets that one.
     use_effect_with(site.navigation_id, move |_| {
-        if let Some(joined) = Joined::load(&LocalStorage).filter(|_| !is_at_pillars) {
+        if let Some(joined) = Joined::load(&LocalStorage).filter(|_| !is_at_pillars && !is_at_cards) {
             site.replace_query.emit(format!("{}={}", attachment::COURSE, joined.link));
         }
     });
     let activity = use_activity();
-    let progress = use_progress().progress;
+    let handle = use_progress();
+    let progress = handle.progress;
     let resume = activity.resume_point(&progress);
     let (to, query, action) = match &resume {
         Some(point) => (point.route.clone(), point.query.clone(), format!("Continue: {}", point.title)),
@@ -51,14 +63,20 @@ pub fn CoursePage() -> Html {
         <div class="page">
             <header class="page-intro">
                 <div>
-                    <h1 tabindex="-1">{ "Course" }</h1>
-                    <p>{ format!("{n_topics} topics in order. Read the lesson, break the labs, then test yourself with the cards.{finished}") }</p>
+                    <h1 tabindex="-1">{ title }</h1>
+                    <p>{ format!("{n_topics} topics in order. Play the story, read the lesson, then test yourself with the cards.{finished}") }</p>
                 </div>
                 <Link to={to.clone()} {query} class="button primary">{ action }{ icon(icon::ARROW) }</Link>
             </header>
-            { for (0..PARTS.len()).map(|at| path.part(at)) }
+            { activity_warning(*handle.status) }
+            <div class="course-standing">{ course_totals(&activity) }{ cards }</div>
+            <div id="labs">{ for (0..PARTS.len()).map(|at| path.part(at)) }</div>
             <section class="pillars" id="pillars" data-asked={is_at_pillars.then_some("")}>
                 <h2>{ "For revision: ten pillars of a reliable system" }</h2>
+                <p>
+                    { "Before an exam, also work through the " }<Link to={Route::Practice}>{ "Problems" }</Link>
+                    { ": calculations with new numbers each time." }
+                </p>
                 <table>
                     <thead>
                         <tr>{ for ["Pillar", "What it means", "Taught in"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
@@ -68,78 +86,6 @@ pub fn CoursePage() -> Html {
             </section>
         </div>
     }
-}
-
-/// The student's position and progress along the course.
-struct Path<'a> {
-    activity: &'a Activity,
-    progress: &'a Progress,
-    current_topic: Option<&'static Topic>,
-    /// The page that the main button opens.
-    current_step: &'a Route,
-}
-
-impl Path<'_> {
-    fn part(&self, at: usize) -> Html {
-        let Part { title, tagline, .. } = PARTS[at];
-        let first = 1 + PARTS[..at].iter().flat_map(course_path::topics_in).count();
-        let topics = (first..).zip(course_path::topics_in(&PARTS[at]));
-        html! {
-            <section class="course-part">
-                <header><h2>{ title }</h2><p>{ tagline }</p></header>
-                <ol start={first.to_string()}>{ for topics.map(|(number, topic)| self.topic(number, topic)) }</ol>
-            </section>
-        }
-    }
-
-    fn topic(&self, number: usize, topic: &'static Topic) -> Html {
-        let is_done = self.activity.is_topic_finished(topic, self.progress);
-        let is_current = self.current_topic == Some(topic);
-        let is_read = self.activity.has_read(topic);
-        let cards = self.progress.count(content::card_ids(topic.id).iter().copied());
-        let lesson = step_text("Lesson", if is_read { "Read" } else { "Not read yet" }.to_owned());
-        let lesson = html! { <>{ done_mark(usize::from(is_read), 1) }{ lesson }</> };
-        let known = step_text("Cards", format!("{} of {} known", cards.n_known, cards.n_cards));
-        let cards = html! { <>{ done_mark(cards.n_known, cards.n_cards) }{ known }</> };
-        html! {
-            <li class={classes!("course-topic", is_done.then_some("done"))} aria-current={is_current.then_some("step")}>
-                <span class="topic-number">{ number }</span>
-                <div>
-                    <h3><Link to={Route::Topic(topic)}>{ topic.title }</Link></h3>
-                    <p>{ content::outline(topic).question }</p>
-                </div>
-                <div class="course-steps">
-                    { self.step(Route::Topic(topic), String::new(), lesson) }
-                    <div class="course-labs">{ for course_path::labs_of(topic).map(|lab| self.lab(lab)) }</div>
-                    { self.step(Route::TopicCards(topic), String::new(), cards) }
-                </div>
-            </li>
-        }
-    }
-
-    fn lab(&self, lab: &'static Lab) -> Html {
-        let progress = self.activity.lab(lab);
-        let note = match progress.step {
-            Some(step) => format!("Step {step} of {}", progress.n_steps),
-            None if progress.is_finished && progress.n_solved > 0 => {
-                format!("Story done · {} of {} challenges", progress.n_solved, progress.n_challenges)
-            }
-            None if progress.is_finished => "Story done".to_owned(),
-            None => format!("Lab · {} min", lab.summary().minutes),
-        };
-        let query = progress.query();
-        let content = html! { <>{ lab_done_mark(progress) }{ step_text(lab.title, note) }{ thumbnail(lab) }</> };
-        self.step(Route::Lab(lab), query, content)
-    }
-
-    fn step(&self, to: Route, query: String, content: Html) -> Html {
-        let class = if to == *self.current_step { "tile current" } else { "tile" };
-        html! { <Link {to} {query} {class}>{ content }</Link> }
-    }
-}
-
-fn step_text(title: &'static str, note: String) -> Html {
-    html! { <span class="step-text">{ title }{ " " }<small>{ note }</small></span> }
 }
 
 fn pillar_row(pillar: &'static Pillar) -> Html {

@@ -1,6 +1,6 @@
 //! The myths page: common misconceptions, each with its correction and a link to a run that demonstrates it.
 //!
-//! The query string can select one (`?doubt=same-client-same-server`), so that cards can link to it.
+//! No menu lists it, because each lesson has its myths. Cards link to one with `?doubt=same-client-same-server`.
 
 use yew::prelude::*;
 
@@ -28,7 +28,8 @@ pub fn MythsPage(props: &MythsProps) -> Html {
             browser::scroll_to_target();
         }
     });
-    let n_with_evidence = myths.iter().filter(|myth| myth.evidence.is_some()).count();
+    let common = || myths.iter().filter(|myth| !myth.is_erratum);
+    let n_with_evidence = common().filter(|myth| myth.evidence.is_some()).count();
     let section = |topic: &'static Topic| {
         let in_topic: Vec<&'static Myth> = myths.iter().filter(|myth| myth.topic == topic.id).collect();
         html! {
@@ -49,7 +50,7 @@ pub fn MythsPage(props: &MythsProps) -> Html {
             <h1 tabindex="-1">{ "Common myths" }</h1>
             { query_warnings(&warnings) }
             <p class="lead">
-                { format!("{} things that many people say about distributed systems, and what is true. ", myths.len()) }
+                { format!("{} things that many people say about distributed systems, and what is true. ", common().count()) }
                 { format!("You can watch {n_with_evidence} of them fail in a lab.") }
             </p>
             { for content::TOPICS.iter().map(section) }
@@ -68,6 +69,9 @@ fn myth_from_query(query: &str, myths: &'static [Myth]) -> (Option<&'static str>
 
 /// Renders a myth and its correction.
 pub fn myth_view(myth: &'static Myth, is_requested: bool) -> Html {
+    if myth.is_erratum {
+        return footnote(myth, is_requested);
+    }
     html! {
         <dl key={myth.id.clone()} id={myth.id.clone()} class={if is_requested { "doubt here" } else { "doubt" }}
             data-asked={is_requested.then_some("")}>
@@ -80,6 +84,16 @@ pub fn myth_view(myth: &'static Myth, is_requested: bool) -> Html {
                 <dd>{ rich_text(&myth.correction) }{ evidence_link(myth.evidence.as_ref()) }</dd>
             </div>
         </dl>
+    }
+}
+
+fn footnote(erratum: &'static Myth, is_requested: bool) -> Html {
+    html! {
+        <div key={erratum.id.clone()} id={erratum.id.clone()} class={classes!("erratum", is_requested.then_some("here"))}
+            data-asked={is_requested.then_some("")}>
+            <p>{ format!("Erratum. Some notes say: “{}” ", erratum.claim) }{ rich_text(&erratum.correction) }</p>
+            { evidence_link(erratum.evidence.as_ref()) }
+        </div>
     }
 }
 

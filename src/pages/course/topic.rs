@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use super::lesson_end::LessonEnd;
 use super::lesson_fold::{fold, use_fold_opening};
-use super::lesson_text::{Section, blocks, sections};
+use super::lesson_text::blocks;
 use super::myths::myth_view;
+use crate::content::lesson::{minutes, sections};
 use crate::content::{self, Block, Texts, Topic, plain};
 use crate::platform::course_path;
 use crate::platform::navigation::{Link, use_site};
@@ -15,7 +16,6 @@ use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
 
 const SECTION_KEY: &str = "section";
-const WORDS_PER_MINUTE: usize = 200;
 
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let Texts { concept: lesson, myths, .. } = texts;
@@ -83,13 +83,6 @@ fn reading_time(lesson: &[Block]) -> String {
         0 => format!("{} min read", minutes(&open)),
         n_more => format!("{} min read, plus {n_more} min of optional detail", minutes(&open)),
     }
-}
-
-/// Returns the minutes needed to read `sections`, rounded up.
-fn minutes(sections: &[Section]) -> usize {
-    let texts = sections.iter().flat_map(|section| section.blocks).flat_map(Block::texts);
-    let n_words: usize = texts.map(|text| plain(text).split_whitespace().count()).sum();
-    n_words.div_ceil(WORDS_PER_MINUTE)
 }
 
 fn contents(lesson: &[Block], has_myths: bool) -> Html {

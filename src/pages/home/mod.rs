@@ -2,14 +2,15 @@
 
 mod continue_bar;
 mod demo;
+mod door;
 mod due_today;
 
 use yew::prelude::*;
 
 use self::continue_bar::continue_bar;
 use self::demo::view::HomeDemo;
+use self::door::door;
 use crate::content::{self, Lab, rows};
-use crate::pages::common::door::door;
 use crate::pages::common::lab_tile::lab_tile;
 use crate::pages::common::sketches;
 use crate::pages::common::thumbnail::thumbnail;
@@ -86,12 +87,6 @@ fn doors() -> Html {
             "Interview tonight?",
             "Twelve predictions, each with an answer to say aloud.",
             link(Route::InterviewPrep, "", "Try the interview questions"),
-        ),
-        door(
-            sketches::servers(),
-            "Running a service?",
-            "Enter your own numbers and see what fails first.",
-            link(Route::CapacityCalculator, "", "Model my service"),
         ),
         door(
             sketches::person(2),

@@ -1,10 +1,13 @@
-//! The gallery of labs, in course order.
+//! The gallery of labs: the core labs, the others in course order, and the programming exercises.
 
 use yew::prelude::*;
 
-use crate::content::{LABS, Lab, PARTS, Part};
+use crate::content::{self, LABS, Lab, PARTS, Part};
 use crate::pages::common::lab_tile::lab_tile;
-use crate::platform::course_path::{labs_of, topics_in};
+use crate::pages::write::exercises::{EXERCISES, WriteExercise};
+use crate::platform::course_path::{CORE_LABS, labs_of, topics_in};
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::use_progress;
 
@@ -18,12 +21,14 @@ pub fn LabGallery() -> Html {
         n => format!("You have finished {n}."),
     };
     let tile = |lab: &'static Lab| lab_tile(lab, &activity, current == Some(lab));
+    let core = CORE_LABS.map(|(lab, _)| lab);
     let part = |at: usize| {
         let Part { title, tagline, .. } = PARTS[at];
+        let labs = topics_in(&PARTS[at]).flat_map(labs_of).filter(|lab| !core.contains(lab));
         html! {
             <section class="gallery-part" id={part_id(at)}>
                 <header><small>{ format!("Part {}", at + 1) }</small><h2>{ title }</h2><p>{ tagline }</p></header>
-                <div class="tiles">{ for topics_in(&PARTS[at]).flat_map(labs_of).map(tile) }</div>
+                <div class="tiles">{ for labs.map(tile) }</div>
             </section>
         }
     };
@@ -35,10 +40,34 @@ pub fn LabGallery() -> Html {
                     <h1 tabindex="-1">{ "Labs" }</h1>
                     <p>{ format!("{} small systems to break. {note}", LABS.len()) }</p>
                 </div>
-                <nav class="part-links" aria-label="Parts">{ for (0..PARTS.len()).map(part_link) }</nav>
+                <nav class="part-links" aria-label="Parts">
+                    { for (0..PARTS.len()).map(part_link) }
+                    <a href="#write">{ "Write it yourself" }</a>
+                </nav>
             </header>
+            <section class="gallery-part">
+                <header><h2>{ "Start here" }</h2><p>{ "No background needed." }</p></header>
+                <div class="tiles">{ for core.map(tile) }</div>
+            </section>
             { for (0..PARTS.len()).map(part) }
+            <section class="gallery-part" id="write">
+                <header>
+                    <h2>{ "Write it yourself" }</h2>
+                    <p>{ "Program a server in JavaScript, and find the run that breaks it." }</p>
+                </header>
+                <div class="tiles">{ for EXERCISES.iter().map(exercise_tile) }</div>
+            </section>
         </div>
+    }
+}
+
+fn exercise_tile(exercise: &WriteExercise) -> Html {
+    let topic = content::topic(exercise.topic).map_or("", |topic| topic.title);
+    html! {
+        <Link to={Route::ProtocolEditor} query={exercise.query()} class="tile step-tile">
+            { exercise.done_mark() }
+            <span class="step-text">{ exercise.title }{ " " }<small>{ topic }</small></span>
+        </Link>
     }
 }
 

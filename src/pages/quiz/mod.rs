@@ -1,5 +1,6 @@
-//! The Quiz page: three ways to practise, and one topic picker for all of them.
+//! The Quiz page: three ways to practise, one topic picker for all of them, and the settings and backup.
 
+mod backup;
 pub mod card_view;
 pub mod cards;
 mod deck_topics;
@@ -7,7 +8,7 @@ pub mod due;
 pub mod exam;
 mod plan;
 pub mod practice;
-pub mod progress;
+mod settings;
 pub mod study_settings;
 pub mod topic_picker;
 mod ways;
@@ -21,17 +22,37 @@ use self::study_settings::select_topics;
 use self::topic_picker::{TopicPicker, toggled};
 use self::ways::Ways;
 use crate::content::{self, Topic};
+use crate::pages::common::fold::use_lazy_fold;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::value_of;
-use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
+use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route, SETTINGS_QUERY};
 use crate::study::progress::{CardCounts, Progress, use_progress};
 use crate::study::scheduler::Day;
 use crate::ui::format::pluralise;
+use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::dynamic_text;
+
+lazy_view! { static SETTINGS: Callback<()> = quiz_settings::load_quiz_settings(settings::render); }
 
 #[component]
 pub fn QuizPage() -> Html {
+    let is_at_settings = use_site().location.query == SETTINGS_QUERY;
+    // A backup may bring decks and an exam, which the overview reads when it mounts.
+    let n_imports = use_state(|| 0_u32);
+    let overview = html! { <Overview key={*n_imports} /> };
+    let on_import = Callback::from(move |()| n_imports.set(*n_imports + 1));
+    let settings = use_lazy_fold("Settings and backup", is_at_settings, &SETTINGS, on_import);
+    html! {
+        <div class="page">
+            { overview }
+            <div key="settings" id="settings" data-asked={is_at_settings.then_some("")}>{ settings }</div>
+        </div>
+    }
+}
+
+#[component]
+fn Overview() -> Html {
     let (handle, scope) = (use_progress(), use_study_scope());
     let now =
         *use_memo((scope.is_loaded, handle.progress.clone()), |(is_loaded, _)| is_loaded.then(browser::local_time));
@@ -76,7 +97,7 @@ pub fn QuizPage() -> Html {
         browser::focus(".topic-picker input");
     });
     html! {
-        <div class="page quiz">
+        <div class="quiz">
             <header>
                 <h1 tabindex="-1">{ "Quiz" }</h1>
                 <button type="button" class="plain" onclick={to_picker}>
@@ -90,10 +111,8 @@ pub fn QuizPage() -> Html {
             </section>
             <div class="quiz-more">
                 <RevisionPlan scope={ticked} {now} />
-                <Link to={Route::Progress}>{ "Your progress and settings" }</Link>
-                <Link to={Route::Cards}>{ "All cards" }</Link>
+                <Link to={Route::Progress}>{ "Your progress" }</Link>
                 <Link to={Route::Deck}>{ "Your own decks" }</Link>
-                <Link to={Route::Myths}>{ "Common myths" }</Link>
             </div>
         </div>
     }

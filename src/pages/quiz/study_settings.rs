@@ -1,15 +1,11 @@
-//! The study settings form: desired retention, new cards per day, and exam date.
+//! The study settings form: desired retention and new cards per day.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::due::StudyScope;
 use crate::content::Topic;
 use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
 use crate::study::progress::{ProgressHandle, StudySettings};
-use crate::study::scheduler::{Day, Schedule};
+use crate::study::scheduler::Schedule;
 use crate::ui::format::format_interval;
 use crate::ui::widgets::{hint, placeholder, select};
 
@@ -25,7 +21,7 @@ pub fn update_settings(handle: &ProgressHandle, set: impl FnOnce(&mut StudySetti
 }
 
 /// Renders the form and the effect of the settings on today's schedule.
-pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, scope: &StudyScope) -> Html {
+pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>) -> Html {
     let current = handle.progress.settings;
     let choose = |label, values: &[u16], current: u16, unit: &'static str, set: fn(&mut StudySettings, u16)| {
         let handle = handle.clone();
@@ -41,20 +37,15 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, scope
     };
     html! {
         <section>
-            <h2 id="settings">{ "How to study" }</h2>
+            <h2>{ "How to study" }</h2>
             <div class="transfer">
                 { choose("Desired retention (recall when a card is due)", &RETENTIONS, current.retention_percent.into(), " %", |settings, to| {
                     settings.retention_percent = to as u8;
                 }) }
                 { choose("New cards a day", &NEW_PER_DAY, current.new_per_day, "", |settings, to| settings.new_per_day = to) }
-                { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} topics={scope.active.clone()} /> }) }
             </div>
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }
-            <p>
-                { format!("New cards come from {} of {} topics. ", scope.active.len(), scope.all_topics.len()) }
-                <Link to={Route::Quiz}>{ "Choose the topics" }</Link>
-            </p>
             { hint("A higher retention brings each card back sooner: intervals for 95 % are two fifths of those for 90 %. \
                     A study day starts at four in the morning.") }
         </section>
@@ -64,46 +55,6 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, scope
 /// Saves which topics the student is studying.
 pub fn select_topics(handle: &ProgressHandle, topics: &[&'static Topic]) {
     handle.set_selected_topics(topics.iter().map(|topic| topic.id.to_owned()).collect());
-}
-
-#[derive(Properties, PartialEq)]
-struct ExamFieldProps {
-    handle: ProgressHandle,
-    today: Day,
-    /// The topics that a plan for the exam covers.
-    topics: Vec<&'static Topic>,
-}
-
-/// Date input for the upcoming exam.
-#[component]
-fn ExamField(ExamFieldProps { handle, today, topics }: &ExamFieldProps) -> Html {
-    // Input that is not yet a valid date, with the date it was typed over. Without this, each render would overwrite
-    // the field. A date changed elsewhere, such as in another tab, still replaces it.
-    let draft = use_state(|| None::<(String, Option<Day>)>);
-    let exam = handle.progress.settings.exam.filter(|exam| exam > today);
-    let typed = (*draft).clone().filter(|(_, base)| *base == exam).map(|(typed, _)| typed);
-    // Without a value, the field would keep showing a date that has been deleted.
-    let value = typed.or_else(|| exam.map(|exam| exam.to_string())).unwrap_or_default();
-    let (handle, topics) = (handle.clone(), topics.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        // The browser's validation catches incomplete dates and dates before `min`.
-        let (value, is_valid) = (field.value(), field.check_validity());
-        if is_valid {
-            select_topics(&handle, &topics);
-            update_settings(&handle, |settings| settings.exam = Day::parse(&value));
-        } else if !value.is_empty() && !value.starts_with('0') {
-            // Show the browser's message, except while a year is being typed (it starts as 0002).
-            field.report_validity();
-        }
-        draft.set((!is_valid).then_some((value, exam)));
-    });
-    html! {
-        <label class="field">
-            <span>{ "Date of the exam" }</span>
-            <input type="date" min={today.plus(1).to_string()} {value} {onchange} />
-        </label>
-    }
 }
 
 /// Describes how an upcoming exam affects today's new cards.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::cards::{DailySet, cards_location};
 use super::due::StudyScope;
+use super::exam::size_fields;
 use crate::content::{self, Lab};
 use crate::lab_kit::problem;
 use crate::pages::common::sketches::{self, Sketch};
@@ -45,6 +46,7 @@ const PAPER: Sketch = Sketch {
 };
 /// The number of questions and the minutes of each exam on offer.
 const EXAMS: [(u8, u8); 3] = [(6, 10), (20, 30), (40, 60)];
+const CUSTOM_EXAM: &str = "Custom exam";
 const ABOUT_CARDS: &str = "Up to ten quick questions, each explained straight away.";
 
 /// An entry of a menu, and where it leads.
@@ -81,8 +83,10 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let (chosen_cards, chosen_problems, chosen_exam) =
         (use_state(String::new), use_state(String::new), use_state(String::new));
     let latest = use_state(latest_exam);
+    let custom = use_mut_ref(ExamConfig::default);
+    let rerender = use_force_update();
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
-    let way = |art: Html, title: &'static str, offer: &Offer, menu: Html| {
+    let way = |art: Html, title: &'static str, offer: &Offer, menu: Html, form: Option<Html>| {
         let class = if title == "Cards" { "button primary" } else { "button" };
         let name = html! { <>{ dynamic_text(offer.verb) }<span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span></> };
         let is_possible = *has_topics || !offer.needs_topics;
@@ -93,6 +97,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
                 <p>{ dynamic_text(if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() }) }</p>
                 <div>
                     { menu }
+                    <div class="way-form" hidden={form.is_none()}>{ for form }</div>
                     if is_possible && offer.is_available {
                         <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
                     } else {
@@ -106,13 +111,19 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
     let problems = problem_offers(scope, seed);
     let (problem_offer, problem_menu) = menu("Which problems", &problems, &chosen_problems);
-    let exams = exam_offers(scope, seed, (*latest).clone());
+    let exams = exam_offers(scope, seed, (*latest).clone(), &custom.borrow());
     let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
+    let edited = custom.clone();
+    let on_edit = move |change: &dyn Fn(&mut ExamConfig)| {
+        change(&mut edited.borrow_mut());
+        rerender.force_update();
+    };
+    let exam_form = (exam_offer.name == CUSTOM_EXAM).then(|| size_fields(&custom.borrow(), on_edit));
     html! {
         <div class="ways">
-            { way(sketches::flashcards(), "Cards", card_offer, card_menu) }
-            { way(DIAGRAM.view(), "Problems", problem_offer, problem_menu) }
-            { way(PAPER.view(), "Exam", exam_offer, exam_menu) }
+            { way(sketches::flashcards(), "Cards", card_offer, card_menu, None) }
+            { way(DIAGRAM.view(), "Problems", problem_offer, problem_menu, None) }
+            { way(PAPER.view(), "Exam", exam_offer, exam_menu, exam_form) }
         </div>
     }
 }
@@ -164,8 +175,15 @@ fn latest_exam() -> Option<(String, bool)> {
     tab.attempt.map(|attempt| (attempt.query, attempt.submitted_at.is_some()))
 }
 
-/// Lists the unfinished exam, a new one of each length, and the last result. Prerendering has no `seed`.
-fn exam_offers(scope: &StudyScope, seed: Option<u64>, latest: Option<(String, bool)>) -> Vec<Offer> {
+/// Lists the unfinished exam, a new one of each length, the `custom` one, and the last result.
+///
+/// Prerendering has no `seed`.
+fn exam_offers(
+    scope: &StudyScope,
+    seed: Option<u64>,
+    latest: Option<(String, bool)>,
+    custom: &ExamConfig,
+) -> Vec<Offer> {
     let result = latest.clone().filter(|(_, is_handed_in)| *is_handed_in).map(|(query, _)| {
         let about = "Review your last exam, or copy its report for your teacher.";
         Offer { verb: "Open", needs_topics: false, ..Offer::new("Last result".to_owned(), about, Route::Exam, query) }
@@ -180,18 +198,22 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, latest: Option<(String, bo
         Offer { verb: "Continue", needs_topics: false, ..offer }
     });
     let n_gradable = scope.active.iter().map(|topic| content::n_gradable(topic)).sum();
-    let new = |(n, minutes): (u8, u8)| {
+    let new = |name: String, config: ExamConfig| {
         let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
-        let config = ExamConfig { seed: seed.unwrap_or_default(), n, minutes, topics, ..ExamConfig::default() };
+        let config = ExamConfig { seed: seed.unwrap_or_default(), topics, ..config };
         let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
         let about = match n_gradable {
             0 => "The ticked cards have no choices, so an exam cannot mark them.",
             _ => "Against the clock, and marked only when you hand in.",
         };
-        let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
         Offer { is_available: n_gradable > 0, ..Offer::new(name, about, Route::Exam, query) }
     };
-    unfinished.into_iter().chain(exam_sizes(n_gradable).into_iter().map(new)).chain(result).collect()
+    let sized = exam_sizes(n_gradable).into_iter().map(|(n, minutes)| {
+        let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
+        new(name, ExamConfig { n, minutes, ..ExamConfig::default() })
+    });
+    let custom = new(CUSTOM_EXAM.to_owned(), custom.clone());
+    unfinished.into_iter().chain(sized).chain([custom]).chain(result).collect()
 }
 
 /// Returns the [`EXAMS`], with the first that needs too many questions shortened at the same pace, and no longer ones.

@@ -1,7 +1,8 @@
-//! The glossary page: every term with its definition.
+//! The glossary: every term with its definition, under an A–Z index.
 
 use yew::prelude::*;
 
+use super::QUERY_KEY;
 use crate::content::{self, Term};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
@@ -20,19 +21,37 @@ pub fn Glossary() -> Html {
             browser::scroll_to_target();
         }
     });
+    let groups = || terms.chunk_by(|a, b| initial(a) == initial(b));
+    let index_link = |group: &[Term]| {
+        let letter = initial(&group[0]);
+        html! { <a href={format!("#letter-{letter}")}>{ letter }</a> }
+    };
+    let section = |group: &'static [Term]| {
+        let letter = initial(&group[0]);
+        html! {
+            <section id={format!("letter-{letter}")}>
+                <h2>{ letter }</h2>
+                <dl>{ for group.iter().map(|each| term(each, requested == Some(each.id.as_str()))) }</dl>
+            </section>
+        }
+    };
     html! {
-        <div class="page glossary">
-            <h1 tabindex="-1">{ "Glossary" }</h1>
+        <div class="glossary">
             { query_warnings(&warnings) }
-            <p class="lead">{ format!("{} terms, one meaning each.", terms.len()) }</p>
-            <dl>{ for terms.iter().map(|each| term(each, requested == Some(each.id.as_str()))) }</dl>
+            <nav aria-label="Terms from A to Z">{ for groups().map(index_link) }</nav>
+            { for groups().map(section) }
         </div>
     }
+}
+
+fn initial(term: &Term) -> char {
+    term.title.chars().next().unwrap_or_default().to_ascii_uppercase()
 }
 
 /// Returns the term named by the query, and any query warnings.
 fn term_from_query(query: &str, terms: &'static [Term]) -> (Option<&'static str>, Vec<QueryWarning>) {
     let mut params = QueryParams::parse(query);
+    params.take_text(QUERY_KEY);
     let find = |id: &str| terms.iter().map(|term| term.id.as_str()).find(|known| *known == id);
     let requested = params.take_known("term", find, |id| format!("the glossary has no `{id}`"));
     (requested, params.finish(&["term"]))

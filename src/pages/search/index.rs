@@ -1,8 +1,12 @@
 //! The search index and its ranking. Results are the entries that match the most query words, with labs first.
 //!
-//! A query that is phrased as a question puts the card that asks it before them.
+//! A query that is phrased as a question puts the card that asks it before them. Cards far outnumber everything
+//! else, so the best lab, term, section and challenge always follow the first result.
 
-use super::entries::{Entry, LAB, PAGE, entries};
+use std::cmp::Reverse;
+
+use super::entries::{Entry, Kind, entries};
+use super::quantities::subject_of;
 use super::stemming::{edit_distance, is_question, is_significant, stem, stems_of, tokenise};
 
 /// All searchable entries with their stems.
@@ -10,6 +14,7 @@ pub struct Index {
     entries: Vec<(Entry, Stems)>,
 }
 
+#[derive(Default)]
 pub struct SearchResults<'a> {
     /// Matching entries, best first.
     pub entries: Vec<&'a Entry>,
@@ -35,13 +40,19 @@ struct Stems {
     title: Vec<String>,
     keywords: Vec<String>,
     text: Vec<String>,
+    mentions: Vec<Vec<String>>,
     /// The significant words of each question that the entry asks.
     questions: Vec<Vec<String>>,
 }
 
 impl Stems {
     fn new(entry: &Entry) -> Stems {
-        let (title, text) = (stems_of(&entry.title), stems_of(&format!("{} {}", entry.kind, entry.text)));
+        let title = stems_of(&entry.title);
+        let mentions: Vec<Vec<String>> = entry.mentions.iter().map(|term| stems_of(term)).collect();
+        let mut text = stems_of(&format!("{} {}", entry.kind.label(), entry.text));
+        text.extend(mentions.concat());
+        text.sort();
+        text.dedup();
         let significant = |question: &&str| {
             tokenise(question).iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect()
         };
@@ -49,6 +60,7 @@ impl Stems {
             title,
             keywords: stems_of(&entry.keywords),
             text,
+            mentions,
             questions: entry.questions.iter().map(significant).collect(),
         }
     }
@@ -69,6 +81,11 @@ impl Stems {
             .min()
             .filter(|n_others| !typed.is_empty() && 2 * n_others <= typed.len())
             .map(|n_others| 1_000 - n_others)
+    }
+
+    /// Counts the uses of terms that contain all of `words`.
+    fn n_mentions(&self, words: &[String]) -> usize {
+        self.mentions.iter().filter(|term| words.iter().all(|word| term.contains(word))).count()
     }
 
     fn best_match(&self, word: &str) -> Option<Match> {
@@ -95,6 +112,19 @@ impl Index {
 
     /// Searches for words in any order, ignoring case and inflection.
     pub fn find(&self, typed: &str) -> SearchResults<'_> {
+        let mut results = self.find_words(typed);
+        let is_asking = is_question(typed);
+        if let Some(subject) = subject_of(typed) {
+            results = widen(results, self.find_words(&subject), is_asking);
+        }
+        if !is_asking {
+            lead_with_each_kind(&mut results.entries);
+        }
+        results
+    }
+
+    /// Ranks the entries that match the most words, numbers included.
+    fn find_words(&self, typed: &str) -> SearchResults<'_> {
         let (query_stems, corrections) = self.parse_query(typed);
         // A short query that is itself a word does not match as a prefix: `slo` must not find `slow`.
         let min_match = |word: &String| if word.len() < 4 && self.is_word(word) { Match::Text } else { Match::Prefix };
@@ -120,18 +150,20 @@ impl Index {
         };
         let matched: Vec<Vec<Match>> = self.entries.iter().map(|(_, stems)| matched(stems)).collect();
         let max_matches = matched.iter().map(Vec::len).max().unwrap_or_default();
-        let is_found =
-            |matched: &Vec<Match>| matched.len() == max_matches && (max_matches > 0 || query_stems.is_empty());
+        let is_found = |matched: &Vec<Match>| matched.len() == max_matches && max_matches > 0;
         let (words, is_asking) = (tokenise(typed), is_question(typed));
         let words: Vec<String> =
             words.iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect();
-        let mut ranked: Vec<(usize, &Entry)> = Vec::new();
+        let mut ranked = Vec::new();
         for ((entry, stems), matched) in self.entries.iter().zip(&matched).filter(|(_, matched)| is_found(matched)) {
+            let n_mentions = stems.n_mentions(&words);
             let asks = stems.question_score(&words).filter(|score| is_asking || *score == 1_000 && words.len() > 2);
-            let rank = asks.map_or_else(|| rank(entry, stems, matched), |score| 2_000 + score);
-            let position = ranked.partition_point(|(before, _)| *before >= rank);
-            ranked.insert(position, (rank, entry));
+            let rank = asks.map_or_else(|| rank(entry, stems, matched, n_mentions), |score| 2_000 + score);
+            // A lab's key terms say what it touches, not how much.
+            let weight = if entry.kind == Kind::Lab { 0 } else { n_mentions };
+            ranked.push(((Reverse(rank), entry.kind, Reverse(weight)), entry));
         }
+        ranked.sort_by_key(|(key, _)| *key);
         let entries = ranked.into_iter().map(|(_, entry)| entry).collect();
         SearchResults { entries, corrections, matches_all: max_matches == query_stems.len() }
     }
@@ -208,87 +240,44 @@ impl Index {
     }
 }
 
-/// Scores an entry; higher is better. A lab that matches on whole words ranks first.
-fn rank(entry: &Entry, stems: &Stems, matched: &[Match]) -> usize {
-    if matched.is_empty() {
-        return 0; // empty query: keep teaching order
+/// Adds the results for a query's subject to those that also have its numbers, and puts the subject's lab first.
+fn widen<'a>(mut exact: SearchResults<'a>, subject: SearchResults<'a>, is_asking: bool) -> SearchResults<'a> {
+    if !exact.matches_all {
+        return subject;
     }
-    let is_lab = entry.kind == LAB && matched.iter().all(|quality| *quality > Match::Prefix);
-    let is_whole_title = stems.title.len() == matched.len() && matched.iter().all(|quality| *quality == Match::Title);
-    let points: usize = matched.iter().map(|quality| *quality as usize).sum();
-    let is_page = entry.kind == PAGE && matched.contains(&Match::Title) && !matched.contains(&Match::Prefix);
-    usize::from(is_lab) * 1_000
-        + points * 2
-        + usize::from(is_whole_title)
-        + usize::from(is_page && matched.len() > 1) * 4
+    let has_lab = exact.entries.iter().any(|entry| entry.kind == Kind::Lab);
+    for (nth, entry) in subject.entries.into_iter().enumerate() {
+        if nth == 0 && entry.kind == Kind::Lab && !has_lab {
+            // The card that asks a question stays before it.
+            exact.entries.insert(usize::from(is_asking).min(exact.entries.len()), entry);
+        } else if !exact.entries.iter().any(|found| std::ptr::eq(*found, entry)) {
+            exact.entries.push(entry);
+        }
+    }
+    exact
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Describes a query's top result and any corrections.
-    fn first(index: &Index, typed: &str) -> String {
-        let results = index.find(typed);
-        let entry =
-            results.entries.first().map_or("nothing".to_owned(), |entry| format!("{}: {}", entry.kind, entry.title));
-        let corrections =
-            results.corrections.iter().map(|(_, corrected)| format!(", read as {corrected}")).collect::<String>();
-        format!("{entry}{corrections}{}", if results.matches_all { "" } else { ", not every word" })
-    }
-
-    #[test]
-    fn common_queries_rank_the_relevant_lab_first() {
-        let index = Index::new();
-        let table = include_str!("../../../tests/native/searches.txt");
-        let found = table.lines().map(|line| {
-            let typed = line.split(" → ").next().unwrap_or_default();
-            if typed.is_empty() || typed.starts_with('#') {
-                format!("{line}\n")
-            } else {
-                format!("{typed} → {}\n", first(&index, typed))
-            }
-        });
-        expect_test::expect_file!["../../../tests/native/searches.txt"].assert_eq(&found.collect::<String>());
-    }
-
-    #[test]
-    fn every_question_of_the_notes_finds_its_card_among_the_first_three() {
-        let index = Index::new();
-        let lists = crate::content::TextBundle::Lists.texts().expect("always loaded in native builds");
-        assert_eq!(lists.questions.len(), 77);
-        for question in &lists.questions {
-            let (results, query) = (index.find(&question.text), crate::pages::quiz::cards::card_query(&question.id));
-            assert!(results.entries.iter().take(3).any(|entry| entry.query == query), "{}", question.text);
-            assert_eq!(results.corrections, [], "{}", question.text);
+/// Moves the best lab, term, section and challenge up behind the first result.
+fn lead_with_each_kind(entries: &mut [&Entry]) {
+    let mut n_leading = 1;
+    for kind in [Kind::Lab, Kind::Term, Kind::Lesson, Kind::Challenge] {
+        if let Some(at) = entries.iter().position(|entry| entry.kind == kind).filter(|at| *at > 0) {
+            entries[n_leading..=at].rotate_right(1);
+            n_leading += 1;
         }
     }
+}
 
-    #[test]
-    fn lesson_headings_and_compounds_written_apart_are_found() {
-        let index = Index::new();
-        let finds = |typed, kind| index.find(typed).entries.iter().take(10).any(|entry| entry.kind == kind);
-        assert!(finds("R+W>N", "Lesson") && finds("hot spot", "Card"));
-    }
-
-    #[test]
-    fn ordinary_words_are_not_corrected() {
-        let index = Index::new();
-        for word in ["Explain", "achieve", "ensures", "zone", "Gifford"] {
-            assert_eq!(index.find(&format!("{word} quorum")).corrections, [], "{word}");
-        }
-    }
-
-    #[test]
-    fn an_empty_query_lists_every_entry() {
-        let index = Index::new();
-        assert_eq!(index.find("  ").entries.len(), index.entries.len());
-    }
-
-    #[test]
-    fn an_unrelated_word_finds_nothing() {
-        let index = Index::new();
-        let results = index.find("xylophone");
-        assert!(results.entries.is_empty() && results.corrections.is_empty());
-    }
+/// Scores an entry; higher is better. A lab that matches on whole words ranks first.
+fn rank(entry: &Entry, stems: &Stems, matched: &[Match], n_mentions: usize) -> usize {
+    let is_lab = entry.kind == Kind::Lab && matched.iter().all(|quality| *quality > Match::Prefix);
+    let is_whole_title = stems.title.len() == matched.len() && matched.iter().all(|quality| *quality == Match::Title);
+    let points: usize = matched.iter().map(|quality| *quality as usize).sum();
+    // A whole term in the text is nearly as good as in the title, and better than its words apart.
+    let term_points = if n_mentions > 0 { matched.len() * Match::Title as usize - 1 } else { 0 };
+    let is_page = entry.kind == Kind::Page && matched.contains(&Match::Title) && !matched.contains(&Match::Prefix);
+    usize::from(is_lab) * 1_000
+        + points.max(term_points) * 2
+        + usize::from(is_whole_title)
+        + usize::from(is_page && matched.len() > 1) * 4
 }

@@ -102,7 +102,7 @@ pub fn ClassResultsPage() -> Html {
                 { "See what your students believe, and which lab puts it right." }
             </p>
             <p>
-                { "Send your students the link to an " }<Link to={Route::Exam}>{ "exam" }</Link>
+                { "Send your students the exam link of " }<Link to={Route::OwnCourse}>{ "your course" }</Link>
                 { ". At its end they open “Send to your teacher”, press “Copy the report” and send you the text. Paste all the reports here." }
             </p>
             { client_only(|| html! {

@@ -127,6 +127,7 @@ pub fn tools(root: &str) -> Html {
                 link(Route::OwnCourse, "button", "Open your course"),
                 link(Route::Deck, "", "Write or import cards"),
                 link(Route::EmbedBuilder, "", "Embed a lab as it is"),
+                link(Route::Embedding, "", "Read the embedding guide"),
             ]) }
             <h2>{ "In class and afterwards" }</h2>
             { CLASS_RESULTS.view(vec![link(Route::ClassResults, "button", "Open class results")]) }

@@ -15,6 +15,7 @@
 
 mod api;
 mod editor;
+pub mod exercises;
 mod help;
 mod history_table;
 mod homework;
@@ -309,7 +310,7 @@ pub fn ProtocolEditorPage() -> Html {
         <div class="page write simulated">
             <div class="head-of-task">
                 <h1 tabindex="-1">{ Route::ProtocolEditor.title() }</h1>
-                if !is_embedded { { results::challenge_nav(task, &challenge_progress) } } else { { placeholder() } }
+                if !is_embedded { { results::challenge_nav(Some(task), &challenge_progress) } } else { { placeholder() } }
             </div>
             { query_warnings(&initial.warnings) }
             <h2 class="question">{ dynamic_text(task.question().to_owned()) }</h2>

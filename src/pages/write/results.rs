@@ -167,9 +167,9 @@ fn solved(task: &Task) -> Html {
     }
 }
 
-/// Renders the challenge list, marking those that are started or solved.
-pub fn challenge_nav(task: &Task, saved_programs: &[SavedProgram]) -> Html {
-    let is_current = |name: &str| !task.is_custom() && name == task.challenge.name;
+/// Renders the challenge list, marking those that are started or solved, and the link to the player for Rust runs.
+pub fn challenge_nav(task: Option<&Task>, saved_programs: &[SavedProgram]) -> Html {
+    let is_current = |name: &str| task.is_some_and(|task| !task.is_custom() && name == task.challenge.name);
     let step = |(index, challenge): (usize, &'static Challenge)| {
         let query = Task::new(challenge).to_query();
         let current = is_current(challenge.name).then_some("step");
@@ -192,6 +192,9 @@ pub fn challenge_nav(task: &Task, saved_programs: &[SavedProgram]) -> Html {
         }
     };
     html! {
-        <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for CHALLENGES.iter().enumerate().map(step) }</ol></nav>
+        <div class="write-nav">
+            <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for CHALLENGES.iter().enumerate().map(step) }</ol></nav>
+            <Link to={Route::Play} is_nav=true>{ Route::Play.title() }</Link>
+        </div>
     }
 }

@@ -32,7 +32,7 @@ impl Storage for NoStorage {
     }
 }
 
-fn storage() -> &'static dyn Storage {
+pub fn storage() -> &'static dyn Storage {
     if IS_BROWSER && !embed::is_storage_disabled() { &LocalStorage } else { &NoStorage }
 }
 

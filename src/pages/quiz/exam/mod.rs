@@ -1,7 +1,7 @@
-//! The exam page: setup, timed questions and the report.
+//! The exam page: timed questions and the report. The Quiz page and a lecturer's course set exams up.
 //!
-//! The query string determines the questions, and `storage` persists the answers. The page shows one of four views:
-//! `setup`, the `landing` page of a given exam, the exam `in_progress`, or the `report`, whose questions open in a
+//! The query string determines the questions, and `storage` persists the answers. The page shows one of three views:
+//! the `landing` page, the exam `in_progress`, or the `report`, whose questions open in a
 //! `review` (`review=3`). Opening another exam's URL does not discard an exam in progress.
 
 mod in_progress;
@@ -9,7 +9,7 @@ mod landing;
 mod numbers;
 mod report;
 mod review;
-mod setup;
+mod size_fields;
 mod storage;
 
 use std::rc::Rc;
@@ -17,13 +17,13 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use self::setup::ExamSetup;
-pub use self::setup::{NO_EXAM_CARDS, size_fields};
+pub use self::landing::NO_EXAM_CARDS;
+use self::landing::{ExamSetup, landing_page};
+pub use self::size_fields::size_fields;
 use self::storage::{AttemptHandle, use_attempt};
 use super::card_view::{use_card_keys, use_glossary};
 use super::due::use_study_scope_with;
 use crate::content::TextBundle;
-use crate::pages::common::query_state::use_query_state;
 use crate::platform::attachment::is_attached;
 use crate::platform::browser;
 use crate::platform::embed;
@@ -49,8 +49,6 @@ pub fn ExamPage() -> Html {
     if let Some(seed) = use_random_seed(ExamConfig::has_seed(&site.location.query)) {
         config.seed = seed;
     }
-    let latest = use_query_state(&config);
-    let is_shared = use_is_shared(&site);
     let loading = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     // User decks can change while the page is open, so they are a dependency of the question set.
@@ -66,12 +64,9 @@ pub fn ExamPage() -> Html {
     use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
     match &*attempt.current {
         None => {
-            let setup = ExamSetup { site, config, latest, attempt: attempt.clone(), questions };
+            let setup = ExamSetup { site, config, attempt: attempt.clone(), questions };
             let warnings = if is_loaded { &*warnings } else { &[] };
-            let body = match *is_shared {
-                true => landing::landing_page(&setup, warnings, loading.view(), is_shared.setter()),
-                false => setup.view(warnings, loading.view()),
-            };
+            let body = landing_page(&setup, warnings, loading.view());
             html! { <div key="setup" class="page exam"><h1 tabindex="-1">{ "Exam" }</h1>{ body }</div> }
         }
         Some((current, questions)) if current.submitted_at.is_some() => {
@@ -103,17 +98,6 @@ fn use_decks_in_address(site: &Site) {
             browser::replace_url(&embed::with_options(root.url(&Route::Exam, &query)));
         }
     });
-}
-
-/// Tracks whether the user arrived through a shared exam URL. A teacher's own edits also change the URL, but they do
-/// not count as navigation and leave the setup form open.
-#[hook]
-fn use_is_shared(site: &Site) -> UseStateHandle<bool> {
-    let has_exam = ExamConfig::has_seed(&site.location.query);
-    let is_shared = use_state_eq(|| has_exam);
-    let setter = is_shared.setter();
-    use_effect_with(site.navigation_id, move |_| setter.set(has_exam));
-    is_shared
 }
 
 /// Generates a random seed if the URL has none: a new one on each visit and after each exam.

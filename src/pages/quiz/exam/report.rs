@@ -4,8 +4,8 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::landing::exam_link;
 use super::review::{navigator, retry_link};
-use super::setup::exam_link;
 use super::storage::AttemptHandle;
 use crate::content::{self, Topic};
 use crate::pages::quiz::card_view::{answer_rows, prompt_view};

@@ -12,11 +12,13 @@ use web_sys::{Blob, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::platform::browser;
-use crate::platform::loader::fetch_text;
+use super::results::challenge_nav;
+use super::storage::load_all;
+use crate::platform::loader::{EDITOR_STYLES, fetch_text, load_stylesheet};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QueryParams;
 use crate::platform::route::{CLI_RUN, Route};
+use crate::platform::{browser, embed};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
 use crate::viz::cluster::recorded::RecordedCluster;
@@ -88,6 +90,8 @@ pub fn PlayPage() -> Html {
         let is_served = params.take_text(CLI_RUN[0]).is_some();
         (is_served, params.finish(&CLI_RUN[..1]))
     });
+    let challenge_progress = use_state(load_all);
+    use_effect_with((), |()| drop(load_stylesheet(EDITOR_STYLES)));
     let run = use_state(OpenedRun::example);
     let at = use_state(|| run.last_answer());
     let error_text = use_state(String::new);
@@ -144,8 +148,11 @@ pub fn PlayPage() -> Html {
     };
     let cluster = RecordedCluster::new(run.trace_index.clone(), Rc::new(holdings_at), &run.run.wrong);
     html! {
-        <div class="page simulated" ondragover={on_drag_over} ondrop={on_drop}>
-            <h1 tabindex="-1">{ Route::Play.title() }</h1>
+        <div class="page write simulated" ondragover={on_drag_over} ondrop={on_drop}>
+            <div class="head-of-task">
+                <h1 tabindex="-1">{ Route::Play.title() }</h1>
+                { if embed::is_embedded() { placeholder() } else { challenge_nav(None, &challenge_progress) } }
+            </div>
             <p class="lead">
                 { "Write a protocol in Rust, record a run of it, and watch here what each server did. The file stays in this \
                    browser." }
@@ -177,7 +184,7 @@ pub fn PlayPage() -> Html {
             </p>
             <p>
                 { "To program a server in JavaScript instead, see " }<Link to={Route::ProtocolEditor}>{ "Write it yourself" }</Link>
-                { " needs no Rust." }
+                { "." }
             </p>
         </div>
     }

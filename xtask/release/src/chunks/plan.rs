@@ -16,7 +16,7 @@ const LAB_RESERVE: u64 = 60_000;
 /// The same for other pages, some of which have much more text.
 const PAGE_RESERVE: u64 = 90_000;
 /// The chunks whose pages have the same ceiling as the labs.
-const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "progress"];
+const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
 const MAX_ROUNDS: usize = 10;
 /// The initial weight of a chunk that blocks a page's first load.
 const BLOCKING_WEIGHT: u64 = 10_000;

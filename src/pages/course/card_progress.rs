@@ -1,0 +1,150 @@
+//! The student's cards on the course page: mastery per topic, misconceptions, review history and forecast.
+
+use yew::prelude::*;
+
+use crate::content::{self, ListEntry, TextBundle, Topic};
+use crate::pages::quiz::cards::cards_location;
+use crate::pages::quiz::due::use_study_scope;
+use crate::platform::course_path::in_course_order;
+use crate::platform::loader::use_text_bundles;
+use crate::platform::navigation::Link;
+use crate::platform::route::{CHOSEN_KEY, Route, SETTINGS_QUERY};
+use crate::platform::{browser, query};
+use crate::study::progress::{CardCounts, Progress, use_progress};
+use crate::study::scheduler::forecast::reviews_per_day;
+use crate::study::scheduler::{LocalTime, Schedule};
+use crate::ui::format::pluralise;
+use crate::ui::table::{Row, head, table, text};
+use crate::ui::widgets::{hint, placeholder};
+use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
+use crate::viz::chart::review_forecast::review_forecast;
+
+const N_WEEKS: usize = 26;
+const N_DAYS_AHEAD: u32 = 30;
+
+pub fn render((): &()) -> Html {
+    html! { <CardProgress /> }
+}
+
+#[component]
+fn CardProgress() -> Html {
+    let handle = use_progress();
+    // Re-render once the misconception names have loaded.
+    let has_misconceptions = handle.progress.reviews().iter().any(|review| review.misconception.is_some());
+    let _ = use_text_bundles(if has_misconceptions { vec![TextBundle::Lists] } else { Vec::new() });
+    let now = use_state(|| None::<LocalTime>);
+    {
+        let now = now.setter();
+        use_effect_with((), move |()| now.set(Some(browser::local_time())));
+    }
+    let scope = use_study_scope();
+    let topics = in_course_order(&scope.all_topics);
+    let schedule = now.map(|now| scope.schedule(&handle.progress, now));
+    html! {
+        <div class="progress">
+            { overview(&handle.progress, schedule.as_ref(), &topics) }
+            <p id="settings">
+                <Link to={Route::Quiz} query={SETTINGS_QUERY}>{ "Settings and backup" }</Link>{ " are on the Quiz page." }
+            </p>
+            { misconceptions(&handle.progress) }
+            { topics_table(&handle.progress, &topics) }
+            { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
+        </div>
+    }
+}
+
+/// Renders the overall mastery bar and today's workload.
+fn overview(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
+    let essential = topics.iter().flat_map(|topic| content::essential_cards(topic));
+    let [n_cards, n_learning, n_known, _] = breakdown(progress.count(essential.copied()));
+    let plan = schedule.map(|schedule| schedule.plan(|_| true));
+    let today = match plan.as_ref().map(|plan| (plan.n_due, plan.n_new)) {
+        None => String::new(),
+        Some((0, 0)) => "You are done for today.".to_owned(),
+        Some((n_due, n_new)) => format!("Today: {n_due} due · {n_new} new."),
+    };
+    // Round up, so that one card in a thousand is still visible.
+    let width = |n: usize| (n * 1_000).div_ceil(n_cards.max(1)).to_string();
+    html! {
+        <section class="standing">
+            <p>
+                <strong>{ format!("You have started {} of {n_cards} essential cards.", n_known + n_learning) }</strong>
+                { format!(" You know {n_known}, and are still learning {n_learning}.") }
+            </p>
+            <p class="hint">{ "A card counts as known after one right answer, or after two in a row if it is multiple-choice." }</p>
+            <svg viewBox="0 0 1000 24" preserveAspectRatio="none" aria-hidden="true">
+                <rect class="learning" width={width(n_known + n_learning)} height="24" />
+                <rect class="known" width={width(n_known)} height="24" />
+            </svg>
+            <p>{ today }{ " " }<Link to={Route::Study}>{ "Quiz yourself" }</Link></p>
+        </section>
+    }
+}
+
+/// Returns the card counts as [total, learning, known, new].
+fn breakdown(CardCounts { n_cards, n_answered, n_known }: CardCounts) -> [usize; 4] {
+    [n_cards, n_answered - n_known, n_known, n_cards - n_answered]
+}
+
+fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
+    let topic_row = |topic: &'static Topic| {
+        let counts = breakdown(progress.count(content::card_ids(topic.id).iter().copied()));
+        let (route, query) = cards_location(topic);
+        let name = html! { <Link to={route} {query}>{ topic.title }</Link> };
+        Row { name, cells: counts.map(|n| text(n.to_string())).to_vec(), ..Row::default() }
+    };
+    let columns = head(&["Topic", "Cards", "Learning", "Known", "New"]);
+    html! {
+        <>
+            { table("Cards by topic", &columns, topics.iter().map(|topic| topic_row(topic)).collect()) }
+            { hint("The table includes extra practice. A card that you know comes back shortly before you would forget it.") }
+        </>
+    }
+}
+
+/// Renders the review heatmap for the past six months and the forecast for the next month.
+fn history_and_forecast(progress: &Progress, at: Option<(&Schedule, LocalTime)>) -> Html {
+    let Some((schedule, now)) = at else { return placeholder() };
+    let reviews = reviews_per_day(progress, now, days_of_weeks(N_WEEKS, schedule.today));
+    html! {
+        <section>
+            <h2>{ "Reviews in the last six months" }</h2>
+            { heatmap("Reviews a day", &reviews, schedule.today) }
+            <h2>{ "The next 30 days" }</h2>
+            { review_forecast(&schedule.forecast(N_DAYS_AHEAD), schedule.today, progress.settings.exam) }
+            { hint("Filled: reviews. Outlined: new cards. The forecast assumes that you study every day and answer \
+                    correctly. A card that you miss comes back more often.") }
+        </section>
+    }
+}
+
+/// Lists the misconceptions behind the latest wrong answers, most frequent first.
+fn misconceptions(progress: &Progress) -> Html {
+    let cards = content::published_topics().flat_map(|topic| content::card_ids(topic.id));
+    let answers = cards.filter_map(|card| progress.latest(card));
+    let wrong: Vec<(&str, &str)> =
+        answers.filter_map(|answer| Some((answer.misconception.as_deref()?, answer.card.as_str()))).collect();
+    let cards_with = |misconception: &ListEntry| -> Vec<&str> {
+        wrong.iter().filter(|(id, _)| *id == misconception.id).map(|(_, card)| *card).collect()
+    };
+    let count = |misconception: &ListEntry| cards_with(misconception).len();
+    let mut ranked: Vec<(usize, &'static ListEntry)> = Vec::new();
+    for misconception in content::misconception_names().iter().filter(|misconception| count(misconception) > 0) {
+        let position = ranked.partition_point(|(before, _)| *before >= count(misconception));
+        ranked.insert(position, (count(misconception), misconception));
+    }
+    html! {
+        <section hidden={ranked.is_empty()}>
+            <h2>{ "Misconceptions to review" }</h2>
+            <p>{ "Your wrong answers suggest that you may believe the following." }</p>
+            <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
+                <li key={misconception.id.clone()}>
+                    { format!("“{}”: ", misconception.text) }
+                    <Link to={Route::Cards} query={query::write(&[(CHOSEN_KEY, cards_with(misconception).join(","))])}>
+                        { format!("try {} again", pluralise(count, "card")) }
+                    </Link>
+                </li>
+            }) }</ul>
+        </section>
+    }
+}

@@ -1,0 +1,132 @@
+//! Exports, imports and deletes the student's progress.
+
+use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use crate::platform::file_import::{self, ImportBlocked};
+use crate::study::backup::{self, Restored};
+use crate::study::decks::DecksHandle;
+use crate::study::progress::activity::is_in_backup;
+use crate::study::progress::storage::LocalStorage;
+use crate::study::progress::{BACKUP_FILE_NAME, ProgressHandle};
+use crate::ui::format::{join_words, pluralise};
+use crate::ui::widgets::{confirming_button, hint};
+
+/// Renders the section with the Export, Import and Delete buttons.
+#[hook]
+pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_import: &Callback<()>) -> Html {
+    let message = use_state(String::new);
+    let is_confirming = use_state(|| false);
+    let export = {
+        let (handle, message) = (handle.clone(), message.clone());
+        Callback::from(move |_| {
+            message.set(match backup::download(&handle) {
+                Ok(()) => {
+                    let answers = pluralise(handle.progress.reviews().len(), "answer");
+                    format!("{answers} and all your other work saved as {BACKUP_FILE_NAME}.")
+                }
+                Err(_) => "The browser did not let the page save a file.".to_owned(),
+            });
+        })
+    };
+    let import = {
+        let on_import = on_import.clone();
+        let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
+        Callback::from(move |event: Event| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+            let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
+            let on_import = on_import.clone();
+            spawn_local(async move {
+                message.set(match read_backup(&file).await {
+                    Ok(text) => import_message(&file.name(), &handle, &decks, &text),
+                    Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
+                    Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
+                });
+                on_import.emit(());
+            });
+            field.set_value("");
+        })
+    };
+    let delete_all = {
+        let (handle, message, is_confirming) = (handle.clone(), message.clone(), is_confirming.clone());
+        Callback::from(move |()| {
+            if *is_confirming {
+                handle.delete_all();
+                message.set("All progress has been deleted.".to_owned());
+            }
+            is_confirming.set(!*is_confirming);
+        })
+    };
+    let cancel = {
+        let is_confirming = is_confirming.setter();
+        Callback::from(move |_| is_confirming.set(false))
+    };
+    html! {
+        <section>
+            <h2>{ "Back up your progress" }</h2>
+            <p>
+                { "Your progress is kept in this browser and nowhere else. \
+                   The backup is one file with your answers, study settings, progress in labs and lessons, own decks, stories, courses, \
+                   programs and latest exam. Importing it adds to your work and replaces none of it." }
+            </p>
+            <div class="transfer">
+                <button type="button" onclick={export}>{ "Export" }</button>
+                <label class="button file">
+                    <span>{ "Import" }</span>
+                    <input type="file" accept=".csv,.xlsx,text/csv" onchange={import} />
+                </label>
+                { confirming_button(["Delete all progress", "Yes, delete all progress"], *is_confirming, delete_all) }
+                <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
+            </div>
+            { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs and latest exam.") }
+            <p class="message" role="status">{ &*message }</p>
+        </section>
+    }
+}
+
+/// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
+async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
+    let importers = file_import::load_importers().await?;
+    let bytes = file_import::read_bytes(&(importers.first_sheet)(file.clone().into()).await).await?;
+    (importers.backup)(&bytes)
+}
+
+fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text: &str) -> String {
+    let (progress, work) = backup::split(text);
+    match handle.import(&progress) {
+        Ok(imported) => {
+            let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
+            let added = pluralise(imported.n_added, "answer");
+            let work = work_sentences(&backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added)));
+            let known = match imported.n_known {
+                0 => String::new(),
+                1 => "; 1 was there already".to_owned(),
+                n => format!("; {n} were there already"),
+            };
+            format!("{added} added from {name}{known}.{more}{work}")
+        }
+        Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
+    }
+}
+
+/// Describes what happened to a backup's work. Each sentence starts with a space.
+fn work_sentences(restored: &Restored) -> String {
+    let Restored { n_decks, n_programs, n_exams, n_stories, n_courses, .. } = *restored;
+    let counts = [(n_decks, "deck"), (n_programs, "program"), (n_exams, "exam"), (n_courses, "course")];
+    let mut added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
+    added.extend((n_stories > 0).then(|| format!("{n_stories} {}", if n_stories == 1 { "story" } else { "stories" })));
+    let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
+    let notes = [
+        (n_decks + n_programs + n_stories + n_courses > 0, " Nothing that was here has been replaced."),
+        (restored.is_exam_skipped, " The file’s exam was skipped, because this browser has another."),
+        (
+            restored.has_unreadable,
+            " Some decks, programs, stories or exam answers could not be read. If the file is complete and unchanged, it is \
+             from a newer Faultline: reload the page, and import it again.",
+        ),
+        (restored.has_unsaved, " Not everything could be saved, because storage is full or blocked. Keep the file."),
+    ];
+    notes.into_iter().filter(|(applies, _)| *applies).fold(added, |text, (_, note)| text + note)
+}

@@ -1,0 +1,63 @@
+//! The list of search results.
+
+use yew::prelude::*;
+
+use super::index::SearchResults;
+use crate::platform::navigation::Link;
+use crate::platform::{browser, query};
+use crate::ui::widgets::dynamic_text;
+
+/// How many results are listed until the user asks for all. Rendering a thousand takes seconds on a phone.
+const FIRST_RESULTS: usize = 100;
+
+/// Renders the first results, and a button for the rest.
+#[hook]
+pub fn use_result_list(results: &SearchResults<'_>, search_text: &str) -> Html {
+    // The search for which the user asked to see everything.
+    let expanded_for = use_state(|| None::<String>);
+    let is_expanded = expanded_for.as_deref() == Some(search_text);
+    use_effect_with((*expanded_for).clone(), |expanded_for| {
+        if expanded_for.is_some() {
+            browser::focus(&format!(".found li:nth-child({}) a", FIRST_RESULTS + 1));
+        }
+    });
+    let listed = if is_expanded { results.entries.len() } else { FIRST_RESULTS };
+    let show_all = {
+        let search_text = search_text.to_owned();
+        let onclick = Callback::from(move |_| expanded_for.set(Some(search_text.clone())));
+        let n = results.entries.len();
+        html! { <p hidden={listed >= n}><button type="button" {onclick}>{ dynamic_text(format!("Show all {n}")) }</button></p> }
+    };
+    html! {
+        <div>
+            <ul class="found">{ for results.entries.iter().take(listed).enumerate().map(|(at, entry)| html! {
+                <li key={at}>
+                    <span class="kind">{ entry.kind.label() }</span>
+                    <span>
+                        <Link to={entry.route.clone()} query={entry.query.clone()}>{ &entry.title }</Link>
+                        <span class="excerpt">{ &entry.text }</span>
+                    </span>
+                </li>
+            }) }</ul>
+            { show_all }
+        </div>
+    }
+}
+
+/// Reports the number of results and any spelling corrections.
+pub fn hits_sentence(results: &SearchResults, query_text: &str) -> String {
+    let count = match results.entries.len() {
+        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::truncate(query_text)),
+        1 => "1 entry".to_owned(),
+        n => format!("{n} entries"),
+    };
+    let corrections: Vec<String> = results
+        .corrections
+        .iter()
+        .map(|(query_text, corrected)| format!("“{corrected}”, not “{query_text}”"))
+        .collect();
+    let corrections =
+        if corrections.is_empty() { String::new() } else { format!(" for {}", corrections.join(" and ")) };
+    let partial_note = if results.matches_all { "" } else { ". None has all of your words. These have the most." };
+    format!("{count}{corrections}{partial_note}")
+}

@@ -1,4 +1,4 @@
-// Page object for the site header and the course page.
+// Page object for the site header, search and the course page.
 
 /**
  * Returns a link of the main navigation.
@@ -16,4 +16,13 @@ export function navLink(page, name) {
  */
 export function courseTopic(page, title) {
   return page.getByRole("listitem").filter({ has: page.getByRole("heading", { name: title, exact: true }) });
+}
+
+/**
+ * Opens Search from the header, and returns its field.
+ * @param {import("@playwright/test").Page} page
+ */
+export async function openSearch(page) {
+  await navLink(page, "Search").click();
+  return page.getByRole("search").getByRole("searchbox");
 }

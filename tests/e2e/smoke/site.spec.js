@@ -47,7 +47,7 @@ test("answered cards are counted and survive a reload", async ({ page }) => {
   await ready(page);
   await expect(courseTopic(page, "Reliability and availability")).toContainText(/Cards 1 of \d+ known/);
 
-  await page.getByRole("link", { name: "Progress" }).first().click();
+  await page.getByText("Your cards and reviews").click();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
   await expect(row.getByRole("cell").nth(1)).toHaveText("1");
   await expect(row.getByRole("cell").nth(2)).toHaveText("1");

@@ -18,7 +18,7 @@ function check(name, path, act = async () => {}) {
 }
 
 test("axe finds what is put into a page to be found", async ({ page }) => {
-  await open(page, "search/");
+  await open(page, "search/?q=xylophone");
   await page.locator("footer p").evaluate((line) => {
     const pale = Object.assign(document.createElement("p"), { textContent: "Hard to read" });
     pale.style.color = "#ccc";
@@ -91,9 +91,9 @@ check("progress with reviews", "progress/", async (page) => {
   await expect(page.getByRole("img", { name: /Reviews a day since/ })).toBeVisible();
 });
 check("a search that finds nothing", "search/?q=xylophone");
-check("progress that could not be read", "progress/", async (page) => {
+check("progress that could not be read", "quiz/?show=settings", async (page) => {
   await page.evaluate(() => localStorage.setItem("faultline.progress", "damaged"));
-  await open(page, "progress/");
+  await open(page, "quiz/?show=settings");
   await page.getByRole("button", { name: "Delete all progress" }).click();
   await expect(page.getByText("could not be read")).toBeVisible();
 });

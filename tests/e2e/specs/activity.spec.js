@@ -24,9 +24,8 @@ test("Continue opens the step where the student stopped, whatever was presented 
   await labPage(page, "cap").open("embed=1&store=1");
   await lab.story.goTo(2);
 
-  await open(page, "progress/");
-  const inProgress = page.getByRole("region", { name: "Labs in progress" }).getByRole("listitem");
-  await expect(inProgress).toHaveText([/Quorums.*Story: step 3 of/]);
+  await open(page, "course/");
+  await expect(page.getByRole("link", { name: /Step \d+ of/ })).toHaveText([/Quorums.*Step 3 of/]);
 
   await open(page, "");
   await expect(continueBar(page)).toContainText(/You stopped at step 3 of \d+ Quorums/);
@@ -38,7 +37,7 @@ test("Continue opens the step where the student stopped, whatever was presented 
 
 test("a story, a goal and a lesson appear in another tab, and the goal stays ticked", async ({ page, context }) => {
   const overview = await context.newPage();
-  await open(overview, "progress/");
+  await open(overview, "course/");
   await page.bringToFront();
   const lab = await openLab(page, "availability");
   await lab.story.goToSummary();
@@ -65,9 +64,12 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await expect(continueBar(page)).toContainText("Next lab CAP theorem");
 });
 
-test("activity is exported, deleted and restored, and a damaged line is set aside", async ({ page }) => {
+test("activity is exported, deleted and restored, and a damaged line is set aside", async ({ page, context }) => {
   await seedStorage(page, KEY, `${RELEASED}step,cap,two,1\n`);
-  await open(page, "progress/");
+  await open(page, "quiz/?show=settings");
+  const course = await context.newPage();
+  await open(course, "course/");
+  await page.bringToFront();
   const notice = page.getByText("Some of your progress in labs and lessons could not be read");
   await expect(notice).toBeVisible();
   const download = page.waitForEvent("download");
@@ -77,11 +79,11 @@ test("activity is exported, deleted and restored, and a damaged line is set asid
   const deleteAll = page.getByRole("button", { name: /delete/i });
   await deleteAll.click();
   await deleteAll.click();
-  await expect(totals(page)).toHaveText([/^0 /, /^0 /, /^0 /]);
+  await expect(totals(course)).toHaveText([/^0 /, /^0 /, /^0 /]);
   await expect(notice).toBeHidden();
 
   await page.getByLabel("Import").setInputFiles(backup);
-  await expect(totals(page)).toHaveText([/^1 /, /^2 /, /^1 /]);
+  await expect(totals(course)).toHaveText([/^1 /, /^2 /, /^1 /]);
   await expect(notice).toBeVisible();
   expect(await page.evaluate((key) => localStorage.getItem(key), KEY)).toBe(RELEASED);
 });

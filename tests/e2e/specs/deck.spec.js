@@ -51,7 +51,8 @@ test("a TOML file is imported with its error located, and its cards reach exams 
 
   await test.step("its cards are asked in an exam and taken along by teachers", async () => {
     await open(page, "exam/?n=5&topics=own-week-3");
-    await expect(page.getByText("1 question in 20 min: these topics have no more.")).toBeVisible();
+    await expect(page.getByText("1 question, 20 minutes")).toBeVisible();
+    await expect(page.getByText("No more questions are available.")).toBeVisible();
     await page.getByRole("button", { name: "Begin" }).click();
     await expect(page.getByRole("heading", { name: "What does a time-out tell?" })).toBeVisible();
     await open(page, "teachers/cards/?topics=own-week-3");

@@ -13,6 +13,11 @@ test("a link shows the statement it names, and its run opens in the lab", async 
   await expect(page).toHaveURL(/labs\/.+\?/);
 });
 
+test("an erratum is a footnote, and its link still opens it", async ({ page }) => {
+  await open(page, "doubts/?doubt=hbase-ten-gigabytes");
+  await expect(page.getByText(/^Erratum\. .*HBase splits/)).toBeInViewport();
+});
+
 test("a card leads to the very statement that it contradicts", async ({ page }) => {
   await open(page, "doubts/?doubt=no-such");
   await expect(page.getByText("there is no statement no-such here")).toBeVisible();

@@ -56,6 +56,7 @@ test("a link asks the same of everybody, whatever they have studied", async ({ p
 
 test("a visit without a seed has an exam of its own, whose link asks the same of others", async ({ page }) => {
   await open(page, "exam/?n=4");
+  await page.locator("summary", { hasText: "For teachers" }).click();
   const link = page.getByRole("link", { name: /exam\/\?seed=\d+&n=4/ });
   await expect(link).not.toHaveText(/seed=1&/);
   const address = await link.textContent();
@@ -66,35 +67,17 @@ test("a visit without a seed has an exam of its own, whose link asks the same of
   await examPage(page).share();
   await expect(link).toHaveText(address);
   await page.getByRole("button", { name: "Delete this result" }).click();
+  await page.locator("summary", { hasText: "For teachers" }).click();
   await expect(link).not.toHaveText(address);
 });
 
-test("the link of an exam leads to its door, and only who set it changes it", async ({ page }) => {
-  await open(page, LINK);
+test("the page before an exam describes what its link sets", async ({ page }) => {
+  await open(page, `${LINK}&colour=red`);
   await expect(page.getByText("4 questions, 10 minutes")).toBeVisible();
   await expect(page.getByText(/^Topics: .+; .+\.$/)).toBeVisible();
-  await expect(page.getByRole("textbox", { name: "Seed" })).toBeHidden();
+  await expect(page.getByText("colour: this page has no such setting")).toBeVisible();
   await page.locator("summary", { hasText: "For teachers" }).click();
   await expect(page.getByText("not to grade work done at home.")).toBeVisible();
-  await page.getByRole("button", { name: "Change this exam" }).click();
-  await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("7");
-  await expect(page.getByRole("textbox", { name: "Seed" })).toHaveAttribute("inputmode", "numeric");
-  await page.getByRole("button", { name: "Other questions" }).click();
-  // Who sets an exam goes on setting it, although its link stands in the address by now.
-  await expect(page.getByRole("textbox", { name: "Seed" })).not.toHaveValue("7");
-  await page.getByRole("link", { name: /exam\/\?seed=\d+&n=4/ }).click();
-  await expect(page.getByText("4 questions, 10 minutes")).toBeVisible();
-});
-
-test("an exam can ask for predictions only, and its link says so", async ({ page }) => {
-  await open(page, LINK);
-  await page.locator("summary", { hasText: "For teachers" }).click();
-  await page.getByRole("button", { name: "Change this exam" }).click();
-  await page.getByRole("combobox", { name: "Kind" }).selectOption("Only predictions");
-  await expect(page.getByText(/^4 of \d+ predictions, in 10 min\.$/)).toBeVisible();
-  await expect(page.getByRole("link", { name: /exam\/\?seed=7&n=4&.*kinds=predict$/ })).toBeVisible();
-  await page.getByRole("combobox", { name: "Kind" }).selectOption("All kinds");
-  await expect(page.getByText(/^4 of \d+ questions, in 10 min\.$/)).toBeVisible();
 });
 
 test("the keys choose and lead on, and a step can be dragged", async ({ page }) => {
@@ -232,25 +215,18 @@ test("a damaged or later text is no exam, and the page says how to begin", async
   }
 });
 
-test("settings make the link, and the link the settings", async ({ page }) => {
-  await open(page, "exam/?n=5&minutes=7&colour=red");
-  await expect(page.getByText("colour: this page has no such setting")).toBeVisible();
-  await expect(page.getByRole("combobox", { name: "Time" })).toHaveValue("7");
-  await page.getByRole("textbox", { name: "Seed" }).fill("many");
-  // The page is drawn anew while the text is being typed.
-  await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
-  await expect(page).toHaveURL(/n=10/);
-  await page.getByRole("textbox", { name: "Seed" }).press("Enter");
-  await expect(page.getByText("Enter a whole number such as 7, not many.")).toBeVisible();
-  await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("many");
-  await page.getByRole("textbox", { name: "Seed" }).fill("42");
-  await page.getByRole("textbox", { name: "Seed" }).press("Enter");
-  await expect(page).toHaveURL(/seed=42&n=10&minutes=7&topics=.*cap/);
-  await page.getByRole("link", { name: "Choose your topics on the Quiz page" }).click();
+test("the Quiz page sets an exam's topics, length and kind", async ({ page }) => {
+  await open(page, "quiz/");
   await page.getByRole("checkbox", { name: /^CAP/ }).uncheck();
+  await page.getByRole("combobox", { name: "Which exam" }).selectOption("Custom exam");
+  await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
+  await page.getByRole("combobox", { name: "Time" }).selectOption("15");
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("Only predictions");
+  await page.getByRole("link", { name: "Start exam" }).click();
+  await expect(page.getByText("5 predictions, 15 minutes")).toBeVisible();
+  await expect(page).toHaveURL(/seed=\d+&n=5&minutes=15&topics=reliability,quorums&kinds=predict/);
   await open(page, "exam/");
-  await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
-  await expect(page).toHaveURL(/n=10.*&topics=(?!.*cap)/);
+  await expect(page.getByText("Topics: Reliability and availability; Leaderless replication and quorums.")).toBeVisible();
 });
 
 test("an exam from the Quiz page ends with Hand in, and its mistakes are revised one by one @phone-only", async ({ page }) => {

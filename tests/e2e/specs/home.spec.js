@@ -29,7 +29,8 @@ test("on a phone the header is one row, and its menu closes after a choice @phon
   expect((await page.getByRole("banner").boundingBox()).height).toBeLessThan(56);
   const menu = page.getByRole("button", { name: "Menu", exact: true });
   await menu.click();
-  await follow(page, page.getByRole("banner").getByRole("link", { name: "Glossary" }), "**/glossary/");
+  await expect(page.getByLabel("Theme")).toBeVisible();
+  await follow(page, page.getByRole("banner").getByRole("link", { name: "Search" }), "**/search/");
   await expect(menu).toHaveAttribute("aria-expanded", "false");
 });
 
@@ -68,8 +69,8 @@ test.describe("without JavaScript", () => {
       await page.getByRole("link", { name: "Open the lab" }).click();
       await expect(page.getByText("Ana is ordering from a shop")).toBeVisible();
       await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
-      await page.getByRole("link", { name: "Glossary", exact: true }).first().click();
-      await expect(page.getByRole("heading", { level: 1, name: "Glossary" })).toBeVisible();
+      await page.getByRole("link", { name: "Search", exact: true }).first().click();
+      await expect(page.getByRole("heading", { level: 1, name: "Search" })).toBeVisible();
     });
   });
 });

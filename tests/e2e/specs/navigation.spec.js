@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { labPage } from "../pages/lab.js";
-import { navLink } from "../pages/site.js";
+import { navLink, openSearch } from "../pages/site.js";
 import { expect, follow, open, ready, test } from "../support/faultline.js";
 import { copyOfSite, openHost, remove, SITE } from "../support/builds.js";
 
@@ -36,8 +36,7 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
 
   await test.step("the search of the header leads to its page without a page load", async () => {
-    await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).fill("quorum");
-    await page.keyboard.press("Enter");
+    await (await openSearch(page)).fill("quorum");
     await expect(title(page)).toHaveText("Search");
     await expect(page).toHaveURL(/search\/\?q=quorum$/);
     expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
@@ -111,11 +110,11 @@ test("a tab that is older than the host's release finds text that has moved", as
   const assets = join(folder, "assets");
   const words = readdirSync(assets).find((name) => name.startsWith("words-"));
   renameSync(join(assets, words), join(assets, "words-next"));
-  for (const path of ["glossary/index.html", "doubts/index.html"]) {
+  for (const path of ["search/index.html", "doubts/index.html"]) {
     const text = readFileSync(join(folder, path), "utf8").replaceAll(words, "words-next");
     writeFileSync(join(folder, path), text.replace(/data-release="\w+"/, 'data-release="next"'));
   }
-  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
+  await openSearch(page);
   await expect(page.locator("html")).toHaveAttribute("data-release", "next");
   await expect(page.getByRole("term").first()).toBeVisible();
   await page.goto("about:blank");
@@ -127,7 +126,7 @@ test("a web page in place of the course text gives a message, and another try su
   await open(page, "course/");
   const glossary = "**/words-*/glossary.bin";
   await page.route(glossary, (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html><p>Log in" }));
-  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
+  await openSearch(page);
   await expect(page.getByRole("alert")).toContainText("the server sent a web page instead");
   await page.unroute(glossary);
   await page.getByRole("button", { name: "Try again" }).click();
@@ -147,7 +146,7 @@ test("a lab's style sheet that does not arrive is fetched again", async ({ page,
 test("a style sheet that fails on the way to a lab is fetched again", async ({ page, complaints }) => {
   complaints.allow(/looks-commit/);
   await page.route("**/looks-commit.css", (route) => route.abort("connectionreset"), { times: 1 });
-  await open(page, "progress/");
+  await open(page, "course/");
   await page.locator('main a[href$="labs/commit/"]').first().click();
   await expect(page.locator('link[rel=stylesheet][href$="looks-commit.css"]')).toHaveCount(2);
 });
@@ -156,7 +155,7 @@ test("where the host does not say that the site was replaced, a page can be load
   complaints.allow(/404/);
   await open(page, "doubts/");
   await page.route("**/*.bin", (route) => route.fulfill({ status: 404 }));
-  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
+  await openSearch(page);
   await expect(page.getByRole("alert")).toContainText("the server answered with status 404");
   await page.unroute("**/*.bin");
   await page.getByRole("link", { name: "Reload the page" }).click();

@@ -111,7 +111,7 @@ test("so do the fields of the block editor, a vote and the other pages", async (
   await expect(lab.editor.getByLabel("Replicas")).toBeVisible();
   expect([...(await checkFields(page, seen))]).toEqual(expect.arrayContaining(["block-value", "block-k", "block-n"]));
 
-  for (const path of ["labs/quorum/?present=3", "service/", "exam/", "embed/"]) {
+  for (const path of ["labs/quorum/?present=3", "service/", "embed/"]) {
     await open(page, path);
     if (path === "embed/") await page.getByText("Options", { exact: true }).click();
     await expect(page.locator(NUMBER_FIELDS).filter({ visible: true }).first(), path).toBeVisible();

@@ -204,8 +204,8 @@ test("after one visit every page works offline", async ({ page, host, complaints
 
     await visit(page, `${host.address}no/such/page`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("There is no page at this address");
-    await page.getByRole("link", { name: "Glossary", exact: true }).click();
-    await expect(page).toHaveURL(`${host.address}glossary/`);
+    await page.getByRole("link", { name: "Search", exact: true }).click();
+    await expect(page).toHaveURL(`${host.address}search/`);
   });
 });
 

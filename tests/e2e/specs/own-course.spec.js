@@ -167,7 +167,7 @@ test("a package's manifest is well-formed in every standard, and its ids survive
 
 test("a backup brings the course and its story to an empty browser", async ({ page }) => {
   await openSample(page);
-  await open(page, "progress/");
+  await open(page, "quiz/?show=settings");
   const file = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const path = await (await file).path();

@@ -8,7 +8,8 @@ const RUN = readFileSync(new URL("../../../src/pages/write/play/example.run", im
 const file = (text) => ({ name: "mine.run", mimeType: "text/plain", buffer: Buffer.from(text) });
 
 test("a recorded run is opened and played, and a damaged one is explained", async ({ page }) => {
-  await open(page, "play/");
+  await open(page, "write/");
+  await page.getByRole("link", { name: "Open a Rust run" }).click();
   await expect(page.getByRole("heading", { name: "What happens in an example" })).toBeVisible();
   const field = page.getByLabel("Open a run");
   await field.setInputFiles(file(RUN.replaceAll("x=1", "likes=7").replaceAll("read x", "read likes")));

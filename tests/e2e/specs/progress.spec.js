@@ -5,53 +5,54 @@ import { expect, open, ready, seedStorage, test } from "../support/faultline.js"
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\ncard,at,rating,how,misconception,zone\n";
 const HEAD_1 = "faultline-progress,1\ncard,at,correct,misconception\n";
-const answered = (page) => page.getByRole("row").filter({ hasText: "Reliability and availability" }).getByRole("cell").nth(1);
+const SETTINGS = "quiz/?show=settings";
+const answered = (page) => page.getByRole("group", { name: "Topics" }).getByRole("link", { name: "Reliability and availability" });
 const message = (page, text) => page.getByRole("status").filter({ hasText: text });
 const kept = (page, key = KEY) => page.evaluate((key) => localStorage.getItem(key), key);
 const give = (page, name, text) =>
   page.getByLabel("Import").setInputFiles({ name, mimeType: "text/csv", buffer: Buffer.from(text) });
 
 async function answerOneCard(page) {
-  await open(page, "cards/reliability/?card=reliability-always-503");
-  await page.getByRole("button", { name: /only useful responses count/ }).click();
+  await open(page, "cards/reliability/?card=reliability-wrong-basket");
+  await page.getByRole("button", { name: /Available, but not reliable/ }).click();
   await expect(page.getByRole("article").getByRole("button", { name: /✓ Correct/ })).toBeVisible();
 }
 
 test("answers are exported, forgotten and restored from the file", async ({ page }) => {
   await answerOneCard(page);
-  await open(page, "progress/");
-  await expect(answered(page)).toHaveText("1");
+  await open(page, SETTINGS);
+  await expect(answered(page)).toHaveText(/^1 of/);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const file = await download;
   expect(file.suggestedFilename()).toBe("faultline-progress.csv");
   const text = readFileSync(await file.path(), "utf8");
-  expect(text).toMatch(/^faultline-progress,2\n.+\nreliability-always-503,\d+,good,choice,,-?\d+\n$/);
+  expect(text).toMatch(/^faultline-progress,2\n.+\nreliability-wrong-basket,\d+,good,choice,,-?\d+\n$/);
 
   const forget = page.getByRole("button", { name: /delete/i });
   await forget.click();
   await page.getByRole("button", { name: "Cancel" }).click();
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
   await forget.click();
   await forget.click();
-  await expect(answered(page)).toHaveText("0");
+  await expect(answered(page)).toHaveText(/^\d+ cards/);
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText("0");
+  await expect(answered(page)).toHaveText(/^\d+ cards/);
 
   await give(page, "mine.csv", text);
   await expect(message(page, "added from mine.csv")).toBeVisible();
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
   await give(page, "mine.csv", text);
   await expect(message(page, "1 was there already")).toBeVisible();
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
 });
 
 test("an invalid import is rejected with a reason, and nothing is lost", async ({ page }) => {
   await answerOneCard(page);
-  await open(page, "progress/");
+  await open(page, SETTINGS);
   const before = await kept(page);
   for (const [name, text, why] of [
     ["photo.csv", "\u0000\u0001PNG", "it begins with"],
@@ -60,7 +61,7 @@ test("an invalid import is rejected with a reason, and nothing is lost", async (
   ]) {
     await give(page, name, text);
     await expect(message(page, `${name} was not imported`)).toContainText(why);
-    await expect(answered(page)).toHaveText("1");
+    await expect(answered(page)).toHaveText(/^1 of/);
     expect(await kept(page)).toBe(before);
   }
 });
@@ -70,11 +71,11 @@ test("a damaged line is set aside and said on every page that asks cards, until 
   const bad = "nines-week,yesterday,good,,,\n";
   await seedStorage(page, KEY, `${HEAD}${good}${bad}\n`);
   const note = message(page, "Some of your saved answers could not be read");
-  for (const path of ["study/", "cards/reliability/", "exam/", "progress/"]) {
+  for (const path of ["study/", "cards/reliability/", "exam/", "progress/", SETTINGS]) {
     await open(page, path);
     await expect(note).toBeVisible();
   }
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
   expect(await kept(page)).toBe(HEAD + good);
   await note.getByText("Look at them").click();
   await expect(note).toContainText("nines-week,yesterday");
@@ -88,7 +89,7 @@ test("a damaged line is set aside and said on every page that asks cards, until 
   await expect(note).toBeHidden();
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
   await expect(note).toBeHidden();
 });
 
@@ -150,8 +151,8 @@ test("answers of version 1 are taken over, right as good and wrong as again", as
   const answers = "reliability-planned-maintenance,1764000000000,yes,\n";
   await seedStorage(page, KEY, HEAD_1 + answers);
   await answerOneCard(page);
-  await open(page, "progress/");
-  await expect(answered(page)).toHaveText("2");
+  await open(page, SETTINGS);
+  await expect(answered(page)).toHaveText(/^2 of/);
   expect(await kept(page)).toContain("reliability-planned-maintenance,1764000000000,good,,,\n");
 });
 
@@ -160,31 +161,20 @@ test("what a later version keeps is left as it is, and new answers are kept besi
   await seedStorage(page, KEY, later);
   await answerOneCard(page);
   await expect(message(page, "A newer Faultline saved your answers")).toBeVisible();
-  await open(page, "progress/");
-  await expect(answered(page)).toHaveText("1");
+  await open(page, SETTINGS);
+  await expect(answered(page)).toHaveText(/^1 of/);
   expect(await kept(page)).toBe(later);
 });
 
 test("answers given in another tab are merged at once, and forgotten in both", async ({ page, context }) => {
-  await open(page, "progress/");
-  await expect(answered(page)).toHaveText("0");
+  await open(page, SETTINGS);
+  await expect(answered(page)).toHaveText(/^\d+ cards/);
   const other = await context.newPage();
   await answerOneCard(other);
-  await expect(answered(page)).toHaveText("1");
+  await expect(answered(page)).toHaveText(/^1 of/);
   const forget = page.getByRole("button", { name: /delete/i });
   await forget.click();
   await forget.click();
-  await other.getByRole("link", { name: "Progress", exact: true }).click();
-  await expect(answered(other)).toHaveText("0");
-});
-
-test("a day that is no exam's yet stays in its field while the page is drawn anew", async ({ page }) => {
-  await open(page, "progress/");
-  const day = page.getByLabel("Date of the exam");
-  await day.fill("2099-03-04");
-  await expect(page.getByText(/^Your exam is in/)).toBeVisible();
-  await day.fill("0202-03-04");
-  await page.getByLabel("New cards a day").selectOption("5");
-  await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline.progress"))).toContain("new=5");
-  await expect(day).toHaveValue("0202-03-04");
+  await other.getByRole("link", { name: "Quiz", exact: true }).click();
+  await expect(answered(other)).toHaveText(/^\d+ cards/);
 });

@@ -117,7 +117,7 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   };
   await openOrigin(page);
   await page.evaluate((work) => Object.assign(localStorage, work) && null, work);
-  await open(page, "progress/");
+  await open(page, "quiz/?show=settings");
   await expect(page.getByText(/own decks, stories, courses, programs and latest exam/)).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
@@ -126,7 +126,7 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await openOrigin(page);
   await page.evaluate(() => localStorage.clear());
   await page.evaluate(([key, source]) => localStorage.setItem(key, `faultline-program,2\n${source}`), [KEY, MINE]);
-  await open(page, "progress/");
+  await open(page, "quiz/?show=settings");
   await page.getByLabel("Import").setInputFiles(backup);
   await expect(status(page, "3 decks, 2 programs and 1 exam added")).toBeVisible();
   await expect(page.getByRole("link", { name: "Week 3, mixed" })).toBeVisible();

@@ -1,4 +1,5 @@
 // The frame around every page: theme, skip link, search, glossary, definitions, and moving between pages.
+import { openSearch } from "../pages/site.js";
 import { expect, follow, open, ready, test } from "../support/faultline.js";
 
 test("the chosen theme is there before the first paint of every later visit", async ({ page }) => {
@@ -87,13 +88,12 @@ test("the skip link and definitions work by keyboard", async ({ page }) => {
 
 test("the header's search finds a term and a card, and says when there is nothing", async ({ page }) => {
   await open(page, "");
-  await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).fill("MTBF");
-  await page.keyboard.press("Enter");
+  await (await openSearch(page)).fill("MTBF");
   await expect(page.getByRole("heading", { level: 1, name: "Search" })).toBeVisible();
   const found = page.getByRole("main").getByRole("listitem");
   await expect(found.filter({ hasText: /^Term/ }).getByRole("link", { name: "MTBF", exact: true })).toBeVisible();
 
-  const field = page.getByLabel("cards and pages that mention");
+  const field = page.getByRole("searchbox");
   await expect(field).toHaveValue("MTBF");
   await field.fill("two separate chains or a shared pair");
   await expect(found.first()).toHaveText(/^Card/);
@@ -105,14 +105,15 @@ test("the header's search finds a term and a card, and says when there is nothin
 });
 
 test("a long list of results shows its first hundred, and the rest when asked", async ({ page }) => {
-  await open(page, "search/");
+  await open(page, "search/?q=card");
   const found = page.getByRole("main").getByRole("listitem");
   await expect(found).toHaveCount(100);
   await page.getByRole("button", { name: /^Show all \d+$/ }).click();
   await expect(found.nth(100).getByRole("link")).toBeFocused();
   expect(await found.count()).toBeGreaterThan(500);
   // The button comes and goes while the field keeps the focus.
-  await page.getByLabel("cards and pages that mention").pressSequentially("satellites");
+  await page.getByRole("searchbox").clear();
+  await page.getByRole("searchbox").pressSequentially("satellites");
   await expect(page).toHaveURL(/\?q=satellites$/);
 });
 
@@ -125,6 +126,9 @@ test("search results and definitions link to their term in the glossary", async 
   await page.getByRole("note").filter({ hasText: "Mean time to repair" }).getByRole("link", { name: "Glossary" }).click();
   await expect(page.getByRole("term").filter({ hasText: /^MTTR/ })).toBeInViewport();
 
+  await page.getByRole("navigation", { name: "Terms from A to Z" }).getByRole("link", { name: "Q" }).click();
+  await expect(page.getByRole("term").filter({ hasText: /^Quorum overlap/ })).toBeInViewport();
+
   await test.step("the glossary defines each term once and names its other spellings", async () => {
     const terms = await page.getByRole("term").allTextContents();
     expect(terms.length).toBeGreaterThan(50);
@@ -135,8 +139,8 @@ test("search results and definitions link to their term in the glossary", async 
 
 test("typing in the search leaves one entry in the history", async ({ page }) => {
   await open(page, "");
-  await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).press("Enter");
-  await page.getByLabel("cards and pages that mention").pressSequentially("quorum");
+  await expect(await openSearch(page)).toBeFocused();
+  await page.getByRole("searchbox").pressSequentially("quorum");
   await expect(page).toHaveURL(/\?q=quorum$/);
   await page.goBack();
   await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
@@ -219,7 +223,7 @@ test("texts that do not come are missed in words, and fetched when asked again",
   complaints.allow(/words-/);
   await page.route("**/words-*/*.bin", (route) => route.abort());
   await open(page, "");
-  await page.getByRole("link", { name: "Glossary", exact: true }).click();
+  await openSearch(page);
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
   await page.unroute("**/words-*/*.bin");
   await page.getByRole("button", { name: "Try again" }).click();

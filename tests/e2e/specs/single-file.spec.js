@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { labField, labPage, sliderOf } from "../pages/lab.js";
 import { protocolEditor } from "../pages/protocol-editor.js";
-import { navLink } from "../pages/site.js";
+import { navLink, openSearch } from "../pages/site.js";
 import { answeredOf, expect, ready, ROUTES, STILL, test as base } from "../support/faultline.js";
 import { SITE } from "../support/builds.js";
 
@@ -104,8 +104,7 @@ test("the search, places within a page and the theme work as on a host", async (
   await page.emulateMedia({ colorScheme: "light" });
   await open(page, file);
   await page.getByLabel("Theme").selectOption("Dark");
-  await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).fill("MTBF");
-  await page.keyboard.press("Enter");
+  await (await openSearch(page)).fill("MTBF");
   await expect(page).toHaveURL(/#\/search\/\?q=MTBF$/);
   const found = page.getByRole("main").getByRole("listitem").filter({ hasText: /^Term/ });
   await expect(found.getByRole("link", { name: "MTBF", exact: true })).toBeVisible();

@@ -1,6 +1,6 @@
 // Studying day by day: what is due comes, what is done rests until its day, and the next visit knows.
 import { cardPage } from "../pages/cards.js";
-import { expect, open, ROUTES, seedStorage, test } from "../support/faultline.js";
+import { expect, open, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\n";
@@ -125,9 +125,9 @@ test("new cards come as many a day as the settings say, of one topic if one is c
   await length(page, 5);
   await open(page, "study/?topic=cap");
   await expect(card(page)).toContainText("CAP and consistency");
-  await open(page, "progress/");
+  await open(page, "quiz/");
+  await page.getByText("Settings and backup").click();
   await page.getByLabel("New cards a day").selectOption("20");
-  await page.getByRole("link", { name: "Quiz", exact: true }).click();
   await expect(page.getByText("Today: 20 new, in rounds of ten.")).toBeVisible();
   await start(page).click();
   await length(page, 10);
@@ -192,9 +192,8 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "");
   await open(page, "study/");
   await expect(card(page)).toBeVisible();
-  await open(page, "progress/");
-  const nTopics = ROUTES.filter((route) => /^topics\/./.test(route)).length;
-  await expect(page.getByText(`New cards come from 2 of ${nTopics} topics`)).toBeVisible();
+  await open(page, "quiz/");
+  await expect(page.getByText("New cards, problems and exams use the 2 topics")).toBeVisible();
 });
 
 test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {
@@ -226,14 +225,22 @@ test("the keys choose after a click anywhere on the page, and units are typed by
   await expect(field).toBeFocused();
 });
 
+/** Saves the date of the exam, with the settings open below. */
+async function planExam(page, date) {
+  await open(page, "quiz/?show=settings");
+  await page.getByRole("button", { name: "Plan my revision" }).click();
+  await page.getByLabel("Date of the exam").fill(date);
+  await page.getByRole("button", { name: "Save the plan" }).click();
+}
+
 test("an exam's day says how many cards are new, and the forecast shows both", async ({ page }) => {
   await study(page, { newADay: 5 });
-  await open(page, "progress/");
-  await page.getByLabel("Date of the exam").fill("2026-12-05");
+  await planExam(page, "2026-12-05");
   await expect(page.getByText(/^Your exam is in 14 days\. To cover every card, your plan has \d\d new today/)).toBeVisible();
+  await page.getByRole("link", { name: "Your progress" }).click();
   await expect(page.getByRole("img", { name: /cards due in the next 30 days/ }).getByText("exam")).toBeAttached();
   expect(await kept(page)).toMatch(/,new=5,exam=2026-12-05\n/);
-  await page.getByRole("link", { name: "Choose the topics" }).click();
+  await page.getByRole("link", { name: "Quiz", exact: true }).click();
   await page.getByRole("button", { name: "All", exact: true }).click();
   await expect(page.getByText("Today: 40 new, in rounds of ten.")).toBeVisible();
   await expect(page.getByText("Your exam is in 14 days. That is too soon")).toBeVisible();
@@ -241,29 +248,13 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
 
 test("deleting all progress takes more than a double click, and clears the exam's day", async ({ page }) => {
   await study(page, { newADay: 5 });
-  await open(page, "progress/");
-  const day = page.getByLabel("Date of the exam");
-  await day.fill("2026-12-05");
+  await planExam(page, "2026-12-05");
   await page.getByRole("button", { name: "Delete all progress" }).dblclick();
   const confirm = page.getByRole("button", { name: "Yes, delete all progress" });
   await expect(confirm).toBeVisible();
   expect(await kept(page)).toMatch(/,exam=2026-12-05\n/);
   await confirm.click();
-  await expect(day).toHaveValue("");
-});
-
-test("a day that is past stays in its field until another tab moves the exam", async ({ page, context }) => {
-  await study(page, { newADay: 5 });
-  await open(page, "progress/");
-  await page.getByLabel("Date of the exam").fill("2090-01-05");
-  await expect(page.getByText(/^Your exam is in/)).toBeVisible();
-  await expect(page.getByLabel("Date of the exam")).toBeFocused();
-  await page.getByLabel("Date of the exam").fill("2020-01-01");
-  const other = await context.newPage();
-  await open(other, "progress/");
-  await expect(page.getByLabel("Date of the exam")).toHaveValue("2020-01-01");
-  await other.getByLabel("Date of the exam").fill("2090-12-05");
-  await expect(page.getByLabel("Date of the exam")).toHaveValue("2090-12-05");
+  await expect(page.getByRole("button", { name: "Plan my revision" })).toBeVisible();
 });
 
 test("the progress page shows what was done, what is to come and how much is known", async ({ page }) => {
@@ -273,7 +264,7 @@ test("the progress page shows what was done, what is to come and how much is kno
   await expect(page.getByRole("img", { name: /cards due in the next 30 days, 1 of them today/ })).toBeVisible();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
   await expect(row.getByRole("cell").nth(2)).toHaveText("2");
-  await expect(page.getByText(/^You have started 2 of \d+ cards\. You know 2, and are still learning 0\.$/)).toBeVisible();
+  await expect(page.getByText(/^You have started 1 of \d+ essential cards\. You know 1, and are still learning 0\.$/)).toBeVisible();
   await expect(page.getByText("Today: 1 due · 0 new.")).toBeVisible();
   await page.getByText("Show as a table").first().click();
   await expect(page.getByRole("row", { name: /^16 Nov/ }).getByRole("cell").nth(5)).toHaveText("1");

@@ -72,9 +72,9 @@ export async function translatePage(page) {
 export async function expectToLeaveTranslatedPage(page) {
   const title = await page.title();
   // Some pages hide the site header, so a real click would not reach the link.
-  await page.locator(".site-header a[href$='glossary/']").dispatchEvent("click");
-  await expect(page.locator("h1")).toHaveText(/glossary/i);
-  if (title.startsWith("Glossary")) return;
+  await page.locator(".site-header a[href$='search/']").dispatchEvent("click");
+  await expect(page.locator("h1")).toHaveText(/search/i);
+  if (title.startsWith("Search")) return;
   await page.goBack();
   await expect(page).toHaveTitle(title);
   await expect(page.locator("h1")).toBeVisible();

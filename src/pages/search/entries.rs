@@ -130,5 +130,10 @@ fn passage_entry(passage: &'static Passage) -> Option<Entry> {
         }
     };
     let mentions = passage.mentions.iter().map(String::as_str).collect();
-    Some(Entry { keywords: passage.subjects.join(" "), mentions, ..entry })
+    let mut names = passage.subjects.clone();
+    for subject in &passage.subjects {
+        let terms = content::terms().iter().filter(|term| term.title.eq_ignore_ascii_case(subject));
+        names.extend(terms.flat_map(|term| term.synonyms.clone()));
+    }
+    Some(Entry { keywords: names.join(" "), mentions, ..entry })
 }

@@ -161,7 +161,9 @@ impl Index {
             let rank = asks.map_or_else(|| rank(entry, stems, matched, n_mentions), |score| 2_000 + score);
             // A lab's key terms say what it touches, not how much.
             let weight = if entry.kind == Kind::Lab { 0 } else { n_mentions };
-            ranked.push(((Reverse(rank), entry.kind, Reverse(weight)), entry));
+            // The heading of the section that teaches a term starts with it.
+            let teaches = entry.kind == Kind::Lesson && stems.title.starts_with(&words);
+            ranked.push(((Reverse(rank), entry.kind, Reverse(teaches), Reverse(weight)), entry));
         }
         ranked.sort_by_key(|(key, _)| *key);
         let entries = ranked.into_iter().map(|(_, entry)| entry).collect();

@@ -89,7 +89,7 @@ fn a_term_finds_its_definition_and_its_challenge_among_the_first_five() {
         ("monotonic reads", "challenge=back-in-time"),
         ("replication factor", "term=replication-factor"),
         ("sloppy quorum", "challenge=sloppy-quorum"),
-        ("circuit breaker", "challenge=storm-breaker"),
+        ("stale read", "challenge=stale-read"),
         ("saga", "challenge=a-saga"),
     ] {
         let results = index.find(typed);

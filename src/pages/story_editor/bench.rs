@@ -95,9 +95,15 @@ pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
             _ => desk.show_place(),
         }
     });
-    use_effect_with(run.layout.state_id, {
+    let n_cues_shown = use_mut_ref(|| desk.editor.view.n_cues);
+    use_effect_with((run.layout.state_id, desk.editor.view.n_cues), {
         let desk = desk.clone();
-        move |_| follow_edit(&desk)
+        move |(_, n_cues)| match desk.run.layout.cause {
+            Cause::Link => *n_cues_shown.borrow_mut() = *n_cues,
+            // A step has been opened, and the edited run plays on until that step's picture arrives.
+            _ if desk.editor.latest_cue() != *n_cues_shown.borrow() => {}
+            _ => follow_edit(&desk),
+        }
     });
     // The hosts exist only after the first render.
     use_is_mounted();
@@ -115,9 +121,6 @@ pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
 /// Reacts to the author's own change of the picture. The editor's changes have [`Cause::Link`].
 fn follow_edit(Desk { editor, run, play_requests }: &Desk) {
     let layout = &run.layout;
-    if layout.cause == Cause::Link {
-        return;
-    }
     editor.leave_step();
     if layout.is_asking() {
         layout.on_move.emit(Move::Explore);

@@ -94,6 +94,11 @@ impl Editor {
         Some((index, self.story.steps.get(index)?))
     }
 
+    /// Returns [`View::n_cues`] as it is now, which may be after this render.
+    pub fn latest_cue(&self) -> u32 {
+        self.state.borrow().view.n_cues
+    }
+
     pub fn callback<T>(&self, handle: impl Fn(&Editor, T) + 'static) -> Callback<T> {
         let editor = self.clone();
         Callback::from(move |value| handle(&editor, value))

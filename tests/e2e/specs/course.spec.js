@@ -401,7 +401,7 @@ test.describe("the shell", () => {
     await withoutSite(page);
     await page.goto(`${unpacked.url}${TOPIC}.html`);
     await page.keyboard.press("Tab");
-    await expect(page.getByRole("button", { name: /^Read/ })).toBeFocused();
+    await expect(page.getByRole("button", { name: /^Lab/ })).toBeFocused();
     await page.keyboard.press("Tab");
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");

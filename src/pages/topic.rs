@@ -7,10 +7,10 @@ use super::lesson_fold::{fold, use_fold_opening};
 use super::lesson_text::{Section, blocks, sections};
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
-use crate::platform::course_path;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
+use crate::platform::{browser, course_path};
 use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
 
@@ -71,7 +71,14 @@ struct LessonProps {
 
 #[component]
 fn Lesson(props: &LessonProps) -> Html {
-    let section = QueryParams::parse(&use_site().location.query).take_text(SECTION_KEY);
+    let site = use_site();
+    let section = QueryParams::parse(&site.location.query).take_text(SECTION_KEY);
+    // The router scrolls only after a navigation.
+    use_effect_with(site.navigation_id == 0 && section.is_some(), |is_first_page| {
+        if *is_first_page {
+            browser::scroll_to_target();
+        }
+    });
     use_fold_opening();
     blocks(props.lesson, section.as_deref())
 }

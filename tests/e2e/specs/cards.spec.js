@@ -147,7 +147,7 @@ test("a run that would give the answer away appears only afterwards", async ({ p
     await expect(page.getByRole("listitem").filter({ hasText: "Quorum overlap" })).toBeVisible();
     await expect(page.getByRole("button", { name: "Retry the 10 you missed or skipped" })).toBeVisible();
     await page.getByRole("button", { name: "Next round" }).click();
-    await expect(page.getByText(/1 of 10 · round 2 of \d/)).toBeVisible();
+    await expect(page.getByText(/1 of 7 · round 2 of 2/)).toBeVisible();
   });
 });
 

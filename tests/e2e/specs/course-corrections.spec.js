@@ -60,7 +60,7 @@ test("older links keep a correction, and an older exam keeps its questions", asy
   await open(page, newCourse);
   await expect(page.getByRole("link", { name: /: Week 1$/ })).toBeVisible();
   await open(page, oldExam);
-  await page.getByRole("button", { name: /^Start/ }).click();
+  await page.getByRole("button", { name: /^Begin/ }).click();
   await expect(cardPage(page).question).toHaveText(/(writs|majority)\?$/);
   await open(page, oldCourse);
   await page.getByRole("link", { name: "Open the latest version" }).click();

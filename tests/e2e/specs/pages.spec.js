@@ -31,6 +31,7 @@ async function expectTablesToFit(page) {
 /** Loads a page and checks it. `axe` lists the screens, "desktop" and "phone", on which to run axe. */
 async function checkPage(page, route, axe) {
   await open(page, route);
+  await page.locator(".lesson-fold").evaluateAll((folds) => folds.map((fold) => fold.toggleAttribute("open", true)));
   await expectMetadata(page, route);
   await expectToFit(page);
   await expectNoAnimation(page);

@@ -235,15 +235,15 @@ async function planExam(page, date) {
 
 test("an exam's day says how many cards are new, and the forecast shows both", async ({ page }) => {
   await study(page, { newADay: 5 });
-  await planExam(page, "2026-11-27");
-  await expect(page.getByText(/^Your exam is in 6 days\. To cover every card, your plan has \d\d new today/)).toBeVisible();
+  await planExam(page, "2026-11-26");
+  await expect(page.getByText(/^Your exam is in 5 days\. To cover every card, your plan has \d\d new today/)).toBeVisible();
   await page.getByRole("link", { name: "Your progress" }).click();
   await expect(page.getByRole("img", { name: /cards due in the next 30 days/ }).getByText("exam")).toBeAttached();
-  expect(await kept(page)).toMatch(/,new=5,exam=2026-11-27\n/);
+  expect(await kept(page)).toMatch(/,new=5,exam=2026-11-26\n/);
   await page.getByRole("link", { name: "Quiz", exact: true }).click();
   await page.getByRole("button", { name: "All", exact: true }).click();
   await expect(page.getByText("Today: 40 new, in rounds of ten.")).toBeVisible();
-  await expect(page.getByText("Your exam is in 6 days. That is too soon")).toBeVisible();
+  await expect(page.getByText("Your exam is in 5 days. That is too soon")).toBeVisible();
 });
 
 test("deleting all progress takes more than a double click, and clears the exam's day", async ({ page }) => {

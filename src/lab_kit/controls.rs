@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::advanced::ADVANCED;
 use super::page_state::Move;
 use super::session::Session;
 use super::setting::{Config, Control, Setting};
@@ -13,7 +14,7 @@ use crate::platform::number::Quantity;
 use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{button, placeholder, select, tool_button};
+use crate::ui::widgets::{button, placeholder, select_from, select_options, tool_button};
 
 const UNDO: &str = "Undo";
 const REDO: &str = "Redo";
@@ -41,8 +42,28 @@ pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
     field_with(session, key, Field::render)
 }
 
+/// Renders what the Advanced group has of the setting `key`.
+pub(super) fn advanced_field<C: Config>(session: &Session<C>, key: &str) -> Html {
+    let (field, control) = Field::new(session, key);
+    let (field, control) = field.text_half(&control).unwrap_or((field, control));
+    place(session, field, control, Field::render)
+}
+
 fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Control, &Drag) -> Html) -> Html {
     let (field, control) = Field::new(session, key);
+    place(session, field, control, render)
+}
+
+/// Renders a control in its usual place, as the open exercise allows.
+fn place<C: Config>(
+    session: &Session<C>,
+    field: Field,
+    control: Control,
+    render: fn(Field, Control, &Drag) -> Html,
+) -> Html {
+    let key = field.key;
+    let class =
+        classes!(wrapper_classes(session, key), matches!(control, Control::Examples { .. }).then_some("example-list"));
     match session.is_brought(key) {
         true => html! { <div key={field.key} hidden=true></div> },
         false if session.is_fixed(key) => html! {
@@ -51,7 +72,7 @@ fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Cont
                 <p class="hint" hidden={!session.mode().is_challenges()}>{ "Fixed in this challenge." }</p>
             </fieldset>
         },
-        false => wrapper(field.key, wrapper_classes(session, key), render(field, control, &session.drag)),
+        false => wrapper(key, class, render(field, control, &session.drag)),
     }
 }
 
@@ -79,8 +100,10 @@ impl BroughtControls {
 }
 
 pub(super) fn brought_controls(BroughtControls { fields, drag }: &BroughtControls) -> Html {
-    let render =
-        |(field, control): (Field, Control)| wrapper(field.key, classes!("setting"), field.render(control, drag));
+    let render = |(field, control): (Field, Control)| {
+        let typed = field.text_half(&control).map(|(field, control)| field.render(control, drag));
+        wrapper(field.key, classes!("setting"), html! { <>{ field.render(control, drag) }{ for typed }</> })
+    };
     html! { <div class="fields">{ for fields.iter().cloned().map(render) }</div> }
 }
 
@@ -95,6 +118,7 @@ struct Field {
     key: &'static str,
     label: &'static str,
     hint: &'static str,
+    advanced_choices: &'static [&'static str],
     /// The current value.
     text: String,
     parse: Validator,
@@ -106,7 +130,8 @@ impl Field {
     fn new<C: Config>(session: &Session<C>, key: &str) -> (Field, Control) {
         let config = &session.config;
         let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
-        let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
+        let Setting { key, label, hint, value, advanced_choices, .. } =
+            setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
         let parse = {
             let config = config.clone();
             move |text: &str| {
@@ -118,13 +143,21 @@ impl Field {
             let session = session.clone();
             Callback::from(move |input| session.set(key, input))
         };
-        (Field { key, label, hint, text: value.write(config), parse: Rc::new(parse), on_input }, value.control(config))
+        let field =
+            Field { key, label, hint, advanced_choices, text: value.write(config), parse: Rc::new(parse), on_input };
+        (field, value.control(config))
+    }
+
+    /// Returns the text field that goes with a dropdown of examples.
+    fn text_half(&self, control: &Control) -> Option<(Field, Control)> {
+        let Control::Examples { label, .. } = *control else { return None };
+        Some((Field { label, ..self.clone() }, Control::Number(Quantity::Duration)))
     }
 
     fn render(self, control: Control, drag: &Drag) -> Html {
         match control {
             Control::Text { chars_max } => self.text(chars_max),
-            Control::Examples { examples, other, label } => self.examples(examples, other, label),
+            Control::Examples { examples, other, .. } => self.examples(examples, other),
             Control::Number(quantity) => self.number(quantity),
             Control::Seed => self.seed(),
             basic => self.render_basic(basic, drag),
@@ -135,7 +168,7 @@ impl Field {
         match control {
             Control::Slider { min, max, unit } => self.slider([min, max], unit, drag),
             Control::Stops(stops) => self.stops(stops, drag),
-            Control::Choice(choices) => self.choice(choices),
+            Control::Choice(choices) => self.choice(&choices),
             Control::Checkbox { off, on } => self.checkbox(off, on),
             Control::Hidden => placeholder(),
             _ => panic!("`{}` needs a text field", self.key),
@@ -172,10 +205,19 @@ impl Field {
         slider(Slider { id: self.key, label: self.label, min: 0, max, value, value_text }, drag, on_slide)
     }
 
-    fn choice(self, choices: Vec<(&'static str, &'static str)>) -> Html {
-        let options = choices.into_iter().map(|(key, name)| (key.to_owned(), name.to_owned())).collect();
+    fn choice(&self, choices: &[(&str, &str)]) -> Html {
+        let options = |is_advanced: bool| {
+            let group = choices.iter().filter(|(value, _)| self.advanced_choices.contains(value) == is_advanced);
+            select_options(group.map(|&(value, name)| (value.to_owned(), name.to_owned())).collect(), &self.text)
+        };
+        let has_group = choices.iter().any(|(value, _)| self.advanced_choices.contains(value));
+        let group = has_group.then(|| html! { <optgroup label={ADVANCED}>{ options(true) }</optgroup> });
         let emit = self.emitter();
-        select(self.label, options, &self.text, Callback::from(move |key| emit(key, false)))
+        select_from(
+            self.label,
+            html! { <>{ options(false) }{ for group }</> },
+            Callback::from(move |key| emit(key, false)),
+        )
     }
 
     fn checkbox(self, off: &'static str, on: &'static str) -> Html {
@@ -193,24 +235,21 @@ impl Field {
     }
 
     fn text(self, chars_max: u32) -> Html {
-        let Field { key: id, label, hint, text: value, parse, on_input } = self;
+        let Field { key: id, label, hint, text: value, parse, on_input, .. } = self;
         html! { <TextField {id} {label} {hint} {value} validate={parse} {on_input} {chars_max} /> }
     }
 
     fn number(self, quantity: Quantity) -> Html {
-        let Field { key: id, label, hint, text: value, parse, on_input } = self;
+        let Field { key: id, label, hint, text: value, parse, on_input, .. } = self;
         html! { <TextField {id} {label} {hint} {value} validate={parse} {on_input} {quantity} /> }
     }
 
-    /// Renders a dropdown of examples above a text field. A value that matches no example gets an extra option.
-    fn examples(self, examples: &[(&'static str, &'static str)], other: &'static str, label: &'static str) -> Html {
+    /// Renders a dropdown of examples. A value that matches none gets an extra option.
+    fn examples(&self, examples: &[(&str, &str)], other: &str) -> Html {
         let is_other = !examples.iter().any(|(text, _)| *text == self.text);
-        let mut options: Vec<(String, String)> =
-            examples.iter().map(|(text, name)| ((*text).to_owned(), (*name).to_owned())).collect();
-        options.extend(is_other.then(|| (self.text.clone(), other.to_owned())));
-        let emit = self.emitter();
-        let list = select(self.label, options, &self.text, Callback::from(move |text| emit(text, false)));
-        html! { <>{ list }{ Field { label, ..self }.number(Quantity::Duration) }</> }
+        let mut choices = examples.to_vec();
+        choices.extend(is_other.then_some((self.text.as_str(), other)));
+        self.choice(&choices)
     }
 
     fn seed(self) -> Html {

@@ -6,6 +6,7 @@
 //! - [`page_state`]: what the page shows, and its reducer. [`session`] is the views' handle to it, [`address_bar`] keeps
 //!   the URL in step with it, and [`autoplay`] the playhead
 //! - [`setting`], [`controls`], [`service_inputs`]: declarative settings and their controls
+//! - [`advanced`], [`side_topic`]: the folded settings, and the sections that only a link opens
 //! - [`layout`], [`tabs`], [`theory`]: the page layout, the tabs below the visualisation, and the Theory tab's chapters
 //! - [`challenges`], [`share`]: Challenges mode and the Share button, which every lab has
 //! - [`guest`]: how a lab hosts a lecturer's own story, or its editor
@@ -20,6 +21,7 @@
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod address_bar;
+pub mod advanced;
 pub mod arrivals;
 pub mod autoplay;
 pub mod challenges;
@@ -54,6 +56,7 @@ pub mod service_inputs;
 pub mod session;
 pub mod setting;
 pub mod share;
+pub mod side_topic;
 pub mod sim;
 mod step_text;
 mod story;

@@ -91,9 +91,10 @@ pub struct DerivedMetrics {
     pub detail: String,
 }
 
-/// Renders the sidebar controls for `keys`. If the service form is active, it replaces some of them.
+/// Renders the sidebar controls for `keys`, without those that a story step omits or the active service form replaces.
 pub fn sidebar_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Html {
-    let Some(inputs) = C::SERVICE_INPUTS else { return fields(session, "sizes", keys) };
+    let keys: Vec<&str> = keys.iter().copied().filter(|key| !session.state.story_omits(key)).collect();
+    let Some(inputs) = C::SERVICE_INPUTS else { return fields(session, "sizes", &keys) };
     let is_active = (inputs.is_active)(&session.config);
     let remaining = keys.iter().filter(|key| !is_active || !inputs.replaces.contains(key));
     let extra = inputs.extra_keys.iter().filter(|key| is_active && !keys.contains(key));

@@ -89,6 +89,11 @@ impl<C: Config> Session<C> {
         self.mode().brought_controls().iter().any(|brought| brought == key)
     }
 
+    /// Returns whether this setting must be shown, even if it is normally folded or left out.
+    pub fn reveals(&self, key: &str) -> bool {
+        self.state.revealed().contains(&key)
+    }
+
     /// Returns a memoisation key that covers everything the controls show. It excludes the playhead.
     pub fn memo_key(&self) -> String {
         let settings = self.settings_query.get_or_init(|| {
@@ -101,7 +106,9 @@ impl<C: Config> Session<C> {
         let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
         let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
         let locked = self.mode().locked().join(" ");
-        format!("{settings} {place:?} {highlighted}, {brought}, {view}, {locked}")
+        let revealed = self.state.revealed().join(" ");
+        let is_step = step.is_some();
+        format!("{settings} {place:?} {is_step} {highlighted}, {brought}, {view}, {locked}, {revealed}")
     }
 
     /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and

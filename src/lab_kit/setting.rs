@@ -32,6 +32,27 @@ pub struct Setting<C: 'static> {
     /// Help text below the control.
     pub hint: &'static str,
     pub value: &'static dyn SettingValue<C>,
+    pub prominence: Prominence,
+    /// The values that a dropdown lists last, under the heading Advanced.
+    pub advanced_choices: &'static [&'static str],
+}
+
+/// Where a setting's control appears. For [`Control::Examples`] it places only the text field.
+///
+/// A link that sets a setting reveals it: see [`super::page_state::PageState::revealed`]. `part` is the name by which
+/// an embed's `hide=` removes the control.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Prominence {
+    /// Wherever the lab's views put it.
+    Shown,
+    /// In the Advanced group.
+    Advanced { part: &'static str },
+    /// In the Advanced group, but only once it is revealed.
+    LinkOnly { part: &'static str },
+    /// In a panel that the lab adds to the Advanced group.
+    InAdvancedPanel,
+    /// In a section that the lab leaves out, unless the setting is revealed or the run needs it.
+    InOptionalSection,
 }
 
 /// Creates a setting from its query key, control label and value kind.
@@ -40,18 +61,43 @@ pub struct Setting<C: 'static> {
 /// If the label is empty. In a settings table, that is a compile error.
 pub const fn row<C>(key: &'static str, label: &'static str, value: &'static dyn SettingValue<C>) -> Setting<C> {
     assert!(!label.is_empty(), "a setting needs a label; use `state_row` for a key that embeds cannot lock");
-    Setting { key, label, hint: "", value }
+    Setting { key, label, hint: "", value, prominence: Prominence::Shown, advanced_choices: &[] }
 }
 
 /// Creates a row for page state that is in the URL but is not a setting, such as the playhead. It cannot be locked.
 pub const fn state_row<C>(key: &'static str, value: &'static dyn SettingValue<C>) -> Setting<C> {
-    Setting { key, label: "", hint: "", value }
+    Setting { key, label: "", hint: "", value, prominence: Prominence::Shown, advanced_choices: &[] }
 }
 
 impl<C> Setting<C> {
     /// Adds help text below the control.
     pub const fn hint(self, hint: &'static str) -> Setting<C> {
         Setting { hint, ..self }
+    }
+
+    /// Folds the control: see [`Prominence::Advanced`].
+    pub const fn advanced(self, part: &'static str) -> Setting<C> {
+        Setting { prominence: Prominence::Advanced { part }, ..self }
+    }
+
+    /// Removes the control and keeps its key: see [`Prominence::LinkOnly`].
+    pub const fn link_only(self, part: &'static str) -> Setting<C> {
+        Setting { prominence: Prominence::LinkOnly { part }, ..self }
+    }
+
+    /// Marks the setting as [`Prominence::InAdvancedPanel`].
+    pub const fn in_advanced_panel(self) -> Setting<C> {
+        Setting { prominence: Prominence::InAdvancedPanel, ..self }
+    }
+
+    /// Marks the setting as [`Prominence::InOptionalSection`].
+    pub const fn in_optional_section(self) -> Setting<C> {
+        Setting { prominence: Prominence::InOptionalSection, ..self }
+    }
+
+    /// Sets some of a dropdown's values apart from the common ones.
+    pub const fn advanced_choices(self, advanced_choices: &'static [&'static str]) -> Setting<C> {
+        Setting { advanced_choices, ..self }
     }
 }
 
@@ -97,7 +143,7 @@ pub enum Control {
     Text { chars_max: u32 },
     /// A text field for a number.
     Number(Quantity),
-    /// A dropdown of labelled examples, above a text field for any other value with durations in it.
+    /// A dropdown of labelled examples. The Advanced group has a text field for any other value with durations in it.
     Examples {
         examples: &'static [(&'static str, &'static str)],
         /// The option label for a value that matches no example.

@@ -18,7 +18,7 @@ use crate::ui::notice::notice;
 
 /// The button's name.
 pub const SHARE: &str = "Share";
-const SUMMARY: &str = "Link, present, embed, print";
+const SUMMARY: &str = "Link, present, embed, own story";
 
 /// Renders the last item of the tab bar.
 pub fn share_button(run: &RunHandle) -> Html {

@@ -16,7 +16,7 @@ use super::layout::LabLayout;
 use super::share::share_button;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
-use crate::ui::widgets::hint;
+use crate::ui::widgets::{fold, hint};
 
 /// A tab below the picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,22 +61,47 @@ pub struct Section<V> {
     summary: &'static str,
     view: RenderFn<V>,
     is_dynamic: bool,
+    is_offered: fn(&V) -> bool,
 }
 
 /// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
 /// for the tab's second line, or empty; `view` renders the section with its heading.
 pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
-    Section { tab: Some(tab), is_also_live: !matches!(tab, Tab::Run), summary, view, is_dynamic: false }
+    Section {
+        tab: Some(tab),
+        is_also_live: !matches!(tab, Tab::Run),
+        summary,
+        view,
+        is_dynamic: false,
+        is_offered: |_| true,
+    }
 }
 
 /// Creates a section that is not memoised, because it also depends on the playhead or a running job.
 pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
-    Section { tab: Some(tab), is_also_live: !matches!(tab, Tab::Run), summary, view, is_dynamic: true }
+    Section {
+        tab: Some(tab),
+        is_also_live: !matches!(tab, Tab::Run),
+        summary,
+        view,
+        is_dynamic: true,
+        is_offered: |_| true,
+    }
+}
+
+/// Creates a section that exists only while `is_offered` holds.
+pub const fn optional_section<V>(
+    tab: Tab,
+    summary: &'static str,
+    is_offered: fn(&V) -> bool,
+    view: RenderFn<V>,
+) -> Section<V> {
+    Section { is_offered, ..section(tab, summary, view) }
 }
 
 /// Creates a section that appears below the open goal.
 pub const fn goal_section<V>(view: RenderFn<V>) -> Section<V> {
-    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: true }
+    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: true, is_offered: |_| true }
 }
 
 impl<V> Section<V> {
@@ -109,6 +134,16 @@ pub struct RenderedSection {
     content: Html,
 }
 
+impl RenderedSection {
+    /// Folds the section under its summary, if it has one.
+    pub fn folded(self) -> RenderedSection {
+        if self.summary.is_empty() {
+            return self;
+        }
+        RenderedSection { content: fold(self.summary, self.content), ..self }
+    }
+}
+
 impl LabLayout {
     /// Renders all tabs. `memo_key` identifies the settings and the run, and `permalink` computes their query string.
     pub fn render_tabs<V: Clone + 'static>(
@@ -136,7 +171,7 @@ impl LabLayout {
             let content = self.content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
             RenderedSection { tab, summary, content }
         };
-        sections.into_iter().map(render).collect()
+        sections.into_iter().filter(|section| (section.is_offered)(props)).map(render).collect()
     }
 
     fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {

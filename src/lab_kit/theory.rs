@@ -53,7 +53,7 @@ pub fn main_idea(chapter: Chapter) -> Html {
 
 /// Renders details that most readers do not need, folded under `summary`.
 pub fn folded(summary: &'static str, details: Html) -> Html {
-    html! { <details class="theory-details"><summary>{ summary }</summary>{ details }</details> }
+    html! { <details class="fold theory-details"><summary>{ summary }</summary>{ details }</details> }
 }
 
 /// Returns the width of a figure, in SVG units that are about a pixel.

@@ -81,6 +81,8 @@ pub struct EmbedOptions {
     pub lockable: &'static [EmbedOption],
     /// See [`LabDescriptor::hideable`].
     pub hideable: &'static [EmbedOption],
+    /// See [`LabSpec::RETIRED`].
+    pub retired: &'static [EmbedOption],
 }
 
 /// A chunk being loaded.
@@ -103,7 +105,12 @@ macro_rules! labs {
 
         /// Each lab's embed options, in teaching order.
         pub static EMBED_OPTIONS: &[EmbedOptions] = &[$(
-            EmbedOptions { lab: stringify!($lab), lockable: $static_chunk::LOCKABLE, hideable: $lab::Spec::HIDEABLE }
+            EmbedOptions {
+                lab: stringify!($lab),
+                lockable: $static_chunk::LOCKABLE,
+                hideable: $lab::Spec::HIDEABLE,
+                retired: $lab::Spec::RETIRED,
+            }
         ),*];
         /// Each lab's static view for other pages, such as lessons. Each is a chunk of its own.
         static STATIC_VIEWS: &[(&str, &LazyView<StaticViewProps>)] = &[$((stringify!($lab), &$static_chunk::VIEW)),*];
@@ -152,11 +159,12 @@ impl EmbedOptions {
         let line = |kind: &str, (name, label): &EmbedOption| format!("{kind}\t{name}\t{label}\n");
         let keys = self.lockable.iter().map(|key| line("key", key));
         let parts = self.hideable.iter().map(|part| line("part", part));
+        let retired = self.retired.iter().map(|part| line("retired", part));
         let exercises = content::exercises(self.lab);
         let presets = exercises.predictions().map(|preset| line("preset", &(&preset.id, &preset.title)));
         let conditions = exercises.goals().flat_map(|goal| goal.requirements());
         let conditions = conditions.map(|condition| line("condition", &(&condition.name, &condition.value)));
-        keys.chain(parts).chain(presets).chain(conditions).collect()
+        keys.chain(parts).chain(retired).chain(presets).chain(conditions).collect()
     }
 }
 

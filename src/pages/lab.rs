@@ -1,11 +1,9 @@
-//! The page around a lab: its heading with links to its lesson, its cards and the story editor, and the lab's view.
+//! The page around a lab: its heading with links to its lesson and its cards, and the lab's view.
 
 use yew::prelude::*;
 
 use super::card_origin::card_origin;
 use crate::content::{self, Lab, Topic};
-use crate::lab_kit::page_state::scene_query;
-use crate::platform::attachment::{EDIT, NEW_DRAFT};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;
@@ -25,10 +23,6 @@ fn LabHead(&LabHeadProps { lab }: &LabHeadProps) -> Html {
     let site = use_site();
     // Someone who only hears the heading must be able to tell the lab from its lesson.
     let suffix = if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
-    // A story starts from what the lecturer has made in Play, where the query names no mode.
-    let query = &site.location.query;
-    let scene = Some(query.as_str()).filter(|query| !query.is_empty() && scene_query(query) == **query);
-    let new_story = format!("{EDIT}={NEW_DRAFT}{}{}", scene.map_or("", |_| "&"), scene.unwrap_or_default());
     html! {
         <>
             <header class="lab-head">
@@ -36,7 +30,6 @@ fn LabHead(&LabHeadProps { lab }: &LabHeadProps) -> Html {
                 <p>{ lab.question }</p>
                 <nav aria-label="This topic">
                     { for content::topic_of_lab(lab.id).map(topic_links) }
-                    <Link to={Route::Lab(lab)} query={new_story} class="make-story">{ "Make your own story" }</Link>
                 </nav>
             </header>
             { card_origin(&site) }

@@ -138,6 +138,11 @@ pub fn select(
     selected: &str,
     on_select: Callback<String>,
 ) -> Html {
+    select_from(label, select_options(options, selected), on_select)
+}
+
+/// Like [`select`], for options that are already rendered.
+pub fn select_from(label: impl Into<AttrValue>, options: Html, on_select: Callback<String>) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         on_select.emit(select.value());
@@ -145,7 +150,7 @@ pub fn select(
     html! {
         <label class="field">
             <span>{ label.into() }</span>
-            <select {onchange}>{ select_options(options, selected) }</select>
+            <select {onchange}>{ options }</select>
         </label>
     }
 }
@@ -159,4 +164,9 @@ pub fn select_options(options: Vec<(String, String)>, selected: &str) -> Html {
         html! { <option key={2 * at + usize::from(is_selected)} {value} selected={is_selected}>{ text }</option> }
     };
     options.into_iter().enumerate().map(option).collect()
+}
+
+/// Renders `content` closed, under `summary`.
+pub fn fold(summary: &'static str, content: Html) -> Html {
+    html! { <details class="fold"><summary>{ summary }</summary>{ content }</details> }
 }

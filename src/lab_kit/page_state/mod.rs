@@ -5,6 +5,7 @@
 
 mod mode;
 mod moves;
+mod revealed;
 pub mod scene;
 mod url;
 
@@ -92,6 +93,7 @@ pub struct PageState<C> {
     pub cause: Cause,
     /// Counts the changes after which playback starts afresh.
     pub n_cues: u32,
+    revealed: Vec<&'static str>,
     host: HostOptions,
 }
 
@@ -211,7 +213,11 @@ impl<C: Config> PageState<C> {
         }
         let is_same_attempt = next.cause == Cause::Edit && next.bookmark.0 == self.bookmark.0;
         next.was_goal_reached = is_same_attempt && (self.was_goal_reached || self.mode().is_goal_reached());
-        next.enforce_locks(self)
+        let mut next = next.enforce_locks(self);
+        if next.screen() != self.screen() {
+            next.update_revealed(self.mode());
+        }
+        next
     }
 
     /// Returns the lab's exercises, with a lecturer's own story if there is one.

@@ -103,7 +103,7 @@ impl<C: Config> PageState<C> {
             warnings.extend(C::from_query(&query::encode_query(&step.scene.query)).1);
         }
         let bookmark = if let Mode::Story { index, .. } = screen.mode { index } else { 0 };
-        PageState {
+        let mut state = PageState {
             bookmark: (bookmark, None),
             n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
             was_goal_reached: false,
@@ -116,8 +116,11 @@ impl<C: Config> PageState<C> {
             warnings,
             cause: Cause::Link,
             n_cues: 0,
+            revealed: Vec::new(),
             host,
-        }
+        };
+        state.reveal(&scene_query);
+        state
     }
 
     /// Returns the screen for a mode, in the URL's scene if it has one and the mode allows it.
@@ -180,6 +183,7 @@ impl<C: Config> PageState<C> {
         }
         (self.play_start, self.offers_story) = (opened.play_start, opened.offers_story);
         (self.is_presented, self.warnings) = (opened.is_presented, opened.warnings);
+        self.revealed = opened.revealed;
         (self.cause, self.n_cues) = (Cause::Link, self.n_cues + 1);
     }
 

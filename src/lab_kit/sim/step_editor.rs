@@ -7,6 +7,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::ui::text_field::{InputValue, TextField, Validator};
+use crate::ui::widgets::fold;
 use crate::ui::widgets::message;
 use crate::viz::playback::Playhead;
 use crate::viz::strings;
@@ -57,7 +58,7 @@ pub fn steps_editor(steps: &[Step], playhead: &Playhead, validate: StepValidator
             <p class="hint" hidden={!steps.is_empty()}>{ strings::NO_STEPS }</p>
             <ol>{ for steps.iter().enumerate().map(item) }</ol>
             { error_list(&validate(steps)) }
-            { text_editor(steps, validate, on_steps) }
+            { fold("Edit as text", text_editor(steps, validate, on_steps)) }
         </div>
     }
 }

@@ -41,13 +41,13 @@ impl LabSpec for AlarmConfig {
         ("rules-file", strings::EXPORT),
         ("results", timeline_page::RESULTS),
         ("by-rule", strings::BY_RULE),
-        ("slow", strings::SLOW),
         ("service", strings::SERVICE),
         ("alarms", strings::ALARMS),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
+    const RETIRED: &'static [EmbedOption] = &[("slow", "What a latency alert would see")];
 
     fn page() -> Html {
         html! { <view::AlarmLab /> }

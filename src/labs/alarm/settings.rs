@@ -119,7 +119,7 @@ impl SettingValue<AlarmConfig> for Load {
 impl Config for AlarmConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("errors", strings::ERRORS, &ErrorCurve),
+        row("errors", strings::ERRORS, &ErrorCurve).advanced("service"),
         row("load", strings::LOAD, &Load),
         row(
             "objective",
@@ -131,8 +131,9 @@ impl Config for AlarmConfig {
         row("ticket", strings::RULES[2], &BoolSetting { lens: lens!(run.has_rule[2]), is_inverted: false }),
         row("short", strings::SHORT, &BoolSetting { lens: lens!(run.has_short), is_inverted: false }),
         row("least", strings::MIN_FAILURES, &SliderSetting { lens: MIN_FAILURES, min: 1, max: |_| 10 }),
-        row("run", strings::LENGTH, &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: strings::length }),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
+        row("run", strings::LENGTH, &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: strings::length })
+            .advanced("service"),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("service"),
         state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: LONGEST }),
     ];
 

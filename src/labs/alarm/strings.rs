@@ -369,28 +369,6 @@ pub fn pages_closed_form(settings: &Settings) -> Option<String> {
     Some(fixed(failures_allowed(succeeding, f64::from(settings.per_hour) * 720.0), 1))
 }
 
-// --- Mean or percentile
-
-pub const SLOW: &str = "What a latency alert would see";
-pub const SLOW_HINT: &str = "Suppose that those requests took 2 s instead of 10 ms, rather than failing. A percentile rises only \
-    if enough requests are slow. Any measure notices a total outage, but only a high percentile notices a low error rate.";
-pub const SLOW_HEAD: [&str; 2] = ["Response time at the worst moment", "Value"];
-
-/// Returns the mean and percentiles of latency when `slow_ppm` of a million requests take 2 s and the rest take 10 ms.
-pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
-    let mean_ms = 10.0 + 1_990.0 * f64::from(slow_ppm) / 1e6;
-    let at = |name: &str, above_ppm: u32| {
-        [name.to_owned(), if slow_ppm > above_ppm { "2000\u{a0}ms" } else { "10\u{a0}ms" }.to_owned()]
-    };
-    vec![
-        ["Mean".to_owned(), format!("{}\u{a0}ms", fixed(mean_ms, 0))],
-        at("Median", 500_000),
-        at("95th percentile", 50_000),
-        at("99th percentile", 10_000),
-        at("99.9th percentile", 1_000),
-    ]
-}
-
 // --- Prometheus rule export
 
 pub const EXPORT: &str = "Prometheus";

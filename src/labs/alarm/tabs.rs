@@ -12,6 +12,7 @@ use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
 use super::theory::theory;
 use super::{report, strings};
+use crate::lab_kit::advanced::advanced_with;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
@@ -43,13 +44,11 @@ static TABS: TabSet<AlarmTabProps> = TabSet {
             panel("guarantees", strings::GUARANTEES, vec![list])
         }),
         section(Tab::Run, RESULTS, results_tab),
-        section(
-            Tab::Settings,
-            strings::EXPORT,
-            |props| html! { <RuleFile settings={props.run.session.config.run.clone()} /> },
-        ),
         section(Tab::Settings, strings::ALARMS, |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
+        section(Tab::Settings, "Advanced, with Prometheus", |props| {
+            advanced_with(&props.run.session, || html! { <RuleFile settings={props.run.session.config.run.clone()} /> })
+        }),
     ],
     condition: |AlarmTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.metrics),
     report: |AlarmTabProps { run, .. }| {
@@ -72,8 +71,6 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
     let all = strings::results(settings, metrics).into_iter().map(|[name, result]| row(name, vec![result]));
     let rules = strings::by_rule(settings, outcome, metrics).into_iter();
     let rules = rules.map(|[rule, after, formula]| row(rule, vec![after, formula]));
-    let worst = settings.curve.iter().map(|segment| segment.failing_ppm).max().unwrap_or_default();
-    let times = strings::response_times(worst).into_iter().map(|[name, time]| row(name, vec![time]));
     let first_enabled = RULES.iter().zip(settings.has_rule).find(|(_, is_enabled)| *is_enabled);
     let burn_rate = first_enabled
         .map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
@@ -82,14 +79,10 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
         hint(strings::BY_RULE_HINT),
         table(strings::BY_RULE, &head(&strings::BY_RULE_HEAD), rules.collect()),
     ];
-    let slow = vec![hint(strings::SLOW_HINT), table(strings::SLOW, &head(&strings::SLOW_HEAD), times.collect())];
     html! {
         <div class="panels">
-            <div class="column">
-                { panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), all.collect())]) }
-                { panel("by-rule", strings::BY_RULE, by_rule) }
-            </div>
-            { panel("slow", strings::SLOW, slow) }
+            { panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), all.collect())]) }
+            { panel("by-rule", strings::BY_RULE, by_rule) }
         </div>
     }
 }
@@ -140,7 +133,7 @@ fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
 }
 
 fn settings_tab(session: &Session<AlarmConfig>) -> Html {
-    let service = fields(session, "", &["objective", "run", "seed"]);
+    let service = fields(session, "", &["objective"]);
     let alarms = fields(session, "", &["hour", "six", "ticket", "least"]);
     html! {
         <div class="panels">

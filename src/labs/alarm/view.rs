@@ -19,9 +19,6 @@ use crate::viz::playback::trace_index::TraceIndex;
 
 const PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
     TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "short", "load"] };
-/// The errors come last in a single row of controls, so that only their text field is left out.
-const ROW_SPEC: TimelinePageSpec<AlarmConfig> =
-    TimelinePageSpec { sidebar_keys: &["load", "short", "errors"], ..PAGE_SPEC };
 
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
 
@@ -65,7 +62,7 @@ pub fn AlarmLab() -> Html {
         working,
         tabs: tabs.render(&props),
     };
-    page.view(&props.run.session, if viewport.is_medium { &ROW_SPEC } else { &PAGE_SPEC }, slots)
+    page.view(&props.run.session, &PAGE_SPEC, slots)
 }
 
 /// Renders the static visualisation for a configuration.

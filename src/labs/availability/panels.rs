@@ -45,11 +45,11 @@ pub fn target_panel(context: &EditorContext) -> Html {
     panel("replicas", strings::TARGET, vec![fields(&context.session, "inline", &["target", "month"])])
 }
 
-/// Renders the repair time, the seed and β. Each has the class of the section with which an embed's `hide=` removes it.
+/// Renders the repair time and β. Each has the class of the section with which an embed's `hide=` removes it.
 pub fn failure_settings(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let n_groups = run.exact.as_ref().map_or(0, |exact| exact.groups.len());
     let beta = html! { <div class="improve">{ beta_field(context, n_groups) }</div> };
-    let year = html! { <div class="year">{ fields(&context.session, "inline", &["mttr", "seed"]) }</div> };
+    let year = html! { <div class="year">{ fields(&context.session, "inline", &["mttr"]) }</div> };
     panel("failures", strings::FAILURES, vec![year, beta])
 }
 

@@ -232,7 +232,7 @@ impl Config for AvailabilityConfig {
         ),
         row("part", strings::COMPONENT, &ComponentValue(lens!(part))),
         row("need", strings::NEEDED, &NeededValue),
-        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
+        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }).advanced("year"),
         state_row("down", &CrashedValue),
         state_row("show", &ChoiceSetting { lens: lens!(panel), choices: PANELS, name: |_| "" }),
     ];

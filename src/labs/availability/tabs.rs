@@ -15,6 +15,7 @@ use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
 use super::theory::theory;
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
@@ -53,6 +54,7 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
         section(Tab::Settings, "As text", |props| notation_panel(&props.context)),
         section(Tab::Settings, "Target", |props| target_panel(&props.context)),
         section(Tab::Settings, "Failures", |props| failure_settings(&props.context, &props.run)),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.context.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.context.session.config, &props.run),
     report: |props| report(&props.context.session.config, &props.run),

@@ -200,7 +200,8 @@ impl SettingValue<BalancingConfig> for FaultSetting {
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::rule }),
+        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::rule })
+            .advanced_choices(&["quickest"]),
         row(
             "n",
             strings::SERVERS,
@@ -231,8 +232,9 @@ impl Config for BalancingConfig {
             "requests",
             strings::REQUESTS,
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
-        ),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        )
+        .link_only("more"),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: Tick::MINUTE }),
     ];
 

@@ -8,6 +8,7 @@ use super::challenge::condition;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
 use super::{strings, theory};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
@@ -29,13 +30,10 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
             props.guarantees(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)))
         }),
         section(Tab::Settings, "Workload", |props| {
-            props.settings(
-                strings::SETTINGS,
-                &["n", "workers", "work", "s", "timeout", "requests", "seed"],
-                strings::RESET,
-            )
+            props.settings(strings::SETTINGS, &["n", "workers", "work", "s", "timeout"], strings::RESET)
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
     report: |props| strings::report(&props.session.config, &props.run),

@@ -12,8 +12,8 @@ use super::run::{CacheRun, SIZES_PERCENT, charted_policies, outage};
 use super::settings::CacheConfig;
 use super::strings;
 use super::tabs::CacheTabProps;
-use super::view::{JOB_STRINGS, zipf_slider};
-use crate::lab_kit::controls::{field, fields, session_tools};
+use super::view::JOB_STRINGS;
+use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::session::Session;
 use crate::platform::jobs;
 use crate::ui::table::{Row, head, row, table};
@@ -144,19 +144,13 @@ pub fn expiry(props: &CacheTabProps) -> Html {
 pub fn more(session: &Session<CacheConfig>) -> Html {
     use super::settings::View;
     let keys: &[&str] = match session.config.view {
-        View::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys", "seed"],
-        View::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys", "seed"],
-        View::ColdStart => &["rule", "asks", "db", "busy", "keys", "seed"],
-        View::Policies => &["keys", "seed"],
+        View::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys"],
+        View::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys"],
+        View::ColdStart => &["rule", "asks", "db", "busy", "keys"],
+        View::Policies => &["keys"],
         View::Steps => &[],
     };
-    let is_random = session.config.view != View::Steps;
-    let fields = html! {
-        <div class="fields">
-            { for keys.iter().map(|key| field(session, key)) }
-            { if is_random { zipf_slider(session) } else { placeholder() } }
-        </div>
-    };
+    let fields = fields(session, "", keys);
     panel(
         "more",
         strings::MORE,

@@ -285,13 +285,15 @@ impl Config for CacheConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("show", strings::VIEW, &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: strings::view }),
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::policy }),
+        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::policy })
+            .advanced_choices(&["clock", "sieve", "s3fifo"]),
         row("keys", strings::KEYS, &IntegerSetting { lens: KEYS_LENS, min: 100, max: N_KEYS_MAX, stops: KEYS }),
         row(
             "zipf",
             strings::ZIPF,
             &TextSetting { lens: ZIPF, parse: parse_zipf, format: format_zipf, control: Control::Hidden },
-        ),
+        )
+        .in_advanced_panel(),
         row(
             "asks",
             strings::ACCESS_PATTERN,
@@ -358,7 +360,7 @@ impl Config for CacheConfig {
             strings::TTL,
             &DurationSetting { lens: lens!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
     ];
 

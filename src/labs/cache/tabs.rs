@@ -10,6 +10,8 @@ use super::run::{CacheRun, FinishedRun};
 use super::settings::{CacheConfig, View};
 use super::strings;
 use super::theory::theory;
+use super::view::zipf_slider;
+use crate::lab_kit::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
@@ -48,6 +50,7 @@ static TABS: TabSet<CacheTabProps> = TabSet {
             View::ColdStart => service_inputs::own_numbers(&props.session),
             View::Policies | View::Steps => placeholder(),
         }),
+        section(Tab::Settings, ADVANCED, |props| advanced_with(&props.session, || zipf_slider(&props.session))),
     ],
     condition: |props, name, value| condition(name, value, &props.run_config, &props.finished.run),
     report: |props| strings::report(&props.session.config, &complete_run(props)),

@@ -177,7 +177,10 @@ fn main_controls(session: &CacheSession, run: &CacheRun) -> Html {
         View::ColdStart => {
             html! { <>{ service_inputs::sidebar_controls(session, keys) }{ derived_traffic(session, run) }</> }
         }
-        _ => html! { <div class="fields">{ for keys.iter().map(|key| field(session, key)) }</div> },
+        _ => {
+            let needed = keys.iter().filter(|key| !session.state.story_omits(key));
+            html! { <div class="fields">{ for needed.map(|key| field(session, key)) }</div> }
+        }
     }
 }
 
@@ -205,5 +208,7 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
     };
     let (value, value_text) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
     let max = (ZIPF_MAX / ZIPF_STEP).into();
-    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide)
+    let control =
+        slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide);
+    html! { <div class="fields more" data-setting="zipf">{ control }</div> }
 }

@@ -187,10 +187,10 @@ pub fn settings(props: &CapTabProps) -> Html {
     let parts = match session.config.scenario.live.until {
         Some(_) => vec![
             live_example(session),
-            fields(session, "", &["merge", "lat", "timeout", "sync", "seed"]),
+            fields(session, "", &["merge", "lat", "timeout", "sync"]),
             html! { <p class="actions">{ button(strings::AS_SCENARIO, change_config(session, |_| {})) }</p> },
         ],
-        None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync", "seed"])],
+        None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync"])],
     };
     panel("settings", strings::SETTINGS, parts)
 }

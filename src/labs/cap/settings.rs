@@ -360,7 +360,7 @@ impl Config for CapConfig {
             &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: DURATION_FIELD },
         )
         .hint(strings::SYNC_HINT),
-        scenario::seed(),
+        scenario::seed().advanced("settings"),
         scenario::steps(),
         scenario::at(),
         row(

@@ -13,6 +13,7 @@ use super::run::{AllRuns, CapRun, SideRun, search_spec};
 use super::settings::{CapConfig, Side, Story};
 use super::strings;
 use super::theory::theory;
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::session::Session;
@@ -91,6 +92,7 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
         section(Tab::RealSystem, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Bank or cart · Network", settings),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
     condition: |props, name, value| condition(name, value, props.page.config(), &props.all_runs()),
     report: |props| strings::report(props.page.config(), &props.run),

@@ -199,7 +199,7 @@ impl Config for ClocksConfig {
             &TextSetting { lens: lens!(pick), parse: parse_pick, format: String::clone, control: Control::Hidden },
         ),
         row("results", strings::RESULTS_LABEL, &BoolSetting { lens: lens!(shows_results), is_inverted: false }),
-        row("exam", EXAM_LABEL, &IntegerSetting { lens: lens!(exam), min: 0, max: EXAM_MAX, stops: &[] }),
+        row("exam", EXAM_LABEL, &IntegerSetting { lens: lens!(exam), min: 0, max: EXAM_MAX, stops: &[] }).link_only(""),
     ];
 
     fingerprint_field!(trace);

@@ -9,13 +9,14 @@ use super::settings::{ClocksConfig, Stamp, View};
 use super::theory::theory;
 use super::view_model::Scene;
 use super::{fingerprint, report, strings};
+use crate::lab_kit::advanced::{ADVANCED, advanced, has_advanced};
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::{browser, embed};
 use crate::ui::table::{head, row, table};
@@ -49,9 +50,15 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             panel(
                 "more-settings",
                 strings::SETTINGS,
-                vec![fields(&props.session, "many", &["markers", "results", "exam"]), tools],
+                vec![fields(&props.session, "many", &["markers", "results"]), tools],
             )
         }),
+        optional_section(
+            Tab::Settings,
+            ADVANCED,
+            |props| has_advanced(&props.session),
+            |props| advanced(&props.session),
+        ),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),

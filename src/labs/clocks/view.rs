@@ -45,7 +45,7 @@ pub fn ClocksLab() -> Html {
         controls: html! {
             <>
                 <div hidden={is_asking}>{ notation.render(&props) }</div>
-                <div hidden={is_asking}>{ definition(term, meaning, source) }</div>
+                <div hidden={is_asking}>{ definition(term, meaning, source, &layout.mode) }</div>
             </>
         },
         below: tabs.render(&props),

@@ -126,7 +126,7 @@ impl Config for CommitConfig {
                 name: strings::crash_time,
             },
         ),
-        row("crash", strings::CRASH_LABEL, &BoolSetting { lens: lens!(has_crash), is_inverted: false }),
+        row("crash", strings::CRASH_LABEL, &BoolSetting { lens: lens!(has_crash), is_inverted: false }).link_only(""),
         row(
             "keeper",
             strings::RECOVERY_LABEL,
@@ -150,17 +150,20 @@ impl Config for CommitConfig {
             "rate",
             strings::RATE_LABEL,
             &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
-        ),
+        )
+        .link_only("chances"),
         row(
             "journey",
             strings::LATENCY_LABEL,
             &DurationSetting { lens: lens!(latency), min: Tick::ZERO, max: Tick::SECOND },
-        ),
+        )
+        .link_only("chances"),
         row(
             "force",
             strings::FORCE_LABEL,
             &DurationSetting { lens: lens!(force_time), min: Tick::ZERO, max: Tick::SECOND },
-        ),
+        )
+        .link_only("chances"),
         state_row("view", &ChoiceSetting { lens: lens!(is_view_of_b), choices: VIEWS, name: strings::view }),
     ];
 

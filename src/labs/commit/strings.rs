@@ -13,15 +13,9 @@ pub const RULES: &str = "All policies";
 pub const RULES_HINT: &str = "The outcome for each crash point (rows). In the first four columns, the coordinator stays down and a \
     bank in doubt follows the policy named. In the last two, the bank waits.";
 pub const BLOCKING: &str = "Blocked transactions";
-pub const BLOCKING_HINT: &str = "A transaction is in doubt for two message delays and one fsync. By Little’s law, the crash of a \
-    coordinator without replicas therefore blocks rate × that time transactions on average. The simulated figures are 95 % \
-    confidence intervals.";
-pub const BLOCKING_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const IN_DOUBT: &str = "Transactions in doubt per crash";
 pub const ANY_IN_DOUBT: &str = "Crashes that block at least one";
-pub const SETTINGS: &str = "The crash";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start again";
 
 pub const MAIN_IDEA: &str = "A participant that has voted yes cannot decide alone";
 pub const MAIN_IDEA_TEXT: [&str; 2] = [

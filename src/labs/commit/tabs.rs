@@ -1,6 +1,5 @@
 //! Lazy-loaded chunk of the two-phase commit lab: the tabs below the visualisation.
 
-use faultline_model::maths::commit::{sample, span};
 use faultline_model::two_phase_commit::{InDoubtPolicy, Plan};
 use yew::prelude::*;
 
@@ -9,23 +8,17 @@ use super::diagram::{Diagram, Frame};
 use super::settings::{CRASH_POINTS, CommitConfig, IN_DOUBT_POLICIES, Recovery};
 use super::view_model::Reveal;
 use super::{fingerprint, report, runs, strings};
-use crate::lab_kit::controls::{field, fields, session_tools};
+use crate::lab_kit::advanced::{ADVANCED, advanced_with, has_advanced};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
-use crate::ui::format::{fixed, percent_number, plain_percent};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
 use crate::viz::crash_points::crash_mark;
 use crate::viz::sketch;
 use crate::viz::verdicts::guarantee_list;
-
-/// Number of crashes in the Monte Carlo estimate.
-const N_CRASHES: u32 = 20_000;
-/// Cap on simulated transactions. At high rates each crash costs more, and fewer are needed for the same precision.
-const N_PAYMENTS_MAX: u32 = 1_000_000;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -38,15 +31,17 @@ static TABS: TabSet<CommitTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |_| main_idea_tab()),
         section(Tab::Theory, strings::RULES, |props| policies_tab(&props.session.config)),
-        section(Tab::Theory, strings::BLOCKING, |props| {
-            blocking_tab(&props.session, props.layout.is_open(Tab::Theory))
-        }),
         section(Tab::Run, strings::GUARANTEES, |props| {
             let list = guarantee_list(strings::guarantees(&props.session.config.execute_all()));
             panel("guarantees", strings::GUARANTEES, vec![list])
         }),
         section(Tab::Run, strings::EVENT_LOG, |props| event_log_tab(&props.session.config)),
-        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
+        optional_section(
+            Tab::Settings,
+            ADVANCED,
+            |props| has_advanced(&props.session),
+            |props| advanced_with(&props.session, || in_doubt(&props.session)),
+        ),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config, &runs(&props.session.config)),
@@ -111,40 +106,10 @@ fn event_log_tab(config: &CommitConfig) -> Html {
     panel("happened", strings::EVENT_LOG, vec![summary, html! { <ol>{ for events }</ol> }])
 }
 
-/// Renders the number of transactions that a crash leaves in doubt. The simulation takes several milliseconds, so it
-/// only runs while the tab is open.
-fn blocking_tab(session: &Session<CommitConfig>, is_open: bool) -> Html {
-    panel(
-        "chances",
-        strings::BLOCKING,
-        vec![
-            hint(strings::BLOCKING_HINT),
-            html! {
-                <div class="fields inline">
-                    { field(session, "rate") }{ field(session, "journey") }{ field(session, "force") }
-                </div>
-            },
-            if is_open { in_doubt_table(&session.config) } else { placeholder() },
-        ],
-    )
-}
-
-/// Renders the closed forms next to the Monte Carlo estimates.
-fn in_doubt_table(config: &CommitConfig) -> Html {
-    let span = span(config.latency, config.force_time);
-    let per_crash = (u64::from(config.rate) * span.0 / 1_000_000) as u32 + 1;
-    let sampled = sample(config.rate, span, N_CRASHES.min(N_PAYMENTS_MAX / per_crash), 1);
-    let mean = sampled.in_doubt.map_or_else(String::new, |mean| {
-        format!("{} to {}", fixed((mean.value - mean.half).max(0.0), 2), fixed(mean.value + mean.half, 2))
-    });
-    let (low, high) = sampled.any.interval95();
-    let any = format!("{} to {}", percent_number(low.up, 1), plain_percent(high.up, 1));
-    let [exact_mean, exact_any] = strings::in_doubt_closed_forms(config);
-    let rows = vec![row(strings::IN_DOUBT, vec![exact_mean, mean]), row(strings::ANY_IN_DOUBT, vec![exact_any, any])];
-    table(strings::BLOCKING, &head(&strings::BLOCKING_HEAD), rows)
-}
-
-fn settings_tab(session: &Session<CommitConfig>) -> Html {
-    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "inline", &["point", "crash"]), tools])
+/// Renders the effect of a link's rate and delays, which the picture does not show.
+fn in_doubt(session: &Session<CommitConfig>) -> Html {
+    let is_linked = ["rate", "journey", "force"].iter().any(|key| session.reveals(key));
+    let [mean, any] = strings::in_doubt_closed_forms(&session.config);
+    let text = format!("{}: {mean}. {}: {any}.", strings::IN_DOUBT, strings::ANY_IN_DOUBT);
+    html! { <p class="chances" role="status" hidden={!is_linked}>{ dynamic_text(text) }</p> }
 }

@@ -61,7 +61,6 @@ impl LabSpec for FamiliesConfig {
         ("healing", labels::CONFLICTS),
         ("seen", labels::RESULTS),
         ("promises", labels::VERDICTS),
-        ("why", strings::REASONS),
         ("throughput", strings::THROUGHPUT),
         ("peers", strings::PEERS),
         ("closer", strings::LAB_LINKS),
@@ -73,6 +72,7 @@ impl LabSpec for FamiliesConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+    const RETIRED: &'static [EmbedOption] = &[("why", strings::REASONS)];
     const CLIP: Option<&'static LazyClip> = Some(&static_view::CLIP);
 
     fn page() -> Html {

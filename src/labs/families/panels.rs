@@ -1,4 +1,4 @@
-//! Tab contents that compare the replication strategies and explain the reasons for replication.
+//! Tab contents that compare the replication strategies.
 
 use yew::prelude::*;
 
@@ -7,13 +7,11 @@ use super::settings::FamiliesConfig;
 use super::strings;
 use super::tabs::FamiliesTabProps;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::sim::live_params::initial_config;
-use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table, text};
-use crate::ui::widgets::{button, hint, panel, paragraph, status};
+use crate::ui::widgets::{hint, panel, paragraph, status};
 
 /// Replica counts in the throughput table.
 const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
@@ -30,13 +28,6 @@ pub fn comparison(props: &FamiliesTabProps) -> Html {
     };
     let rows = MEASURES.into_iter().map(line).collect();
     panel("compared", strings::COMPARED, vec![table(strings::COMPARED, &columns, rows), hint(strings::COMPARED_HINT)])
-}
-
-/// Renders the three reasons for replication, each with evidence.
-pub fn reasons(props: &FamiliesTabProps) -> Html {
-    let rows = strings::reasons(&props.session.config, &props.run())
-        .map(|[goal, benefit, evidence]| row(goal, vec![benefit, evidence]));
-    panel("why", strings::REASONS, vec![table(strings::REASONS, &head(&strings::REASONS_COLUMNS), rows.to_vec())])
 }
 
 /// Renders the closed-form throughput gain from additional replicas.
@@ -84,13 +75,6 @@ pub fn lab_links() -> Html {
 
 /// Renders the settings that are not beside the picture.
 pub fn settings(props: &FamiliesTabProps) -> Html {
-    let keys = ["between", "lat", "failover", "seed", "clients"];
-    let session = props.session.clone();
-    let on_start = Callback::from(move |_| {
-        session.play_in_view(initial_config());
-    });
-    let start = button(strings::START_LIVE, on_start);
-    // An embed's locks would bend the live run's own settings.
-    let live = html! { <div hidden={embed::has_locks()}>{ hint(strings::LIVE_HINT) }{ start }</div> };
-    panel("settings", strings::SETTINGS, vec![fields(&props.session, "", &keys), live])
+    let keys = ["between", "lat", "failover"];
+    panel("settings", strings::SETTINGS, vec![fields(&props.session, "", &keys)])
 }

@@ -213,8 +213,9 @@ impl Config for FamiliesConfig {
             "clients",
             strings::CLIENTS,
             &ChoiceSetting { lens: lens!(clients), choices: CLIENTS, name: strings::clients },
-        ),
-        scenario::seed(),
+        )
+        .link_only("settings"),
+        scenario::seed().advanced("settings"),
         state_row("run", &RunValue),
         scenario::steps(),
         scenario::at(),

@@ -45,11 +45,8 @@ pub const READ_QUORUM: &str = "Leaderless: read quorum (R)";
 pub const WRITE_QUORUM: &str = "Leaderless: write quorum (W)";
 pub const CONFLICTS: &str = "Multi-leader and leaderless: conflict resolution";
 pub const CLIENTS: &str = "Clients of the live run";
-pub const START_LIVE: &str = "Start a live run";
-pub const LIVE_HINT: &str = "In a live run, Ana and Ben keep sending requests while you crash servers.";
 
 pub const REASONS: &str = "Why replicate at all?";
-pub const REASONS_COLUMNS: [&str; 3] = ["Goal", "How replication helps", "In this run, or by formula"];
 pub const THROUGHPUT: &str = "More replicas, more reads";
 pub const WRITES: &str = "Writes among all operations, in percent";
 pub const LAB_LINKS: &str = "A closer look";
@@ -246,29 +243,6 @@ pub fn counted_until(until: Tick) -> String {
 /// Returns the label of an on/off setting.
 pub fn switch(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
-}
-
-/// Returns the reasons for replication as rows of goal, benefit and evidence.
-pub fn reasons(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
-    let near =
-        format!("median latency: multi-leader {}, single-leader {}", median(&run.sides[1]), median(&run.sides[0]));
-    let survive = format!(
-        "failed requests: {}",
-        FAMILIES
-            .iter()
-            .zip(&run.sides)
-            .map(|(strategy, stats)| format!("{} {}", family(*strategy).to_ascii_lowercase(), stats.n_refused()))
-            .collect::<Vec<_>>()
-            .join(", ")
-    );
-    let most = speedup_limit(config.writes).map(|limit| format!("; the limit is {}", fixed(limit, 2)));
-    let reads =
-        format!("3 replicas do {} times the work of one{}", format_speedup(config, 3), most.unwrap_or_default());
-    [
-        ["Low latency everywhere".to_owned(), "a server nearby answers".to_owned(), near],
-        ["Fault tolerance".to_owned(), "another server answers".to_owned(), survive],
-        ["Read throughput".to_owned(), "replicas share the reads, but not the writes".to_owned(), reads],
-    ]
 }
 
 /// Formats the throughput of `n` replicas as a multiple of one replica's.

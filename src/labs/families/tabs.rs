@@ -7,11 +7,12 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{comparison, differences, lab_links, reasons, settings, throughput};
+use super::panels::{comparison, differences, lab_links, settings, throughput};
 use super::playback::rest_at;
 use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::{LAB, fingerprint, report, strings, theory};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::guest::Shared;
 use crate::lab_kit::history_link;
 use crate::lab_kit::last_result::LastResult;
@@ -22,10 +23,10 @@ use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::sim::system::System;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{RenderedSection, Tab, TabSet, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::query_values::parse_builtin;
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::{fold, hint, placeholder};
 use crate::viz::cluster::view_model::NEVER;
 use crate::viz::fault_menu::{ClientOpButton, ControlsState, MenuOptions};
 use crate::viz::playback::Playhead;
@@ -77,13 +78,14 @@ impl FamiliesTabProps {
 static TABS: TabSet<FamiliesTabProps> = TabSet {
     sections: &[
         section(Tab::Run, strings::COMPARED, results_tab),
-        section(Tab::Run, labels::RESULTS, responses_tab),
+        section(Tab::Run, labels::RESULTS, |props| fold("Responses and guarantees", responses_tab(props))),
         section(Tab::Theory, MAIN_IDEA, |props| {
             theory::chapter(&props.session.config, props.layout.viewport.is_narrow)
         }),
-        section(Tab::Theory, strings::REASONS, reasons_tab),
+        section(Tab::Theory, strings::THROUGHPUT, throughput),
         section(Tab::Theory, "", |_| html! { <div class="panels">{ differences() }{ lab_links() }</div> }),
-        section(Tab::Settings, "Distance · Failover · Live run", settings),
+        section(Tab::Settings, "Distance · Failover", settings),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.config, &props.run()),
     report: |props| report(&props.at_playhead()),
@@ -92,7 +94,9 @@ static TABS: TabSet<FamiliesTabProps> = TabSet {
 pub fn render_tabs(props: &FamiliesTabProps) -> Html {
     let (layout, memo_key, props) = (&props.layout, props.session.memo_key(), Rc::new(props.clone()));
     let mut sections = layout.render_sections(&props, TABS.sections, &memo_key);
-    sections.extend(props.finite_page().iter().flat_map(|page| page.finite_sections(&memo_key)));
+    sections.extend(
+        props.finite_page().iter().flat_map(|page| page.finite_sections(&memo_key)).map(RenderedSection::folded),
+    );
     let (judge, linked) = (TABS.judge(&props, &memo_key), props.clone());
     let permalink = move || {
         let config = linked.at_playhead();
@@ -125,10 +129,6 @@ fn responses_tab(props: &FamiliesTabProps) -> Html {
     let (run, playhead) = (props.run(), &props.playhead);
     let named = named_stats(&run);
     html! { <div class="panels">{ results_table(&named, playhead) }{ verdict_table(&named, playhead) }</div> }
-}
-
-fn reasons_tab(props: &FamiliesTabProps) -> Html {
-    html! { <div class="panels">{ reasons(props) }{ throughput(props) }</div> }
 }
 
 /// Renders the menu of actions, which apply to all three designs at the playhead.

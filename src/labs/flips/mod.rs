@@ -30,14 +30,9 @@ const LAB: Lab = content::rows::FLIPS;
 pub type Spec = FlipsConfig;
 
 impl LabSpec for FlipsConfig {
-    const HIDEABLE: &'static [EmbedOption] = &[
-        ("beside", strings::CONTROLS),
-        ("ways", strings::PATTERNS),
-        ("long", strings::LONG),
-        labs::PREDICTIONS,
-        labs::CHALLENGES,
-        labs::SHARE,
-    ];
+    const HIDEABLE: &'static [EmbedOption] =
+        &[("beside", strings::CONTROLS), ("ways", strings::PATTERNS), labs::PREDICTIONS, labs::CHALLENGES, labs::SHARE];
+    const RETIRED: &'static [EmbedOption] = &[("long", strings::LONG)];
 
     fn page() -> Html {
         html! { <view::FlipsLab /> }

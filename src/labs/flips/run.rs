@@ -53,7 +53,7 @@ pub fn bit_flipped_by_ecc(config: &FlipsConfig) -> Option<u32> {
 }
 
 /// Weights (numbers of flipped bits) of the error patterns searched for in long messages.
-pub const ERROR_WEIGHTS: [u32; 3] = [3, 4, 5];
+const ERROR_WEIGHTS: [u32; 3] = [3, 4, 5];
 
 /// Returns the lowest-weight error pattern that CRC-32 misses in a message of `length` bits, as positions counted back
 /// from the checksum's last bit. Returns `None` if it detects all errors of up to five bits.
@@ -62,14 +62,6 @@ pub fn undetected_error(length: u32) -> Option<&'static [u32]> {
     let find = || ERROR_WEIGHTS.into_iter().filter_map(|n_flips| crc::undetected_error(crc::IEEE, n_flips)).collect();
     let fits = |positions: &&Vec<u32>| positions.last().is_some_and(|last| *last < length + Code::Crc.n_check());
     SHORTEST.get_or_init(find).iter().find(fits).map(Vec::as_slice)
-}
-
-/// Returns, for each of [`ERROR_WEIGHTS`], the longest message in which CRC-32 and CRC-32C detect every error of that
-/// weight. See [`crc::longest`].
-pub fn max_protected_lengths() -> &'static [[Option<u32>; 2]; 3] {
-    static LONGEST: OnceLock<[[Option<u32>; 2]; 3]> = OnceLock::new();
-    let both = |n_flips| [crc::IEEE, crc::CASTAGNOLI].map(|polynomial| crc::max_protected_bits(polynomial, n_flips));
-    LONGEST.get_or_init(|| ERROR_WEIGHTS.map(both))
 }
 
 /// Returns a short hash of all outcomes.

@@ -75,7 +75,8 @@ impl Config for FlipsConfig {
                 lens: lens!(length),
                 min: N_BITS,
                 max: LENGTH_MAX,
-                stops: &[N_BITS, 268, 269, 1_000, 2_974, 2_975, LENGTH_MAX],
+                // The slider exists only for a long message, so it must not reach the short one.
+                stops: &[268, 269, 1_000, 2_974, 2_975, LENGTH_MAX],
             },
         ),
     ];

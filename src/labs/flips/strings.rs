@@ -5,7 +5,7 @@ use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
-use crate::ui::format::{format_thousands, join_words, percent_number, plain_percent, pluralise_large};
+use crate::ui::format::{join_words, percent_number, plain_percent, pluralise_large};
 
 pub const VISUALISATION: &str = "The message and the five codes";
 pub const CONTROLS: &str = "Story and controls";
@@ -28,18 +28,12 @@ pub const INCOMPLETE: &str = "gap";
 pub const ECC_KEY: [&str; 2] = ["the bit that ECC memory changes as its repair", "= ECC’s repair"];
 pub const NO_PATTERNS: &str = "Flip a bit to fill in this table.";
 pub const ONLY_SHORT: &str = "Set the message length back to 64 bits to compare all five codes.";
-pub const ONLY_LENGTH: &str = "The message and the erasures apply only at a length of 64 bits.";
 pub const PATTERNS: &str = "All errors with this many flips";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits, and no erasures. A range \
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
 pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];
 pub const LONG: &str = "Long messages";
-pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC detects every error with that many flipped bits. \
-    Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C, which detects any odd number of flips.";
-pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
-pub const SETTINGS: &str = "Message length";
 pub const GUARANTEES: &str = "Each code’s verdict";
-pub const RESET: &str = "Start again";
 
 pub const MESSAGE_LABEL: &str = "Message";
 pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters, padded with spaces.";
@@ -174,11 +168,6 @@ pub fn crc_captions(length: u32) -> [String; 3] {
         None => [detected(5), String::new()],
     };
     [format!("A message of {}, and its CRC-32", bits(length)), detected, missed]
-}
-
-/// Formats the maximum message length that a checksum protects.
-pub fn up_to(length: Option<u32>) -> String {
-    length.map_or_else(|| "any length".to_owned(), |length| format_thousands(length.into()))
 }
 
 /// Describes the challenge condition that `codes` accept a corrupt message.

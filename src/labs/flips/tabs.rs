@@ -5,17 +5,16 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::run::{CodeResult, ERROR_WEIGHTS, fingerprint, max_protected_lengths};
+use super::run::{CodeResult, fingerprint};
 use super::settings::FlipsConfig;
 use super::{report, strings, theory};
-use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -29,9 +28,7 @@ static TABS: TabSet<FlipsTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.session.config, &props.results)),
-        section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
         section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.session.config, &props.results)),
-        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),
@@ -81,26 +78,4 @@ fn patterns_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
             table(strings::PATTERNS, &head(&strings::PATTERNS_HEAD), rows),
         ],
     )
-}
-
-/// Renders the maximum message length that each CRC protects. The search is slow, so it only runs while the tab is
-/// open.
-fn long_messages_tab(is_open: bool) -> Html {
-    let lengths_table = || {
-        let line = |(n_flips, lengths): (u32, &[Option<u32>; 2])| {
-            row(n_flips.to_string(), lengths.iter().map(|length| strings::up_to(*length)).collect())
-        };
-        table(
-            strings::LONG,
-            &head(&strings::LONG_HEAD),
-            ERROR_WEIGHTS.into_iter().zip(max_protected_lengths()).map(line).collect(),
-        )
-    };
-    panel("long", strings::LONG, vec![hint(strings::LONG_HINT), if is_open { lengths_table() } else { placeholder() }])
-}
-
-fn settings_tab(session: &Session<FlipsConfig>) -> Html {
-    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    let note = if session.config.is_long() { hint(strings::ONLY_LENGTH) } else { placeholder() };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["length"]), note, tools])
 }

@@ -62,6 +62,7 @@ pub fn FlipsLab() -> Html {
         stage,
         play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
         controls,
+        play: layout.play_tools(&session),
         below: tabs.render(&props),
         ..PageSlots::default()
     };

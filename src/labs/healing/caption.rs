@@ -108,7 +108,7 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
         }
         (Incident::Update, _) => unready,
         (Incident::Database, 0) if !settings.asks_database => {
-            "The database was slow, but no request failed. Under Settings, see what goes wrong if the [liveness probe](term:liveness-probe) queries it."
+            "The database was slow, but no request failed. See what goes wrong if the [liveness probe](term:liveness-probe) queries it."
                 .to_owned()
         }
         (Incident::Database, 0) => {

@@ -72,19 +72,24 @@ impl Config for HealingConfig {
             strings::INCIDENT,
             &ChoiceSetting { lens: lens!(run.trouble), choices: INCIDENTS, name: strings::incident },
         ),
-        row("times", strings::LOAD_FACTOR, &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 }),
+        row("times", strings::LOAD_FACTOR, &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 })
+            .in_optional_section(),
         row(
             "version",
             strings::VERSION,
             &ChoiceSetting { lens: lens!(run.version), choices: VERSIONS, name: strings::version },
-        ),
-        row("slow", strings::SLOW, &IntegerSetting { lens: lens!(run.slow_s), min: 1, max: 1_800, stops: SLOWS }),
+        )
+        .in_optional_section(),
+        row("slow", strings::SLOW, &IntegerSetting { lens: lens!(run.slow_s), min: 1, max: 1_800, stops: SLOWS })
+            .in_optional_section(),
         row("nodes", strings::NODES, &SliderSetting { lens: lens!(run.n_nodes), min: 1, max: |_| 10 }),
         row("pods", strings::PODS, &SliderSetting { lens: lens!(run.n_pods), min: 1, max: |_| 50 }),
-        row("limit", strings::LIMIT, &SliderSetting { lens: lens!(run.limit), min: 1, max: |_| 10 }),
+        row("limit", strings::LIMIT, &SliderSetting { lens: lens!(run.limit), min: 1, max: |_| 10 })
+            .advanced("nodes-and-pods"),
         row("start", strings::START, &IntegerSetting { lens: lens!(run.start_s), min: 1, max: 300, stops: STARTS }),
         row("grace", strings::GRACE, &IntegerSetting { lens: lens!(run.grace_s), min: 20, max: 600, stops: GRACES }),
-        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.luck_s), min: 0, max: |_| 15 }),
+        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.luck_s), min: 0, max: |_| 15 })
+            .link_only("silence"),
         row(
             "tolerate",
             strings::TOLERATION,
@@ -92,13 +97,16 @@ impl Config for HealingConfig {
         ),
         row("ready", strings::READINESS, &BoolSetting { lens: lens!(run.has_readiness), is_inverted: false }),
         row("asks", strings::PROBE_DATABASE, &BoolSetting { lens: lens!(run.asks_database), is_inverted: false }),
-        row("probe", strings::PROBE, &SliderSetting { lens: lens!(run.probe_s), min: 1, max: |_| 60 }),
-        row("failures", strings::FAILURES, &SliderSetting { lens: lens!(run.n_failures), min: 1, max: |_| 10 }),
+        row("probe", strings::PROBE, &SliderSetting { lens: lens!(run.probe_s), min: 1, max: |_| 60 })
+            .advanced("probes"),
+        row("failures", strings::FAILURES, &SliderSetting { lens: lens!(run.n_failures), min: 1, max: |_| 10 })
+            .advanced("probes"),
         row(
             "surge",
             strings::SURGE,
             &IntegerSetting { lens: lens!(run.surge_percent), min: 0, max: 100, stops: PERCENTS },
-        ),
+        )
+        .advanced("changes"),
         row(
             "missing",
             strings::UNAVAILABLE,
@@ -109,7 +117,8 @@ impl Config for HealingConfig {
             strings::TARGET,
             &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: strings::target },
         ),
-        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: 60, stops: LENGTHS }),
+        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: 60, stops: LENGTHS })
+            .advanced("what-happens"),
         state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
     ];
 

@@ -221,10 +221,14 @@ fn is_still_slow(settings: &Settings) -> bool {
 pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
-        (Incident::Silent, _) => "The run ends before the lost pods are replaced. You can lengthen it under Settings.",
-        (Incident::Database, _) => "The run ends before the pods have recovered. You can lengthen it under Settings.",
+        (Incident::Silent, _) => {
+            "The run ends before the lost pods are replaced. You can lengthen it under Settings, Advanced."
+        }
+        (Incident::Database, _) => {
+            "The run ends before the pods have recovered. You can lengthen it under Settings, Advanced."
+        }
         (Incident::Load, _) if settings.target_percent.is_none() => {
-            "The load has risen beyond what the pods can carry, and no autoscaler adds more. You can choose one under Settings."
+            "The load has risen beyond what the pods can carry, and no autoscaler adds more. You can choose one beside the picture."
         }
         (Incident::Update, Version::Broken) if !settings.has_readiness => {
             "The new pods never work, but without a readiness probe they replace the old ones anyway."
@@ -235,7 +239,9 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
         (Incident::Update, Version::Slow) if 2 * settings.busy_permille > 1_000 * u16::from(settings.limit) => {
             "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
         }
-        (Incident::Update, _) => "The run ends before the update has settled. You can lengthen it under Settings.",
+        (Incident::Update, _) => {
+            "The run ends before the update has settled. You can lengthen it under Settings, Advanced."
+        }
         (Incident::Bug, _) => {
             "Every restart hits the same bug, so the pods stay in a crash loop (CrashLoopBackOff). The wait between restarts doubles, up to a limit."
         }

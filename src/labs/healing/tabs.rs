@@ -2,13 +2,16 @@
 
 use std::rc::Rc;
 
+use faultline_model::kubernetes::Incident;
 use faultline_model::kubernetes::{INCIDENT_S, KubernetesOutcome};
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::HealingConfig;
 use super::theory::theory;
+use super::view::sidebar_keys;
 use super::{report, strings};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
@@ -16,7 +19,7 @@ use crate::lab_kit::theory::MAIN_IDEA;
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::ui::format;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{client_only, hint, panel};
+use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::verdicts::verdicts;
 
 /// A run together with the session that produced it.
@@ -36,6 +39,7 @@ static TABS: TabSet<HealingTabProps> = TabSet {
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(format::whole_seconds)),
         section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
     condition: |HealingTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.outcome),
     report: |props| report::report(&props.run.session.config.run, &props.run.outcome),
@@ -58,19 +62,29 @@ fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect()), origin])
 }
 
+/// Renders the settings that are not beside the picture. Those that describe another incident are left out.
 fn settings_tab(session: &Session<HealingConfig>) -> Html {
-    let all = |keys: &[&str]| vec![fields(session, "", keys)];
-    let hinted = |keys: &[&str], text: &'static str| vec![fields(session, "", keys), hint(text)];
+    let incident = session.config.run.trouble;
+    let details = [("times", Incident::Load), ("version", Incident::Update), ("slow", Incident::Database)];
+    let details = details.into_iter().filter(|(key, of)| *of == incident || session.reveals(key));
+    let details: Vec<&str> = details.map(|(key, _)| key).collect();
+    let group = |part: &'static str, title, keys: &[&'static str], note: Option<&'static str>| {
+        let keys: Vec<&str> = keys.iter().copied().filter(|key| !sidebar_keys(incident).contains(key)).collect();
+        if keys.is_empty() {
+            return html! { <div class={part} hidden=true></div> };
+        }
+        panel(part, title, vec![fields(session, "", &keys), note.map_or_else(placeholder, hint)])
+    };
     html! {
         <div class="panels">
             <div class="column">
-                { panel("what-happens", strings::INCIDENT_PANEL, all(&["times", "version", "slow", "run"])) }
-                { panel("nodes-and-pods", strings::CLUSTER, all(&["nodes", "pods", "limit", "start"])) }
+                { group("what-happens", strings::INCIDENT_PANEL, &details, None) }
+                { group("nodes-and-pods", strings::CLUSTER, &["nodes", "pods", "start"], None) }
             </div>
             <div class="column">
-                { panel("silence", strings::NODE_FAILURE, all(&["grace", "luck", "tolerate"])) }
-                { panel("probes", strings::PROBES, hinted(&["ready", "asks", "probe", "failures"], strings::PROBES_HINT)) }
-                { panel("changes", strings::CHANGES, hinted(&["surge", "missing", "scale"], strings::CHANGES_HINT)) }
+                { group("silence", strings::NODE_FAILURE, &["grace", "tolerate"], None) }
+                { group("probes", strings::PROBES, &["ready", "asks"], Some(strings::PROBES_HINT)) }
+                { group("changes", strings::CHANGES, &["missing", "scale"], Some(strings::CHANGES_HINT)) }
             </div>
         </div>
     }

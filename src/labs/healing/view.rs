@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::kubernetes::Incident;
 use faultline_model::kubernetes::KubernetesOutcome;
 use yew::prelude::*;
 
@@ -55,10 +56,23 @@ pub fn HealingLab() -> Html {
         working,
         tabs: tabs.render(&props),
     };
-    page.view(&props.run.session, &PAGE_SPEC, slots)
+    let spec =
+        TimelinePageSpec { sidebar_keys: sidebar_keys(props.run.session.config.run.trouble), at: AT, ..PAGE_SPEC };
+    page.view(&props.run.session, &spec, slots)
 }
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &HealingConfig, viewport: Viewport) -> Html {
     HealingRenderer::new(&config.run, &outcome(&config.run), viewport.is_narrow).render(config.initial_time(), None)
+}
+
+/// Returns the settings beside the picture, which end with the remedies for the incident.
+pub fn sidebar_keys(incident: Incident) -> &'static [&'static str] {
+    match incident {
+        Incident::Silent => &["busy", "trouble", "grace", "tolerate"],
+        Incident::Load => &["busy", "trouble", "scale"],
+        Incident::Update => &["busy", "trouble", "ready", "missing"],
+        Incident::Database => &["busy", "trouble", "asks"],
+        Incident::Bug => &["busy", "trouble"],
+    }
 }

@@ -130,7 +130,7 @@ impl Config for HistoryConfig {
         ),
         row("model", strings::MODEL_LABEL, &ChoiceSetting { lens: lens!(model), choices: MODELS, name: Model::name }),
         row("results", strings::VERDICTS_LABEL, &BoolSetting { lens: lens!(shows_verdicts), is_inverted: false }),
-        row("exam", EXAM_LABEL, &IntegerSetting { lens: lens!(exam), min: 0, max: EXAM_MAX, stops: &[] }),
+        row("exam", EXAM_LABEL, &IntegerSetting { lens: lens!(exam), min: 0, max: EXAM_MAX, stops: &[] }).link_only(""),
     ];
 
     fingerprint_field!(trace);

@@ -9,7 +9,7 @@ pub const CONTROLS: &str = "Story and definitions";
 pub const WITNESS: &str = "Witness or conflict";
 pub const DEFINITIONS: &str = "The six models";
 pub const OPERATIONS: &str = "Operations";
-pub const SETTINGS: &str = "Verdicts and exam";
+pub const SETTINGS: &str = "Show or hide verdicts";
 pub const RESET: &str = "Start again";
 
 pub const HISTORY_LABEL: &str = "History as text";

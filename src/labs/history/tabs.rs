@@ -12,6 +12,7 @@ use super::settings::{HistoryConfig, notation, parse_history};
 use super::theory::theory;
 use super::{edit, fingerprint, report, strings, view_model};
 use crate::content;
+use crate::lab_kit::advanced::{ADVANCED, advanced, has_advanced};
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
@@ -19,7 +20,7 @@ use crate::lab_kit::history_link::LINK_OPS_MAX;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -48,8 +49,14 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
         section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
             let tools = html! { <p class="tools">{ session_tools(&props.session, strings::RESET) }</p> };
-            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results", "exam"]), tools])
+            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"]), tools])
         }),
+        optional_section(
+            Tab::Settings,
+            ADVANCED,
+            |props| has_advanced(&props.session),
+            |props| advanced(&props.session),
+        ),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config),

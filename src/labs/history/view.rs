@@ -100,8 +100,8 @@ pub fn HistoryLab() -> Html {
     let controls = html! {
         <>
             <div hidden={is_asking}>{ notation.render(&props) }</div>
-            <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source) }</div>
-            <p class="hint" hidden={is_asking}>{ dynamic_text(strings::in_partition(config.model)) }</p>
+            <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source, &layout.mode) }</div>
+            <p class="hint" hidden={is_asking || layout.mode.is_story()}>{ dynamic_text(strings::in_partition(config.model)) }</p>
         </>
     };
     let file = config.file.clone().filter(|_| !is_asking);

@@ -7,18 +7,28 @@ use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::{fields, wrapper_classes};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::live_params::initial_config;
 use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::format::{fixed, format_thousands};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::dynamic_text;
+use crate::ui::widgets::{dynamic_text, select};
 
 /// The slider's longest timeout tolerates one lost heartbeat fewer than this.
 const N_STOPS: u32 = 5;
+/// The view option of the story steps that come before the first false positive.
+const NO_TRADE_OFF: &str = "no-trade-off";
 
 /// Renders the controls.
 pub fn controls(session: &Session<MembershipConfig>) -> Html {
+    let examples = (*session.mode() == Mode::Play).then(|| examples(session));
+    html! { <><div class="detector" hidden={examples.is_none()}>{ for examples }</div>{ detector_controls(session) }</> }
+}
+
+fn detector_controls(session: &Session<MembershipConfig>) -> Html {
     let config = &session.config;
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
@@ -81,23 +91,41 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         _ => "< 0.1".to_owned(),
     };
     let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
+    let hidden = matches!(session.mode(), Mode::Story { step, .. } if step.has_view(NO_TRADE_OFF));
     let power = html! { <span hidden={n_losses < 2 || loss == 0.0}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };
     html! {
         <>
             <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider(field, &session.drag, on_slide) }</div>
-            <table class="trade-off">
+            <table class="trade-off" {hidden}>
                 <caption>{ "Expected from random loss alone" }</caption>
                 <tbody>
                     { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
                     { row("False positives per server per hour", &rate) }
                 </tbody>
             </table>
-            <p class="working">
+            <p class="working" {hidden}>
                 <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
                 <span>{ explain_share(loss, n_losses) }</span>
             </p>
         </>
     }
+}
+
+/// Renders the choice between the monitor, all-to-all heartbeats and gossip. Each opens its own example.
+fn examples(session: &Session<MembershipConfig>) -> Html {
+    let options = strings::EXAMPLES.map(|(value, name)| (value.to_owned(), name.to_owned())).into();
+    let selected = match session.config.detector {
+        _ if session.config.has_monitor() => "monitor",
+        DetectorKind::Swim => "gossip",
+        _ => "all",
+    };
+    let session = session.clone();
+    let on_select = Callback::from(move |value: String| match value.as_str() {
+        "monitor" => session.restart(initial_config()),
+        "all" => session.restart(MembershipConfig::from_query("live=on").0),
+        _ => session.edit(MembershipConfig::default()),
+    });
+    html! { <div class="fields">{ select(strings::WATCHER, options, selected, on_select) }</div> }
 }
 
 #[cfg(test)]

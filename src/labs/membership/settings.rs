@@ -202,7 +202,8 @@ impl Config for MembershipConfig {
             "way",
             strings::DETECTOR_KIND,
             &ChoiceSetting { lens: lens!(detector), choices: DETECTORS, name: strings::detector },
-        ),
+        )
+        .advanced_choices(&["phi"]),
         row("helpers", strings::HELPERS, &SliderSetting { lens: lens!(helpers), min: 0, max: |_| 5 }),
         row(
             "patience",
@@ -241,7 +242,7 @@ impl Config for MembershipConfig {
             },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
         row(
             "crowd",
             strings::LARGE_CLUSTER_SIZE,
@@ -252,7 +253,7 @@ impl Config for MembershipConfig {
                 stops: &[10, 30, 100, 300, 1_000],
             },
         ),
-        scenario::seed(),
+        scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),

@@ -68,7 +68,7 @@ pub const RELEASE: &str = "Deliver its messages";
 
 pub const WHY_GOSSIP: &str = "If each of n servers watches all the others, they send n × (n − 1) heartbeats per interval. With a gossip protocol such as SWIM, each server probes only one other, and asks a few helpers to check before it suspects that server.";
 pub const SIMULATING: &str = "Simulating crashes …";
-pub const ONLY_SWIM: &str = "This estimate is for SWIM. Choose gossip under Settings.";
+pub const ONLY_SWIM: &str = "This estimate is for SWIM. Choose gossip beside the picture, in Play.";
 pub const JOB_STRINGS: ProgressStrings = ProgressStrings {
     running: "Running …",
     stopped: "Stopped: not all runs are done.",

@@ -13,18 +13,16 @@ use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
 use super::theory::theory;
 use super::view_matrix::{Snapshot, render_matrix};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::last_result::LastResult;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::format::seconds;
-use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
+use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;
 use crate::viz::verdicts::guarantees_panel;
@@ -55,7 +53,8 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
             let is_open = props.page.layout.is_open(Tab::Theory);
             client_only(|| html! { <LargeCluster session={props.page.session.clone()} {is_open} /> })
         }),
-        section(Tab::Settings, "Who watches whom · Network", |props| settings_tab(&props.page)),
+        section(Tab::Settings, "Detector · Network", |props| settings_tab(&props.page)),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
     condition: |props, name, value| condition(name, value, props.page.config(), &props.run),
     report: |props| strings::report(props.page.config(), &props.run),
@@ -115,27 +114,10 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
     };
     html! {
         <div class="panels">
-            { panel("detector", strings::DETECTOR, vec![examples(session), fields(session, "", keys), hint(strings::messages(config))]) }
-            { panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "seed"])]) }
+            { panel("detector", strings::DETECTOR, vec![ fields(session, "", keys), hint(strings::messages(config))]) }
+            { panel("network", strings::NETWORK, vec![fields(session, "", &["lat"])]) }
         </div>
     }
-}
-
-/// Renders the choice between the monitor, all-to-all heartbeats and gossip. Each opens its own example.
-fn examples(session: &Session<MembershipConfig>) -> Html {
-    let options = strings::EXAMPLES.map(|(value, name)| (value.to_owned(), name.to_owned())).into();
-    let selected = match session.config.detector {
-        _ if session.config.has_monitor() => "monitor",
-        DetectorKind::Swim => "gossip",
-        _ => "all",
-    };
-    let session = session.clone();
-    let on_select = Callback::from(move |value: String| match value.as_str() {
-        "monitor" => session.restart(initial_config()),
-        "all" => session.restart(MembershipConfig::from_query("live=on").0),
-        _ => session.edit(MembershipConfig::default()),
-    });
-    html! { <div class="fields">{ select(strings::WATCHER, options, selected, on_select) }</div> }
 }
 
 /// Renders the menu of actions on the cluster at the playhead.

@@ -36,7 +36,7 @@ pub fn more(session: &MultiLeaderSession) -> Html {
     panel("more", strings::MORE, parts)
 }
 
-/// Renders the network settings and the seed.
+/// Renders the network latency.
 pub fn network(session: &MultiLeaderSession) -> Html {
-    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat"])])
 }

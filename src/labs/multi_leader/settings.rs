@@ -295,8 +295,8 @@ impl Config for MultiConfig {
             },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
-        row("dup", strings::DUPLICATION, &PercentSetting { lens: lens!(duplication) }),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", strings::DUPLICATION, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
         row(
             "a",
             strings::VERSION_A,
@@ -317,7 +317,7 @@ impl Config for MultiConfig {
                 control: Control::Hidden,
             },
         ),
-        scenario::seed(),
+        scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
         row(

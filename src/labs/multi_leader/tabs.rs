@@ -15,6 +15,7 @@ use super::settings::Workload;
 use super::strings;
 use super::theory::theory;
 use super::version_vectors::comparison_panel;
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
@@ -61,6 +62,7 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
             "Example · Topology · Network",
             |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
+        section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
     condition: |page, name, value| condition(name, value, page.config(), &full_run(page)),
     report: |page| strings::report(page.config(), &full_run(page)),

@@ -122,7 +122,8 @@ impl Config for OnceConfig {
         .hint(strings::RETENTION_HINT),
         row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
         row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
-        row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }),
+        row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 })
+            .link_only("chances"),
         row("row", strings::ROW_LABEL, &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 

@@ -3,7 +3,6 @@
 use faultline_model::delivery_semantics::{
     self, DeliveryEventKind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step, table,
 };
-use faultline_model::tick::Tick;
 
 pub const VISUALISATION: &str = "The queue, its consumers and the crash";
 pub const CONTROLS: &str = "Story and controls";
@@ -13,9 +12,6 @@ pub const ORDERS: &str = "All orderings";
 pub const ORDERS_HINT: &str = "How many times Ana is charged in the worst case, for each ordering of the steps (rows) and each \
     transaction (columns), with your other settings.";
 pub const REDELIVERY: &str = "Redelivery rate";
-pub const REDELIVERY_HINT: &str = "Lost messages and slow consumers cause redeliveries even without a crash. The simulated figures \
-    are 95 % confidence intervals from 50,000 messages.";
-pub const REDELIVERY_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const DELIVERIES: &str = "Mean deliveries per message";
 pub const SETTINGS: &str = "Keys and timeouts";
 pub const GUARANTEES: &str = "Guarantees";
@@ -146,11 +142,6 @@ pub fn consumers_between(last: u8, n_charges: u8) -> String {
 pub fn guarantees(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
     let violations = |violates: fn(u8) -> bool| runs.iter().filter(|run| violates(run.n_paid)).collect();
     [(AT_MOST_ONCE, violations(|n| n > 1)), (AT_LEAST_ONCE, violations(|n| n == 0))]
-}
-
-/// Labels the probability of redelivery when the processing time is random with mean `work`.
-pub fn redelivery_label(work: Tick) -> String {
-    format!("Redelivered if processing takes {work} on average")
 }
 
 /// Formats the worst outcomes among the runs: `once`, `twice`, `never or twice`.

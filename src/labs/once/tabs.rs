@@ -4,27 +4,24 @@ use std::rc::Rc;
 
 use faultline_model::delivery_semantics::table as runs_of;
 use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, ORDERS, Plan, Step};
-use faultline_model::maths::delivery::{deliveries, redelivery_probability, sample_deliveries, sample_redeliveries};
-use faultline_model::tick::Tick;
+use faultline_model::maths::delivery::deliveries;
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::{OnceConfig, TRANSACTIONS};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, report, strings, svg};
-use crate::lab_kit::controls::{field, fields, session_tools};
+use crate::lab_kit::advanced::{ADVANCED, advanced_with, has_advanced};
+use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::theory::{Chapter, MAIN_IDEA, main_idea};
-use crate::ui::format::{fixed, percent};
+use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
 use crate::viz::verdicts::guarantee_list;
-
-/// Number of messages in each Monte Carlo estimate.
-const N_MESSAGES: u32 = 50_000;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -40,10 +37,13 @@ static TABS: TabSet<OnceTabProps> = TabSet {
         section(Tab::Run, strings::EVENT_LOG, event_log_tab),
         section(Tab::Theory, MAIN_IDEA, |props| main_idea_tab(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
-        section(Tab::Theory, strings::REDELIVERY, |props| {
-            redelivery_tab(&props.session, props.layout.is_open(Tab::Theory))
-        }),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
+        optional_section(
+            Tab::Settings,
+            ADVANCED,
+            |props| has_advanced(&props.session),
+            |props| advanced_with(&props.session, || redeliveries(&props.session.config)),
+        ),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config, &props.runs),
     report: |props| report::report(&props.session.config, &props.runs),
@@ -126,38 +126,14 @@ fn orders_tab(plan: &Plan) -> Html {
     )
 }
 
-/// Renders the probability of redelivery. The simulation takes several milliseconds, so it only runs while the tab is
-/// open.
-fn redelivery_tab(session: &Session<OnceConfig>, is_open: bool) -> Html {
-    panel(
-        "chances",
-        strings::REDELIVERY,
-        vec![
-            hint(strings::REDELIVERY_HINT),
-            html! { <div class="fields inline">{ field(session, "loss") }</div> },
-            if is_open { redelivery_table(&session.config) } else { placeholder() },
-        ],
-    )
-}
-
-/// Renders the closed forms next to the Monte Carlo estimates.
-fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
-    let mean = sample_deliveries(loss, N_MESSAGES, 1).map_or_else(String::new, |mean| {
-        format!("{} to {}", fixed(mean.value - mean.half, 3), fixed(mean.value + mean.half, 3))
-    });
-    // Mean processing times of a sixth, a third and two thirds of the visibility timeout.
-    let slow = [1, 2, 4].map(|sixths| {
-        let work = Tick(plan.hidden.0 * sixths / 6);
-        let (low, high) = sample_redeliveries(plan.hidden, work, N_MESSAGES, 1).interval95();
-        let exact = percent(redelivery_probability(plan.hidden, work), 2);
-        row(strings::redelivery_label(work), vec![exact, format!("{} to {}", percent(low.up, 2), percent(high.up, 2))])
-    });
-    let rows = std::iter::once(row(strings::DELIVERIES, vec![fixed(deliveries(loss), 3), mean])).chain(slow);
-    table(strings::REDELIVERY, &head(&strings::REDELIVERY_HEAD), rows.collect())
-}
-
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
-    let keys = ["number", "error", "wait", "work", "keep", "tries", "row"];
+    let keys = ["number", "error", "wait", "work", "keep", "tries"];
     let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
     panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys), tools])
+}
+
+/// Renders the effect of a link's message loss, which the picture does not show.
+fn redeliveries(config: &OnceConfig) -> Html {
+    let text = format!("{}: {}.", strings::DELIVERIES, fixed(deliveries(config.loss), 3));
+    html! { <p class="chances" role="status">{ dynamic_text(text) }</p> }
 }

@@ -77,7 +77,7 @@ pub fn more(session: &PlacementSession) -> Html {
         <div class="fields">
             { if session.config.source == Source::Imported { placeholder() } else { field(session, "n") } }
             { skew_slider(session) }
-            { for ["shards", "weights", "seed"].map(|key| field(session, key)) }
+            { for ["shards", "weights"].map(|key| field(session, key)) }
         </div>
     };
     panel("more", strings::MORE, vec![fields])

@@ -44,18 +44,20 @@ impl LabSpec for PlacementConfig {
         ("hot-keys", strings::HOT),
         ("own-keys", strings::IMPORT),
         ("more", strings::MORE),
-        ("sizing", strings::SIZING),
-        ("routing", strings::routing::TITLE),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
+    const RETIRED: &'static [EmbedOption] = &[("sizing", strings::SIZING), ("routing", strings::routing::TITLE)];
 
     fn page() -> Html {
         html! { <view::PlacementLab /> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
+        if routing::ROUTING.is_named_in(&props.query) {
+            return routing::figure(self, props.viewport.is_narrow);
+        }
         if self.example.is_shown {
             return example::svg::render_static(&self.example, props.viewport.is_narrow);
         }

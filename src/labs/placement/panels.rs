@@ -1,8 +1,8 @@
-//! Panels of the lab's tabs: per-node loads, request fan-out, salting and shard sizing.
+//! Panels of the lab's tabs: per-node loads, request fan-out and salting.
 
 use yew::prelude::*;
 
-use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
+use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::controls::fields;
@@ -74,13 +74,4 @@ fn before_and_after(state: &PlacementState) -> Html {
     };
     let rows = unsalted.iter().zip(&run.outcomes).map(line).collect();
     table(strings::HOT, &head(&strings::HOT_COLUMNS), rows)
-}
-
-/// Renders the shard sizing table, for the current data and after growth.
-pub fn sizing(state: &PlacementState) -> Html {
-    let fields = client_only(|| fields(&state.session, "inline", &["gb", "mbs", "overhead"]));
-    let line = |sizing: &SizingRow| row(strings::sizing_name(sizing), strings::sizing_cells(sizing));
-    let rows = sizing_rows(state.config()).iter().map(line).collect();
-    let table = table(strings::SIZING, &head(&strings::SIZING_COLUMNS), rows);
-    panel("sizing whole", strings::SIZING, vec![fields, table, hint(strings::SIZING_HINT)])
 }

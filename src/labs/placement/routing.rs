@@ -1,4 +1,4 @@
-//! The request routing panel: compares the three routing approaches on the same requests while shards move.
+//! The request routing figure: compares the three routing approaches on the same requests while shards move.
 
 use faultline_model::maths::routing::{stale_share, steady_state_hops};
 use faultline_model::placement::routing::{
@@ -8,13 +8,12 @@ use yew::prelude::*;
 
 use super::settings::PlacementConfig;
 use super::strings::routing as strings;
-use super::view::PlacementState;
-use crate::lab_kit::controls::fields;
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, panel, status};
+use crate::lab_kit::side_topic::SideTopic;
+use crate::ui::widgets::status;
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// The routing approaches; each is a table row and a chart series.
+pub const ROUTING: SideTopic = SideTopic { part: "routing", title: strings::TITLE, keys: &["rm", "rr", "rc", "rw"] };
+/// The routing approaches; each is a chart series.
 pub const ROUTES: [Route; 3] = [Route::AnyNode, Route::Tier, Route::Client];
 /// Seconds per point of the chart.
 const POINT_S: usize = 5;
@@ -68,22 +67,11 @@ impl RoutingRun {
     }
 }
 
-/// Renders the panel.
-pub fn routes(state: &PlacementState, is_narrow: bool) -> Html {
-    let all = RoutingRun::all(state.config());
-    let rows = all.iter().map(|run| row(strings::route(run.route), strings::cells(run))).collect();
-    panel(
-        "routing",
-        strings::TITLE,
-        vec![
-            hint(strings::intro(&all[0].settings)),
-            fields(&state.session, "", &["rm", "rr", "rc", "rw"]),
-            status(strings::description(&all)),
-            table(strings::TITLE, &head(&strings::HEAD), rows),
-            misrouted_chart(&all, is_narrow),
-            hint(strings::HINT),
-        ],
-    )
+/// Renders the chart, with its totals below it.
+pub fn figure(config: &PlacementConfig, is_narrow: bool) -> Html {
+    let all = RoutingRun::all(config);
+    let totals = format!("{} {}", strings::description(&all), strings::costs(&all));
+    html! { <div class="chart-with-totals">{ misrouted_chart(&all, is_narrow) }{ status(totals) }</div> }
 }
 
 /// Charts the share of misrouted requests over time.
@@ -99,7 +87,8 @@ fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
     };
     let series: Vec<Series> = all.iter().map(series).collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |max: f64, (_, y)| max.max(*y));
-    let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
+    // The axis rarely changes, so that the figure's settings can be compared.
+    let to = if highest <= 50.0 { 50.0 } else { 100.0 };
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
         description: strings::description(all),

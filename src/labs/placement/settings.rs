@@ -272,7 +272,8 @@ impl Config for PlacementConfig {
                 format: String::clone,
                 control: Control::Hidden,
             },
-        ),
+        )
+        .in_advanced_panel(),
         state_row(
             "keys",
             &TextSetting {
@@ -281,7 +282,8 @@ impl Config for PlacementConfig {
                 format: String::clone,
                 control: Control::Hidden,
             },
-        ),
+        )
+        .in_advanced_panel(),
         row("n", strings::N_KEYS, &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
         row(
             "access",
@@ -335,29 +337,35 @@ impl Config for PlacementConfig {
                 name: |measure| measure.map_or("", strings::measure),
             },
         ),
-        row("gb", strings::GB, &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", strings::MB_S, &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
+        row("gb", strings::GB, &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] })
+            .in_optional_section(),
+        row("mbs", strings::MB_S, &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] })
+            .in_optional_section(),
         row(
             "overhead",
             strings::OVERHEAD,
             &IntegerSetting { lens: lens!(sizes.overhead_mb), min: 0, max: OVERHEAD_MB_MAX, stops: &[] },
-        ),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        )
+        .in_optional_section(),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
         row(
             "rr",
             strings::routing::REFRESH,
             &IntegerSetting { lens: lens!(routing.refresh_s), min: 0, max: REFRESH_S_MAX as u32, stops: REFRESHES_S },
-        ),
+        )
+        .in_optional_section(),
         row(
             "rm",
             strings::routing::MOVES,
             &IntegerSetting { lens: lens!(routing.moves_per_min), min: 0, max: MOVES_PER_MIN_MAX as u32, stops: MOVES },
-        ),
+        )
+        .in_optional_section(),
         row(
             "rc",
             strings::routing::CLIENTS,
             &IntegerSetting { lens: lens!(routing.n_clients), min: 1, max: CLIENTS_MAX as u32, stops: CLIENTS },
-        ),
+        )
+        .in_optional_section(),
         row(
             "rw",
             strings::routing::ON_WRONG_NODE,
@@ -366,7 +374,8 @@ impl Config for PlacementConfig {
                 choices: ON_WRONG_NODE,
                 name: strings::routing::on_wrong_node,
             },
-        ),
+        )
+        .in_optional_section(),
     ];
 
     fingerprint_field!(trace);

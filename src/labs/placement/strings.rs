@@ -78,20 +78,13 @@ pub const SIZING: &str = "How many shards do you need?";
 pub const GB: &str = "Current data size, GB";
 pub const MB_S: &str = "Bandwidth per server, MB/s";
 pub const OVERHEAD: &str = "Memory per shard, MB";
-pub const SIZING_HINT: &str = "With a fixed number of shards, each shard grows with the data. If shards \
-    split at 10 GB, as in HBase by default, their size stays bounded and their number grows. Even an empty shard \
-    needs memory: about 2 MB in HBase, and about 40 MB according to AWS’s advice for OpenSearch. If a server is \
-    lost, the others share the work of restoring its shards from replicas.";
 
-pub const SIZING_COLUMNS: [&str; 6] =
-    ["Shards", "Number", "Size of each", "Time to move one", "Time to replace a lost server", "Memory per server"];
 pub const IMPORT: &str = "Your own keys";
 pub const IMPORT_LINK_HINT: &str = "This list is too long for a link. The link carries only its fingerprint, so \
     whoever opens it needs the same list.";
 
 pub const IMPORT_MISSING: &str = "This link’s keys are missing";
-pub const NO_IMPORT: &str =
-    "You have not added any keys yet, so the picture shows generated posts. Paste or open a list under Settings.";
+pub const NO_IMPORT: &str = "You have not added any keys yet, so the picture shows generated posts. Paste or open a list under Settings, Advanced.";
 
 pub const SEED: &str = "Seed";
 
@@ -467,7 +460,7 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
 /// Returns the notice for a URL whose imported keys stayed in another browser.
 pub fn import_unavailable(fingerprint: &str) -> String {
     format!(
-        "This link refers to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where it was opened. Open the same list under Settings to see the same result. Until then, the page shows generated posts."
+        "This link refers to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where it was opened. Open the same list under Settings, Advanced, to see the same result. Until then, the page shows generated posts."
     )
 }
 
@@ -624,7 +617,7 @@ pub fn size(bytes: u64) -> String {
 }
 
 /// Returns the label of a sizing row: its policy and data size.
-pub fn sizing_name(sizing: &SizingRow) -> String {
+fn sizing_name(sizing: &SizingRow) -> String {
     let when = if sizing.is_grown { "× 100" } else { "now" };
     match sizing.is_fixed {
         true => format!("{}, fixed; {when}", sizing.sizes.n_shards),
@@ -632,34 +625,22 @@ pub fn sizing_name(sizing: &SizingRow) -> String {
     }
 }
 
-/// Returns the cells of a sizing row.
-pub fn sizing_cells(sizing: &SizingRow) -> Vec<String> {
+pub fn sizing_line(sizing: &SizingRow) -> String {
     let sizes = &sizing.sizes;
-    vec![
+    format!(
+        "Shards, {}: {} of {}, one moves in {}, a lost server is replaced in {}, {} of memory on a server",
+        sizing_name(sizing),
         format_thousands(sizes.n_shards),
         size(sizes.shard_bytes),
         format::duration_rounded_up(sizes.move_time),
         format::duration_rounded_up(sizes.recovery_time),
-        size(sizes.node_memory),
-    ]
-}
-
-fn sizing_line(sizing: &SizingRow) -> String {
-    let cells = sizing_cells(sizing);
-    format!(
-        "Shards, {}: {} of {}, one moves in {}, a lost server is replaced in {}, {} of memory on a server",
-        sizing_name(sizing),
-        cells[0],
-        cells[1],
-        cells[2],
-        cells[3],
-        cells[4]
+        size(sizes.node_memory)
     )
 }
 
-/// UI strings of the request routing panel.
+/// UI strings of the request routing figure.
 pub mod routing {
-    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route, Routing};
+    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
 
     use super::super::routing::RoutingRun;
     use crate::ui::format::{counted, fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
@@ -671,32 +652,6 @@ pub mod routing {
     pub const ON_WRONG_NODE: &str = "What a former owner does";
     pub const TIME: &str = "Time, min";
     pub const MISROUTED_SHARE: &str = "Misrouted requests, %";
-    pub const HEAD: [&str; 8] = [
-        "Who holds the table",
-        "Hops with no moves",
-        "By formula",
-        "Hops while shards move",
-        "Misrouted",
-        "By formula",
-        "Failed requests",
-        "Tables, updates",
-    ];
-    pub const HINT: &str = "A hop is one message on the way to the owner. If clients contact any \
-    server, it must forward all but 1/N of the requests, which gives 2 − 1/N hops. Suppose that each shard moves \
-    at rate μ and a table is refreshed every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are stale, \
-    where x = μTN/(N − 1), unless they are corrected earlier. Shards move at random, so the measured share \
-    differs slightly. A server always knows about its own moves.";
-
-    pub fn intro(settings: &Routing) -> String {
-        format!(
-            "A routing table says which server owns each shard. It can live on every server, in a routing tier of two \
-             routers, or on every client. In this five-minute run, shards move for two minutes. Until a table is \
-             refreshed, some requests reach a former owner, which knows the new one. The run has {} on {}, \
-             and 100 requests a second.",
-            pluralise_large(settings.n_shards.into(), "shard"),
-            pluralise_large(settings.n_nodes.into(), "server")
-        )
-    }
 
     pub fn on_wrong_node(action: OnWrongNode) -> &'static str {
         match action {
@@ -722,18 +677,13 @@ pub mod routing {
         run.predicted_stale_share().map(|share| percent(share, 1))
     }
 
-    /// Returns a table row's cells for the columns of [`HEAD`].
-    pub fn cells(run: &RoutingRun) -> Vec<String> {
-        let (before, moving) = (run.before_moves(), run.during_moves());
-        vec![
-            hops(before.hops_milli()),
-            fixed(run.predicted_hops(), 2),
-            hops(moving.hops_milli()),
-            percent_from_ppm(10 * moving.wrong_milli_percent(), 1),
-            stale(run).unwrap_or_else(|| "–".to_owned()),
-            format_thousands(run.outcome.total.n_failed.into()),
-            format!("{}, {}", run.settings.n_tables(), format_thousands(run.outcome.n_table_reads.into())),
-        ]
+    /// Gives the hops that each approach needs, and the requests that fail, if any do.
+    pub fn costs(all: &[RoutingRun; 3]) -> String {
+        let [any, tier, client] = all.each_ref().map(|run| hops(run.before_moves().hops_milli()));
+        let hops = format!("Hops per request while no shard moves: {client}, {tier} and {any}.");
+        let n_failed = all.each_ref().map(|run| run.outcome.total.n_failed);
+        let [any, tier, client] = n_failed.map(|n| format_thousands(n.into()));
+        if n_failed == [0; 3] { hops } else { format!("{hops} Failed requests: {client}, {tier} and {any}.") }
     }
 
     /// Compares the three routing approaches in a sentence.

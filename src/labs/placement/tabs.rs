@@ -6,19 +6,22 @@ use super::challenge::condition;
 use super::controls::{more, size};
 use super::example;
 use super::key_import::import_panel;
-use super::panels::{details, fan_out, hot_keys, sizing};
-use super::routing::routes;
+use super::panels::{details, fan_out, hot_keys};
+use super::routing::{self, ROUTING};
+use super::run::sizing_rows;
 use super::run::{Measure, PlacementResult, task};
 use super::settings::Source;
 use super::strategies::strategies;
 use super::strings;
 use super::view::PlacementState;
+use crate::lab_kit::advanced::advanced_with;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::side_topic::SideTopic;
+use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, optional_section, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Offload;
-use crate::ui::widgets::client_only;
+use crate::ui::widgets::{client_only, dynamic_text};
 
 /// Input of the lab's tabs.
 #[derive(Clone)]
@@ -34,14 +37,22 @@ pub struct PlacementTabProps {
     pub offload: Offload<PlacementResult>,
 }
 
+const SIZING: SideTopic = SideTopic { part: "sizing", title: strings::SIZING, keys: &["gb", "mbs", "overhead"] };
+
 static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
+        optional_section(Tab::Theory, "Routing", |props| ROUTING.is_revealed(&props.state.session), routing_tab),
+        optional_section(Tab::Theory, "Shard sizes", |props| SIZING.is_revealed(&props.state.session), sizing_tab),
         section(Tab::Theory, MAIN_IDEA, |props| example::panels::main_idea(props.layout.viewport.is_narrow)),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
         section(Tab::Run, "Load per server", |props| details_tab(&props.state)),
-        section(Tab::Settings, "Large runs · Your own keys", |props| import_tab(&props.state)),
-        section(Tab::Theory, "", |props| sizing(&props.state)),
-        section(Tab::Theory, "Routing", |props| client_only(|| routes(&props.state, props.layout.viewport.is_narrow))),
+        section(Tab::Settings, "Large runs", |props| settings_tab(&props.state)),
+        section(Tab::Settings, "Advanced, with your own keys", |props| {
+            advanced_with(
+                &props.state.session,
+                || html! { <div data-setting="own">{ import_panel(&props.state) }</div> },
+            )
+        }),
     ],
     condition: |PlacementTabProps { state, .. }, name, value| condition(name, value, state.config(), &state.run),
     report: |PlacementTabProps { state, .. }| match state.config().example {
@@ -70,8 +81,17 @@ fn details_tab(state: &PlacementState) -> Html {
     html! { <div class="panels">{ details(state) }{ fan_out(state) }{ hot_keys(state) }</div> }
 }
 
-fn import_tab(state: &PlacementState) -> Html {
-    client_only(
-        || html! { <div class="panels">{ size(&state.session) }{ more(&state.session) }{ import_panel(state) }</div> },
-    )
+fn settings_tab(state: &PlacementState) -> Html {
+    client_only(|| html! { <div class="panels">{ size(&state.session) }{ more(&state.session) }</div> })
+}
+
+fn routing_tab(PlacementTabProps { state, layout, .. }: &PlacementTabProps) -> Html {
+    ROUTING.view(&state.session, layout, routing::figure(state.config(), layout.viewport.is_narrow))
+}
+
+/// Renders the report's lines about shard sizes.
+fn sizing_tab(PlacementTabProps { state, layout, .. }: &PlacementTabProps) -> Html {
+    let rows = sizing_rows(state.config());
+    let lines = rows.iter().map(|row| html! { <li>{ dynamic_text(strings::sizing_line(row)) }</li> });
+    SIZING.view(&state.session, layout, html! { <ul>{ for lines }</ul> })
 }

@@ -182,15 +182,17 @@ impl Config for QueuesConfig {
             strings::SLO,
             &DurationSetting { lens: lens!(slo), min: Tick::MILLISECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
-        row("calls", strings::FAN_OUT, &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS }),
-        row("serial", strings::SERIAL, &PercentSetting { lens: lens!(serial) }),
-        row("talk", strings::COHERENCY, &PercentSetting { lens: lens!(coherency) }),
+        row("calls", strings::FAN_OUT, &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS })
+            .advanced("more"),
+        row("serial", strings::SERIAL, &PercentSetting { lens: lens!(serial) }).in_advanced_panel(),
+        row("talk", strings::COHERENCY, &PercentSetting { lens: lens!(coherency) }).in_advanced_panel(),
         row(
             "requests",
             strings::REQUESTS,
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
-        ),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        )
+        .link_only("more"),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 

@@ -8,6 +8,7 @@ use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use super::theory::theory;
+use crate::lab_kit::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
@@ -23,15 +24,13 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
         section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
         section(Tab::Run, "Percentiles", latency_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),
-        section(Tab::Theory, "Scaling out", |props| scalability(&props.session, props.layout.viewport.is_narrow)),
         section(Tab::Settings, strings::SETTINGS, |props| {
-            props.settings(
-                strings::SETTINGS,
-                &["work", "s", "slow", "promise", "calls", "requests", "seed"],
-                strings::RESET,
-            )
+            props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"], strings::RESET)
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
+        section(Tab::Settings, ADVANCED, |props| {
+            advanced_with(&props.session, || scalability(&props.session, props.layout.viewport.is_narrow))
+        }),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
     report: |props| strings::report(&props.session.config, &props.run),

@@ -108,13 +108,13 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
 
 /// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &QuorumSession) -> Html {
-    let keys = ["repair", "conflicts", "causal", "hints", "spares", "sloppy", "sync", "timeout", "detect", "ben"];
+    let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout", "ben"];
     let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
     let stand_ins = strings::stand_in_rule(&session.config).map_or_else(placeholder, hint);
     panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), stand_ins, limit])
 }
 
-/// Renders the network settings and the seed.
+/// Renders the network latency.
 pub fn network(session: &QuorumSession) -> Html {
-    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "fifo", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat"])])
 }

@@ -286,6 +286,8 @@ impl Config for QuorumConfig {
             strings::LATENCY_LABEL,
             &TextSetting { lens: lens!(latency), parse: parse_latency, format: Latency::to_string, control: LATENCIES },
         )
+        .advanced_choices(&["lnkd-ssd", "lnkd-disk", "ymmr", "wan"])
+        .link_only("network")
         .hint(strings::LATENCY_HINT),
         row(
             "repair",
@@ -313,9 +315,12 @@ impl Config for QuorumConfig {
             },
         )
         .hint(strings::SPARES_HINT),
-        row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false }),
-        row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false }),
-        row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false }),
+        row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false })
+            .advanced("replication"),
+        row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false })
+            .advanced("replication"),
+        row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false })
+            .advanced("replication"),
         row(
             "sync",
             strings::SYNC_LABEL,
@@ -327,9 +332,9 @@ impl Config for QuorumConfig {
             strings::TIMEOUT_LABEL,
             &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
         ),
-        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }),
-        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }),
-        row("fifo", strings::FIFO_LABEL, &BoolSetting { lens: lens!(is_fifo), is_inverted: true }),
+        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
+        row("fifo", strings::FIFO_LABEL, &BoolSetting { lens: lens!(is_fifo), is_inverted: true }).advanced("network"),
         row(
             "node",
             strings::NODE_LABEL,
@@ -347,7 +352,7 @@ impl Config for QuorumConfig {
             &ChoiceSetting { lens: lens!(ben_writes), choices: BEN, name: strings::ben_name },
         ),
         state_row("show", &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: strings::panel_name }),
-        scenario::seed(),
+        scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),

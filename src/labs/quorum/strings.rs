@@ -82,8 +82,9 @@ pub const QUANTILES: [(u16, &str); 3] = [(500, "Half"), (990, "99 %"), (999, "99
 pub const SAMPLING: &str = "Simulating requests …";
 
 /// The latency presets: synthetic distributions and fits of real systems.
-pub const LATENCY_CHOICES: [(&str, &str); 7] = [
+pub const LATENCY_CHOICES: [(&str, &str); 8] = [
     ("2ms", "always 2 ms"),
+    ("6ms..7ms", "6 to 7 ms, uniform"),
     ("2ms..8ms", "2 to 8 ms, uniform"),
     ("exp 5ms", "5 ms on average, exponential"),
     ("lnkd-ssd", "LinkedIn, solid-state disks"),
@@ -91,7 +92,7 @@ pub const LATENCY_CHOICES: [(&str, &str); 7] = [
     ("ymmr", "Yammer"),
     ("wan", "Between data centres"),
 ];
-pub const OTHER_LATENCY: &str = "as entered below";
+pub const OTHER_LATENCY: &str = "as entered under Advanced";
 
 /// Returns the label of a read repair mode.
 pub fn repair_name(repair: Repair) -> &'static str {

@@ -15,6 +15,7 @@ use super::sampling::{Demand, use_samples};
 use super::settings::QuorumConfig;
 use super::strings;
 use super::theory::{theory, voting_rules};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::challenges::{Condition, RunStatus};
 use crate::lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
 use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
@@ -55,6 +56,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
         }),
         section(Tab::RealSystem, "Riak", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
     condition: quorum_condition,
     report: |QuorumTabProps { page, exact, .. }| {

@@ -32,8 +32,9 @@ pub fn controls(session: &Session<RaftConfig>) -> Html {
         let session = session.clone();
         button(strings::SET_UP, Callback::from(move |_| open_editor(&session)))
     });
+    let hidden = RULES.iter().all(|key| session.state.story_omits(key));
     html! {
-        <div role="group" aria-label={strings::RULES}>
+        <div role="group" aria-label={strings::RULES} {hidden}>
             <div class="rules-heading"><b>{ strings::RULES }</b>{ for set_up }</div>
             { basic_fields(session, "rules", RULES) }
         </div>

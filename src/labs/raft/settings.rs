@@ -231,13 +231,16 @@ impl Config for RaftConfig {
                 max: |_| SERVERS_MAX,
             },
         ),
-        row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false }),
-        row("sticky", strings::STICKY_LEADER, &BoolSetting { lens: lens!(has_sticky_leader), is_inverted: false }),
+        row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false })
+            .advanced("elections"),
+        row("sticky", strings::STICKY_LEADER, &BoolSetting { lens: lens!(has_sticky_leader), is_inverted: false })
+            .advanced("elections"),
         row(
             "never",
             strings::BYSTANDER,
             &ChoiceSetting { lens: lens!(bystander), choices: BYSTANDER, name: strings::bystander },
-        ),
+        )
+        .link_only("elections"),
         row(
             "beat",
             strings::HEARTBEAT,
@@ -264,8 +267,8 @@ impl Config for RaftConfig {
             },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
-        scenario::seed(),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),

@@ -11,6 +11,7 @@ use super::challenge::condition;
 use super::settings::RaftConfig;
 use super::trials::TrialsPanel;
 use super::{run, strings, theory};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::real_system::named_configs::{BASIC_RAFT, ETCD, named_configs_panel};
 use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
@@ -53,6 +54,7 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Run, "1,000 runs", trials).also_live(),
         section(Tab::RealSystem, "etcd", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Timers · Network", settings),
+        section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
     condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
@@ -63,15 +65,15 @@ pub fn render_tabs(page: &RaftPage) -> Html {
     html! { <><div>{ for simulated_recording(page) }</div>{ page.tabs(page.clone(), &TABS) }</> }
 }
 
-/// Renders the tab of advanced settings.
+/// Renders the settings for timers and the network.
 fn settings(page: &RaftPage) -> Html {
     let session = &page.session;
-    let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "sticky", "never"]);
+    let elections = fields(session, "", &["wait", "spread", "beat"]);
     html! {
         <div class="panels">
             { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }
             { panel("network", strings::NETWORK, vec![
-                fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_latency_hint(page.config())),
+                fields(session, "", &["servers", "lat"]), hint(strings::commit_latency_hint(page.config())),
             ]) }
             { named_configs_panel(session, &[BASIC_RAFT, ETCD]) }
         </div>

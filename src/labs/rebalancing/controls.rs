@@ -75,7 +75,7 @@ fn scheme_parameter(session: &RebalancingSession) -> Html {
     }
 }
 
-/// Renders the remaining settings: the keys, the changes, data volume, bandwidth, node weights and seed.
+/// Renders the remaining settings: the keys, the changes, data volume, bandwidth and node weights.
 pub fn more(session: &RebalancingSession) -> Html {
     if session.config.has_photos() {
         return html! {
@@ -96,7 +96,6 @@ pub fn more(session: &RebalancingSession) -> Html {
             { field(session, "gb") }
             { field(session, "mbs") }
             { field(session, "w") }
-            { field(session, "seed") }
         </div>
     }
 }

@@ -54,17 +54,20 @@ impl LabSpec for RebalancingConfig {
         ("tokens", strings::TOKENS),
         ("moved-curve", strings::MOVED_CURVE),
         ("even-curve", strings::EVEN_CURVE),
-        ("overload", strings::overload::TITLE),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
+    const RETIRED: &'static [EmbedOption] = &[("overload", strings::overload::TITLE)];
 
     fn page() -> Html {
         html! { <view::RebalancingLab /> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
+        if overload::AUTOMATION.is_named_in(&props.query) {
+            return overload::figure(&self.overload(), props.viewport.is_narrow);
+        }
         view::static_view(self, props.viewport.is_narrow)
     }
 

@@ -44,9 +44,9 @@ pub const KINDS: Choices<SchemeKind> = &[
 ];
 /// Sets of keys with their names in the query string.
 const KEY_SETS: Choices<KeySet> = &[("photos", KeySet::Photos), ("generated", KeySet::Generated)];
-/// Incidents in the overload panel.
+/// Incidents in the overload figure.
 const INCIDENTS: Choices<Incident> = &[("hot", Incident::Hot), ("surge", Incident::Surge), ("crash", Incident::Crash)];
-/// The operator's responses to a slow node in the overload panel.
+/// The operator's responses to a slow node in the overload figure.
 const OPERATOR_ACTIONS: Choices<OperatorAction> =
     &[("wait", OperatorAction::Wait), ("shed", OperatorAction::Shed), ("add", OperatorAction::AddNode)];
 
@@ -133,7 +133,7 @@ pub struct RebalancingConfig {
     pub key: String,
     /// The node that the buttons remove or fail.
     pub node: u16,
-    /// Settings of the overload panel. Its `decider` and `seed` are overridden for each run.
+    /// Settings of the overload figure. Its `decider` and `seed` are overridden for each run.
     pub overload: Overload,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
@@ -273,7 +273,8 @@ impl Config for RebalancingConfig {
             "scheme",
             strings::SCHEME,
             &Limited(&ChoiceSetting { lens: lens!(kind), choices: KINDS, name: strings::scheme }),
-        ),
+        )
+        .advanced_choices(&["rendezvous", "jump"]),
         row("n", strings::NODES, &Limited(&IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES })),
         row("w", strings::WEIGHTS, &Limited(&Weights)).hint(strings::WEIGHTS_HINT),
         row(
@@ -303,7 +304,7 @@ impl Config for RebalancingConfig {
             .hint(strings::MBS_HINT),
         row("do", strings::CHANGES, &Limited(&Changes)).hint(strings::CHANGES_HINT),
         row("pos", strings::POSITIONS, &Limited(&Positions)).hint(strings::POSITIONS_HINT),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
         row("at", strings::CHANGES_LIST, &SliderSetting { lens: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
         row(
             "key",
@@ -323,7 +324,8 @@ impl Config for RebalancingConfig {
             "o",
             strings::overload::INCIDENT,
             &ChoiceSetting { lens: lens!(overload.trouble), choices: INCIDENTS, name: strings::overload::incident },
-        ),
+        )
+        .in_optional_section(),
         row(
             "on",
             strings::overload::NODES,
@@ -333,42 +335,50 @@ impl Config for RebalancingConfig {
                 max: OVERLOADED_MAX as u32,
                 stops: OVERLOADED,
             },
-        ),
+        )
+        .in_optional_section(),
         row(
             "ol",
             strings::overload::LOAD,
             &IntegerSetting { lens: lens!(overload.load_percent), min: 1, max: 100, stops: LOADS },
-        ),
+        )
+        .in_optional_section(),
         row(
             "ox",
             strings::overload::EXTRA,
             &IntegerSetting { lens: lens!(overload.extra_percent), min: 0, max: 300, stops: EXTRAS },
-        ),
+        )
+        .in_optional_section(),
         row(
             "om",
             strings::overload::MINUTES,
             &IntegerSetting { lens: lens!(overload.extra_min), min: 1, max: 30, stops: MINUTES },
-        ),
+        )
+        .in_optional_section(),
         row(
             "ot",
             strings::overload::TIMEOUT,
             &IntegerSetting { lens: lens!(overload.timeout_s), min: 1, max: 60, stops: TIMEOUTS_S },
-        ),
+        )
+        .in_optional_section(),
         row(
             "oh",
             strings::overload::THROTTLE,
             &IntegerSetting { lens: lens!(overload.throttle_percent), min: 1, max: 90, stops: THROTTLES },
-        ),
+        )
+        .in_optional_section(),
         row(
             "os",
             strings::overload::SHARD_MB,
             &IntegerSetting { lens: lens!(overload.shard_mb), min: 1, max: 60_000, stops: SIZES_MB },
-        ),
+        )
+        .in_optional_section(),
         row(
             "oa",
             strings::overload::AFTER,
             &IntegerSetting { lens: lens!(overload.after_min), min: 0, max: 40, stops: AFTERS_MIN },
-        ),
+        )
+        .in_optional_section(),
         row(
             "oo",
             strings::overload::OPERATOR_ACTION,
@@ -377,7 +387,8 @@ impl Config for RebalancingConfig {
                 choices: OPERATOR_ACTIONS,
                 name: strings::overload::operator_action,
             },
-        ),
+        )
+        .in_optional_section(),
     ];
 
     fingerprint_field!(trace);

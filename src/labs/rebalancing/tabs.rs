@@ -7,23 +7,24 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::controls::more;
 use super::curves::{balance_chart, moved_chart, tokens_table};
-use super::overload::{OverloadRuns, overload_panel};
+use super::overload::{self, AUTOMATION};
 use super::panels::{clients, comparison, loads, metrics};
 use super::run::{RebalancingRun, setups};
 use super::sampling::Curves;
 use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
 use super::theory::main_idea;
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
+use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::theory::MAIN_IDEA;
 use crate::platform::jobs::Offload;
 use crate::platform::navigation::Link;
 use crate::platform::query::encode_query;
 use crate::platform::route::Route;
-use crate::ui::memo::Memo;
+use crate::ui::memo::memo;
 use crate::ui::widgets::{client_only, panel, paragraph};
 
 const OWN_RING: &str = "Your own ring";
@@ -51,16 +52,15 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
             let clients = (!displayed.has_photos()).then(|| clients(displayed, run));
             html! { <div class="panels">{ loads(run.result(displayed.kind), displayed.at) }{ for clients }</div> }
         }),
+        optional_section(Tab::Theory, "Automation", |props| AUTOMATION.is_revealed(&props.session), automation_tab),
         section(Tab::Theory, MAIN_IDEA, |props| main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, "Formulae", |props| metrics(&props.displayed, &props.run)),
         section(Tab::Theory, "Virtual nodes", balance_tab),
-        section(Tab::Theory, "Automation", |props| {
-            client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
-        }),
         section(Tab::Settings, "Keys and servers", |props| {
             client_only(|| panel("more", strings::MORE, vec![more(&props.session)]))
         }),
         section(Tab::Settings, OWN_RING, |_| own_ring()),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.displayed, &props.run),
     report: |props| strings::report(&props.displayed, &props.run),
@@ -106,13 +106,8 @@ fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &Rebalanci
     }
 }
 
-/// Renders the overload panel. It has a separate simulation, so it is memoised on its own settings.
-fn overload_tab(session: &RebalancingSession, is_narrow: bool) -> Html {
-    let RebalancingConfig { overload, seed, .. } = session.config;
-    let isolated = RebalancingConfig { overload, seed, ..RebalancingConfig::default() };
-    let memo_key = format!("{} {is_narrow}", isolated.to_query());
-    let session = session.clone();
-    let view =
-        Callback::from(move |()| overload_panel(&session, &OverloadRuns::compute(&isolated.overload()), is_narrow));
-    html! { <Memo {memo_key} {view} /> }
+/// Renders the lesson's figure. It has a separate simulation, so it is memoised on its own settings.
+fn automation_tab(RebalancingTabProps { session, layout, .. }: &RebalancingTabProps) -> Html {
+    let inputs = (session.config.overload(), layout.viewport.is_narrow);
+    AUTOMATION.view(session, layout, memo(inputs, |(settings, is_narrow)| overload::figure(settings, *is_narrow)))
 }

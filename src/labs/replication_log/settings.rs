@@ -104,7 +104,8 @@ impl Config for LogConfig {
             "followers",
             strings::FOLLOWERS_LABEL,
             &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX },
-        ),
+        )
+        .link_only(""),
         row("log", strings::FORMAT_LABEL, &Format),
         row(
             "version",
@@ -118,7 +119,7 @@ impl Config for LogConfig {
                 lens: lens!(lag_s),
                 parse: parse_lag,
                 format: |seconds| format!("{seconds}s"),
-                // 0 stands for clock skew, which has a checkbox.
+                // 0 stands for clock skew, which only a link can set.
                 control: Control::Slider { min: 1, max: LAG_MAX_S as i32, unit: "s" },
             },
         ),
@@ -128,7 +129,7 @@ impl Config for LogConfig {
             &IntegerSetting { lens: lens!(n_older_rows), min: 0, max: 1_000_000, stops: OLDER_ROWS },
         ),
         row("script", strings::SCRIPT_LABEL, &Statements),
-        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
+        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }).advanced(""),
     ];
 
     fingerprint_field!(trace);

@@ -7,7 +7,7 @@ use super::settings::LogFormat;
 use crate::ui::format::{fixed, format_thousands, pluralise_large};
 
 pub const SETTINGS: &str = "Script and log";
-pub const SCRIPT_AND_FOLLOWERS: &str = "Script and followers";
+pub const SCRIPT_AND_ROWS: &str = "Script and rows";
 pub const VISUALISATION: &str = "The log and the tables";
 pub const TEXT_VIEW: &str = "The log and the tables in full";
 pub const FOLLOWERS_LABEL: &str = "Followers";
@@ -15,14 +15,14 @@ pub const SCRIPT_LABEL: &str = "Script for the leader";
 pub const FORMAT_LABEL: &str = "Log format";
 pub const VERSION_LABEL: &str = "B’s storage format";
 pub const LAG_LABEL: &str = "Replication lag";
-pub const SKEW_LABEL: &str = "Give the followers a clock skew instead of a lag";
+pub const SKEW_HINT: &str = "This run has a lag of 0\u{a0}s, which gives each follower a random clock skew instead.";
 pub const OLDER_ROWS_LABEL: &str = "Older rows that every table starts with";
 pub const SEED_LABEL: &str = "Seed for random numbers and clock skew";
 pub const STATEMENTS_LABEL: &str = "Script as text, one line per second";
 pub const STATEMENTS_NOTATION: &str =
     "insert author=ana at=NOW(); update likes=likes+1 where id=1; delete; T1: …; commit T1";
 pub const SETTINGS_HINT: &str = "In a script, at counts milliseconds from 12:00:00. The older rows are identical posts \
-    by Ben, and a condition sees their id as 0. Follower C has B’s storage format, and lags a second more.";
+    by Ben, and a condition sees their id as 0.";
 pub const OWN_SCRIPT: &str = "The writes in the picture";
 pub const RESET: &str = "Start again";
 

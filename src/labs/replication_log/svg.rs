@@ -255,7 +255,7 @@ impl Geometry {
             Some(true) => Expression::Good,
             Some(false) => Expression::Bad,
         };
-        let verdict = picture.verdict.clone().map(AttrValue::from);
+        let verdict = [picture.verdict.clone().into(), AttrValue::default()];
         html! {
             <>
                 { person(1, self.size[0] - 28, expression) }

@@ -9,6 +9,7 @@ use super::challenge::condition;
 use super::settings::{LOG_FORMATS, LogConfig, LogFormat};
 use super::view_model::cell_text;
 use super::{report, run, strings, theory};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
@@ -18,7 +19,7 @@ use crate::lab_kit::theory::MAIN_IDEA;
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{checkbox, dynamic_text, hint, panel};
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -32,7 +33,8 @@ static TABS: TabSet<LogTabProps> = TabSet {
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Run, "The log · The tables", |props| text_view(&props.session.config)),
         section(Tab::Run, "All formats", |props| formats(&props.session.config)),
-        section(Tab::Settings, "Script · Followers · Seed", |props| more_settings(&props.session)),
+        section(Tab::Settings, "Script", |props| more_settings(&props.session)),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config),
     report: |props| report::report(&props.session.config, &run::replication(&props.session.config)),
@@ -126,10 +128,7 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
         let session = session.clone();
         Callback::from(move |input: InputValue| session.set("script", input))
     };
-    let on_skew = {
-        let session = session.clone();
-        move |is_skewed: bool| session.change(false, move |config| config.lag_s = u8::from(!is_skewed))
-    };
+    let skew = if session.config.lag_s == 0 { hint(strings::SKEW_HINT) } else { placeholder() };
     let fields = html! {
         <div class="fields">
             <div data-key="script">
@@ -138,12 +137,9 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
                     is_multiline=true chars_max=2000 />
             </div>
             { field(session, "older") }
-            { field(session, "followers") }
-            <div data-key="lag">{ checkbox("skew", strings::SKEW_LABEL.to_owned(), session.config.lag_s == 0, on_skew) }</div>
-            { field(session, "seed") }
         </div>
     };
-    panel("script", strings::SCRIPT_AND_FOLLOWERS, vec![fields, hint(strings::SETTINGS_HINT)])
+    panel("script", strings::SCRIPT_AND_ROWS, vec![fields, hint(strings::SETTINGS_HINT), skew])
 }
 
 fn format_script(script: &Script) -> String {

@@ -48,8 +48,8 @@ pub struct LogPicture {
     pub size: String,
     pub is_large: bool,
     pub lines: Vec<Line>,
-    /// What Ben finds on B, and on C if there is one.
-    pub verdict: [String; 2],
+    /// What Ben finds on B.
+    pub verdict: String,
     /// Whether B has the leader's table. `None` while that is concealed.
     pub is_consistent: Option<bool>,
 }
@@ -142,7 +142,7 @@ impl LogPicture {
             size: if hides_entries { UNKNOWN.to_owned() } else { strings::bytes(run.n_bytes()) },
             is_large: !hides_entries && run.n_bytes() > LARGE_BYTES,
             lines: shown.clone().map(line).collect(),
-            verdict: if is_asking { [UNKNOWN.to_owned(), String::new()] } else { verdict(run) },
+            verdict: if is_asking { UNKNOWN.to_owned() } else { verdict(run) },
             is_consistent: (!is_asking).then(|| !run.outcome.is_unreadable && n_differing_rows(&run.outcome, 1) == 0),
         }
     }
@@ -154,21 +154,16 @@ impl LogPicture {
             let entry = line.entry.as_ref().map_or_else(|| "nothing".to_owned(), |entry| entry.join(" "));
             format!(" A: {leader}. Logged: {entry}. B: {follower}.")
         };
-        let (lines, verdict) = (self.lines.iter().map(line).collect::<String>(), &self.verdict[0]);
+        let (lines, verdict) = (self.lines.iter().map(line).collect::<String>(), &self.verdict);
         format!("Leader A, its replication log ({}) and follower B.{lines} Result: {verdict}", self.size)
     }
 }
 
-fn verdict(run: &Replication) -> [String; 2] {
-    let outcome = &run.outcome;
-    let on_c = match &outcome.followers[..] {
-        _ if outcome.is_unreadable => return ["B cannot read the log".to_owned(), String::new()],
-        [b, c] if b == c => "C (not shown) matches B",
-        [_, c] if *c == outcome.leader => "C (not shown) matches A",
-        [_, _] => "C (not shown) differs",
-        _ => "",
-    };
-    [strings::verdict(n_differing_rows(outcome, 1)), on_c.to_owned()]
+fn verdict(run: &Replication) -> String {
+    match run.outcome.is_unreadable {
+        true => "B cannot read the log".to_owned(),
+        false => strings::verdict(n_differing_rows(&run.outcome, 1)),
+    }
 }
 
 impl Server {
@@ -437,7 +432,7 @@ mod tests {
     #[test]
     fn a_row_with_another_id_counts_once() {
         let picture = picture("script=T1: insert author=ana;rollback T1;insert author=ben", Concealed::Nothing);
-        assert_eq!(picture.verdict[0], "1 row differs on B");
+        assert_eq!(picture.verdict, "1 row differs on B");
     }
 
     #[test]

@@ -143,29 +143,35 @@ impl Config for SavedConfig {
                 max: 1_000,
                 stops: &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000],
             },
-        ),
+        )
+        .in_advanced_panel(),
         row(
             "takes",
             strings::FORCE_TIME_LABEL,
             &DurationSetting { lens: lens!(force_time), min: Tick(10), max: Tick::SECOND },
-        ),
+        )
+        .in_advanced_panel(),
         row(
             "rate",
             strings::RATE_LABEL,
             &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
-        ),
+        )
+        .in_advanced_panel(),
         row(
             "every",
             strings::FLUSH_INTERVAL_LABEL,
             &DurationSetting { lens: lens!(flush_interval), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         )
+        .in_advanced_panel()
         .hint(strings::FLUSH_INTERVAL_HINT),
         row(
             "checkpoint",
             strings::CHECKPOINT_LABEL,
             &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
-        ),
-        row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
+        )
+        .in_advanced_panel(),
+        row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR })
+            .in_advanced_panel(),
         row(
             "row",
             strings::CUT_AFTER_LABEL,

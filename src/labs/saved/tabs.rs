@@ -12,6 +12,7 @@ use super::settings::SavedConfig;
 use super::view_model::Snapshot;
 use super::{fingerprint, report, strings, theory};
 use crate::content::Inline;
+use crate::lab_kit::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
@@ -54,8 +55,10 @@ static TABS: TabSet<SavedTabProps> = TabSet {
         }),
         section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
-        section(Tab::Theory, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(Tab::Theory))),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
+        section(Tab::Settings, ADVANCED, |props| {
+            advanced_with(&props.session, || metrics_tab(&props.session, props.layout.is_open(Tab::Settings)))
+        }),
     ],
     condition: |props, name, value| condition(name, value, &props.session.config, &props.cuts),
     report: |props| report::report(&props.session.config, &props.cuts),

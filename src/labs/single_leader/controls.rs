@@ -11,28 +11,30 @@ use crate::ui::widgets::{dynamic_text, panel};
 
 type LeaderSession = Session<LeaderConfig>;
 
-/// Renders the sliders for the number of followers and of synchronous followers, and the kind of replication.
+/// Renders the sliders for the number of followers and of synchronous followers, the kind of replication, and where
+/// reads go.
 pub fn main_controls(session: &LeaderSession) -> Html {
     html! {
         <>
             { basic_fields(session, "sizes", &["followers", "acks"]) }
             <p class="working">{ dynamic_text(session.config.explain_settings()) }</p>
+            <div hidden={session.state.story_omits("reads")}>{ basic_fields(session, "", &["reads"]) }</div>
         </>
     }
 }
 
 /// Renders the settings for replication lag and read routing.
 pub fn read_settings(session: &LeaderSession) -> Html {
-    panel("reading", strings::READING, vec![fields(session, "", &["reads", "visible", "ask", "lag", "apply"])])
+    panel("reading", strings::READING, vec![fields(session, "", &["ask", "lag"])])
 }
 
 /// Renders the settings for failure detection and failover.
 pub fn failover_settings(session: &LeaderSession) -> Html {
-    let keys = ["failover", "ping", "timeout", "majority", "fencing", "rivals", "standby", "service"];
+    let keys = ["failover", "ping", "timeout", "majority", "fencing"];
     panel("replacing", strings::FAILOVER_PANEL, vec![fields(session, "", &keys)])
 }
 
-/// Renders the network settings and the seed.
+/// Renders the network latency.
 pub fn network(session: &LeaderSession) -> Html {
-    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat"])])
 }

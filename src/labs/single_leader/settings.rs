@@ -181,7 +181,8 @@ impl Config for LeaderConfig {
             },
         )
         .hint(strings::LAG_HINT),
-        row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply }),
+        row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply })
+            .advanced("reading"),
         row("reads", strings::READS_LABEL, &ChoiceSetting { lens: lens!(reads), choices: READS, name: strings::reads }),
         row(
             "visible",
@@ -191,7 +192,8 @@ impl Config for LeaderConfig {
                 choices: VISIBILITY,
                 name: strings::visibility,
             },
-        ),
+        )
+        .advanced("reading"),
         row(
             "ask",
             strings::ROUTING_LABEL,
@@ -226,7 +228,8 @@ impl Config for LeaderConfig {
             "rivals",
             strings::RIVALS_LABEL,
             &ChoiceSetting { lens: lens!(options.isolates_leaders), choices: RIVALS, name: strings::rivals },
-        ),
+        )
+        .link_only("replacing"),
         row(
             "standby",
             strings::STANDBY_LABEL,
@@ -237,12 +240,14 @@ impl Config for LeaderConfig {
                 control: DURATION_FIELD,
             },
         )
+        .advanced("replacing")
         .hint(strings::STANDBY_HINT),
         row(
             "service",
             strings::SERVICE_LABEL,
             &DurationSetting { lens: lens!(service), min: Tick::ZERO, max: SERVICE_MAX },
-        ),
+        )
+        .advanced("replacing"),
         row(
             "lat",
             strings::LATENCY_LABEL,
@@ -254,9 +259,9 @@ impl Config for LeaderConfig {
             },
         )
         .hint(strings::LAG_HINT),
-        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }),
-        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }),
-        scenario::seed(),
+        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
+        scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),

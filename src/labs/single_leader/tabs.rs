@@ -11,6 +11,7 @@ use super::logs::log_panel;
 use super::settings::LeaderConfig;
 use super::theory::theory;
 use super::{run, strings};
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::real_system::named_configs::{POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel};
 use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section, simulated_recording};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
@@ -47,6 +48,7 @@ static TABS: TabSet<LeaderPage> = TabSet {
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))).finite_only(),
         section(Tab::RealSystem, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
+        section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
     condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
     report: |page| strings::report(page.config(), &page.systems[0].experiment),

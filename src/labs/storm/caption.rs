@@ -21,7 +21,8 @@ pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> Strin
     let has_recovered = matches!(recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     match server_state(settings, outcome, at) {
         _ if at >= settings.end && !settings.reaches_incident() => {
-            "The run ends before the incident starts. Under Settings, start it earlier or lengthen the run.".to_owned()
+            "The run ends before the incident starts. Under Settings, Advanced, start it earlier or lengthen the run."
+                .to_owned()
         }
         ServerState::Impaired(_) if is_cut_off(outcome, at) => {
             "The incident continues, but the [circuit breaker](term:circuit-breaker) is open and rejects the requests."

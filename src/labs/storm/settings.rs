@@ -176,7 +176,8 @@ impl Config for StormConfig {
             strings::LOAD,
             &IntegerSetting { lens: lens!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS },
         ),
-        row("random", strings::RANDOM, &BoolSetting { lens: lens!(run.is_random), is_inverted: false }),
+        row("random", strings::RANDOM, &BoolSetting { lens: lens!(run.is_random), is_inverted: false })
+            .advanced("callers"),
         row(
             "timeout",
             strings::TIMEOUT,
@@ -215,7 +216,8 @@ impl Config for StormConfig {
             strings::CAPACITY,
             &IntegerSetting { lens: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES },
         ),
-        row("servers", strings::SERVERS, &SliderSetting { lens: SERVERS, min: 1, max: |_| SERVERS_MAX }),
+        row("servers", strings::SERVERS, &SliderSetting { lens: SERVERS, min: 1, max: |_| SERVERS_MAX })
+            .advanced("service"),
         row(
             "work",
             strings::SERVICE_TIME,
@@ -226,7 +228,8 @@ impl Config for StormConfig {
                 control: DURATION_FIELD,
             },
         ),
-        row("vary", strings::VARY, &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false }),
+        row("vary", strings::VARY, &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false })
+            .advanced("service"),
         row(
             "trouble",
             strings::INCIDENT,
@@ -241,9 +244,11 @@ impl Config for StormConfig {
             "from",
             strings::START,
             &Seconds { lens: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
-        ),
-        row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false }),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
+        )
+        .advanced("trouble-settings"),
+        row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false })
+            .advanced("trouble-settings"),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
         state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 

@@ -130,10 +130,10 @@ pub fn discipline(discipline: QueueDiscipline) -> &'static str {
 pub fn breaker(breaker: Option<Breaker>) -> &'static str {
     match breaker {
         None => "None",
-        Some(Breaker::Resilience4j) => "resilience4j",
-        Some(Breaker::Polly) => "Polly",
-        Some(Breaker::Hystrix) => "Hystrix",
-        Some(Breaker::Gobreaker) => "gobreaker",
+        Some(Breaker::Resilience4j) => "Opens if 50 of 100 calls fail",
+        Some(Breaker::Polly) => "Opens if 10\u{a0}% fail in 30\u{a0}s",
+        Some(Breaker::Hystrix) => "Opens if 50\u{a0}% fail in 10\u{a0}s",
+        Some(Breaker::Gobreaker) => "Opens if 6 calls in a row fail",
     }
 }
 

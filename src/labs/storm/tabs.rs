@@ -10,6 +10,7 @@ use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
 use super::settings::StormConfig;
 use super::strings;
 use super::theory::theory;
+use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
@@ -55,6 +56,7 @@ static TABS: TabSet<StormTabProps> = TabSet {
         section(Tab::Run, LOG, |props| props.page.log(short_seconds)),
         section(Tab::Settings, "Clients · Incident", |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
+        section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
     condition: |StormTabProps { run, .. }, name, value| condition(name, value, &run.settings, &run.outcome),
     report: |props| strings::report(&props.run.settings, &props.run.outcome),
@@ -78,13 +80,13 @@ fn settings_tab(session: &Session<StormConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
     // If the user entered a service time, the capacity is derived from it.
     let capacity = if session.config.service_time.is_some() { "work" } else { "capacity" };
-    let callers = all(&["timeout", "tries", "breaker", "random"]);
+    let callers = all(&["timeout", "tries"]);
     html! {
         <div class="panels">
             { panel("callers", strings::CALLERS, callers) }
             <div class="column">
-                { panel("trouble-settings", strings::OUTAGE_TITLE, all(&["trouble", "for", "from", "run", "seed"])) }
-                { panel("service", strings::SERVICE, all(&[capacity, "servers", "order", "forget", "vary"])) }
+                { panel("trouble-settings", strings::OUTAGE_TITLE, all(&["trouble", "for"])) }
+                { panel("service", strings::SERVICE, all(&[capacity, "servers", "order", "forget"])) }
             </div>
         </div>
     }

@@ -18,8 +18,11 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<StormConfig> =
-    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["queue", "pause", "budget", "load"] };
+static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
+    class: "simulated storm",
+    at: AT,
+    sidebar_keys: &["queue", "pause", "budget", "breaker", "load"],
+};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,

@@ -214,7 +214,8 @@ impl EmbedConfig {
         if config.lab().is_some() {
             config.goal = params.take_text("aim").unwrap_or_default();
             config.locked = take_names(&mut params, "locked", config.lockable());
-            config.hidden = take_names(&mut params, "hidden", &config.hideable());
+            let retired = config.lab().and_then(|lab| labs::embed_options(lab.id)).map_or(&[][..], |it| it.retired);
+            config.hidden = take_names(&mut params, "hidden", &[&config.hideable(), retired].concat());
             config.take_scenario(&mut params);
         } else {
             config.card_set = CardSet::take(&mut params);

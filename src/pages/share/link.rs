@@ -5,8 +5,11 @@ use yew::prelude::*;
 use super::copy::{CopyButton, link_field, local_warning};
 use super::halves;
 use super::preview::Preview;
+use crate::lab_kit::page_state::scene_query;
+use crate::platform::attachment::{EDIT, NEW_DRAFT};
 use crate::platform::browser;
-use crate::platform::navigation::{Location, Site};
+use crate::platform::embed::is_embedded;
+use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::study::own::pack::LINK_MAX;
@@ -52,6 +55,7 @@ pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
             { for copy_result }
             { for note }
             { extras }
+            { for own_story_link(site, request) }
         </>
     };
     halves(form, html! { <Preview src={href} size={LAPTOP} /> })
@@ -81,4 +85,20 @@ pub fn present(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequ
         </>
     };
     halves(form, preview)
+}
+
+/// Renders the way from a lab's run to the story editor.
+fn own_story_link(site: &Site, ShareRequest { route, story, run, .. }: &ShareRequest) -> Option<Html> {
+    if run.is_none() || story.is_some() || is_embedded() {
+        return None;
+    }
+    // A story starts from what the lecturer has made in Play, where the query names no mode.
+    let current = &site.location.query;
+    let is_play = !current.is_empty() && scene_query(current) == *current;
+    let query = if is_play { format!("{EDIT}={NEW_DRAFT}&{current}") } else { format!("{EDIT}={NEW_DRAFT}") };
+    Some(html! {
+        <p class="hint">
+            <Link to={route.clone()} {query}>{ "Make your own story" }</Link>{ " from this lab, with your steps and questions." }
+        </p>
+    })
 }

@@ -330,12 +330,14 @@ function tabs(page) {
     chapters: page.locator(".theory > .chapter"),
     /** The detailed tables that are folded below them. */
     details: page.locator(".theory-details"),
+    /** The Advanced group under Settings. */
+    advanced: page.locator(".advanced-settings"),
     selected: page.locator(".drawer-names").getByRole("button", { expanded: true }),
     async open(name) {
       if ((await tab(name).getAttribute("aria-expanded")) !== "true") await tab(name).click();
     },
     /**
-     * Shows every tab's panel and unfolds Theory's detailed tables, until `showOne` or the next page load. The sections
+     * Shows every tab's panel and opens everything that is folded, until `showOne` or the next page load. The sections
      * about a live run are rendered only after `open("This run")`, and the `chapters` only after `open("Theory")`.
      */
     showAll: () =>
@@ -345,7 +347,7 @@ function tabs(page) {
         sheet.replaceSync(".drawer { display: block !important; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
         const unfold = () => {
-          for (const details of document.querySelectorAll(".theory-details:not([open])")) details.open = true;
+          for (const details of document.querySelectorAll(".fold:not([open])")) details.open = true;
         };
         // A closed tab renders late, and `reopen` renders it anew.
         const observer = new MutationObserver(unfold);

@@ -33,6 +33,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
   await test.step("the Prometheus export has all rules, or only those of the run", async () => {
     await lab.reopen("short=off&ticket=off");
     await lab.tabs.open("Settings");
+    await lab.tabs.advanced.getByText("Advanced").click();
     const save = async () => {
       const download = page.waitForEvent("download");
       await lab.button("Save the rules").click();

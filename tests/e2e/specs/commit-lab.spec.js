@@ -59,9 +59,15 @@ test("the picture's controls reach the URL and the tabs, and a drag is one undo 
 
   await lab.tabs.open("Theory");
   await expect(lab.tabs.chapters.getByRole("img")).toHaveCount(2);
-  const inDoubt = page.getByRole("row").filter({ hasText: "Transactions in doubt per crash" }).getByRole("cell");
-  await expect(inDoubt.first()).toHaveText("0.70");
-  await expect(inDoubt.last()).toHaveText(/^0\.\d\d to 0\.\d\d$/);
+
+  await test.step("a removed control that a link sets stays while it is used", async () => {
+    await lab.reopen("rate=1000");
+    await lab.tabs.open("Settings");
+    await lab.sliderOf("rate").press("ArrowLeft");
+    await lab.expectParameter("rate", null);
+    await expect(lab.sliderOf("rate")).toBeFocused();
+    await expect(lab.tabs.advanced).toContainText("Transactions in doubt per crash: 0.70");
+  });
 });
 
 test("a double click on the story's button does not answer the question that it opens", async ({ page }) => {

@@ -12,8 +12,10 @@ const STATES = {
   alarm: ["load=300/s"],
   balancing: ["seed=1", "load=300"],
   cache: ["show=rules", "load=300&hits=90&db=400"],
+  commit: ["journey=5ms"],
   membership: ["seed=1", "way=phi"],
   queues: ["seed=1", "load=300"],
+  quorum: ["lat=3ms..8ms"],
   rebalancing: ["scheme=dynamic"],
   storm: ["seed=1", "work=40ms"],
 };

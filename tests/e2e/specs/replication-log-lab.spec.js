@@ -37,8 +37,6 @@ test("the lag, an example and a typed script drive the picture", async ({ page }
   const lab = await openLabWithAllTabs(page, "replication_log");
   await lab.reopen("script=insert author=ana at=NOW()");
   await expect(lab.stage).toContainText("clock skew");
-  await page.getByRole("checkbox", { name: "clock skew instead" }).uncheck();
-  await expect(lab.stage).toContainText("stores 12:00:02, not 12:00:01");
   await lab.setting("Replication lag").fill("7");
   await expect(lab.stage).toContainText("stores 12:00:08, not 12:00:01");
   await lab.setting("Script for the leader").selectOption({ label: "Auto-increment ids" });

@@ -10,6 +10,7 @@ mod number_fields;
 mod outcomes;
 pub mod page;
 mod predictions;
+mod prominence;
 mod random_presses;
 mod texts;
 
@@ -21,7 +22,7 @@ macro_rules! lab_tests {
             // Labs with a live run have `Probe::LIVE` of their own.
             #[allow(unused_imports)]
             use super::NotLive as _;
-            use super::{LiveControls, Probe, goals, number_fields, predictions, random_presses};
+            use super::{LiveControls, Probe, goals, number_fields, predictions, prominence, random_presses};
             use faultline::labs::$lab::Spec;
 
             const LIVE: Option<LiveControls<Spec>> = Probe::<Spec>::LIVE;
@@ -39,6 +40,11 @@ macro_rules! lab_tests {
             #[test]
             fn numeric_settings_take_or_reject_a_decimal_comma_and_reject_a_huge_value() {
                 number_fields::check::<Spec>();
+            }
+
+            #[test]
+            fn a_link_shows_the_folded_or_removed_setting_that_it_sets() {
+                prominence::check::<Spec>();
             }
 
             #[test]

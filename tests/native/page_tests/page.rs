@@ -39,9 +39,13 @@ pub struct Page(Vec<Element>);
 
 impl Page {
     pub fn new<C: Config>(state: &PageState<C>) -> Page {
-        let location = Location { route: Route::lab(C::LAB), query: state.to_query() };
+        Page::at::<C>(&state.to_query())
+    }
+
+    pub fn at<C: Config>(query: &str) -> Page {
+        let location = Location { route: Route::lab(C::LAB), query: query.to_owned() };
         let html = render::<App>(AppProps { root: BaseUrl::Relative("../../"), location });
-        Page(parse(&html).unwrap_or_else(|error| panic!("{}: {error}", state.to_query())))
+        Page(parse(&html).unwrap_or_else(|error| panic!("{query}: {error}")))
     }
 
     pub fn has_class(&self, class: &str) -> bool {
@@ -65,6 +69,19 @@ impl Page {
             element.get("data-setting").is_some_and(|keys| keys.split(' ').any(|other| other == key))
                 && !ancestors(&self.0, index).any(is_out_of_sight)
         })
+    }
+
+    /// Returns whether each control of a setting in the tabs is unfolded. A dropdown of examples does not count.
+    pub fn controls_in_tabs(&self, key: &str) -> Vec<bool> {
+        let is_control = |index: &usize| {
+            let element = &self.0[*index];
+            element.get("data-setting") == Some(key)
+                && !element.has_class("example-list")
+                && ancestors(&self.0, *index).any(|outer| outer.has_class("drawer"))
+        };
+        let conceals =
+            |outer: &Element| outer.get("hidden").is_some() || outer.name == "details" && outer.get("open").is_none();
+        (0..self.0.len()).filter(is_control).map(|index| !ancestors(&self.0, index).any(conceals)).collect()
     }
 
     /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is still to do.

@@ -557,7 +557,7 @@ pub fn goal_gb(min: &str) -> String {
     format!("At least {min}\u{a0}GB at the start")
 }
 
-/// UI strings of the overload panel.
+/// UI strings of the overload figure.
 pub mod overload {
     use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
@@ -565,10 +565,6 @@ pub mod overload {
     use crate::ui::format::{format_thousands, percent_from_permille, pluralise};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
-    pub const INTRO: &str = "A failure detector declares a server dead if it replies too late, so it \
-    cannot tell a slow server from a dead one. The same incident runs twice here. In one run, the cluster moves \
-    the suspected server’s shards automatically. In the other, an alert pages an operator, who investigates and \
-    decides.";
     pub const INCIDENT: &str = "What goes wrong after two minutes";
     pub const LOAD: &str = "Utilisation before the incident, %";
     pub const EXTRA: &str = "Extra load during the incident, %";
@@ -576,26 +572,11 @@ pub mod overload {
     pub const TIMEOUT: &str = "Failure detector timeout, s";
     pub const AFTER: &str = "Time until the operator responds, min";
     pub const OPERATOR_ACTION: &str = "What the operator does about a slow server";
-    pub const MORE: &str = "Servers, duration, shard size";
     pub const NODES: &str = "Servers, with ten shards each";
     pub const MINUTES: &str = "Duration of the extra load, min";
     pub const SHARD_MB: &str = "Size of a shard, MB";
-    pub const TOTALS: &str = "Results";
-    pub const TOTALS_HEAD: [&str; 6] = [
-        "Rebalancing",
-        "Failed requests",
-        "Slow replies",
-        "Most servers declared dead at once",
-        "False positives",
-        "Transfers",
-    ];
     pub const TIME: &str = "Time, min";
     pub const FAILING: &str = "Failed requests, %";
-    pub const LANES_HINT: &str = "Each lane is a server, with the time in minutes below. The dashed line \
-    marks the start of the incident. A thin line means healthy, and a slightly taller mark means that the server \
-    is transferring a shard. Half height means response times of over a second. Full height means declared dead, \
-    and dark means really dead. A server can handle 1,000 requests or transfer 100 MB a second. Clients time out \
-    after ten seconds.";
 
     pub fn incident(incident: Incident) -> &'static str {
         match incident {
@@ -620,17 +601,6 @@ pub mod overload {
         }
     }
 
-    /// Returns a row of [`TOTALS_HEAD`] without its first cell.
-    pub fn totals(outcome: &OverloadOutcome) -> Vec<String> {
-        vec![
-            percent_from_permille(outcome.failed_permille().into(), 1),
-            percent_from_permille(outcome.late_permille().into(), 1),
-            outcome.n_suspected_max.to_string(),
-            outcome.n_false_alarms.to_string(),
-            outcome.n_transfers.to_string(),
-        ]
-    }
-
     /// Compares the failure rates under automatic and manual rebalancing.
     pub fn description(runs: &OverloadRuns) -> String {
         let [cluster, human] = &runs.0;
@@ -646,25 +616,7 @@ pub mod overload {
         )
     }
 
-    /// Describes one run's timeline for screen readers.
-    pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
-        format!(
-            "{}: every server over forty minutes. Most declared dead at once: {}. False positives: {}.",
-            self::decider(decider),
-            outcome.n_suspected_max,
-            outcome.n_false_alarms
-        )
-    }
-
-    pub fn events(n: usize) -> String {
-        format!("What happened ({})", pluralise(n, "event"))
-    }
-
-    pub fn more_events(n: usize) -> String {
-        format!("and {n} more")
-    }
-
-    /// Returns the panel's lines in the text report.
+    /// Returns the figure's lines in the text report.
     pub fn lines(runs: &OverloadRuns) -> Vec<String> {
         let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
             let last = match outcome.last_failure_s() {

@@ -1,0 +1,57 @@
+//! A subject that a lesson teaches with a lab's model, but that the lab's picture does not show.
+//!
+//! A query that names one of its settings is about that subject. The Theory tab then begins with it.
+
+use yew::prelude::*;
+
+use super::controls::fields;
+use super::layout::LabLayout;
+use super::page_state::Mode;
+use super::session::Session;
+use super::setting::Config;
+use super::tabs::Tab;
+use crate::platform::{embed, query};
+use crate::ui::widgets::panel;
+
+pub struct SideTopic {
+    /// The name by which an embed's `hide=` removes it.
+    pub part: &'static str,
+    pub title: &'static str,
+    /// The keys of its settings.
+    pub keys: &'static [&'static str],
+}
+
+impl SideTopic {
+    pub fn is_named_in(&self, query: &str) -> bool {
+        self.keys.iter().any(|key| query::value_of(query, key).is_some())
+    }
+
+    pub fn is_revealed<C: Config>(&self, session: &Session<C>) -> bool {
+        self.keys.iter().any(|key| session.reveals(key))
+    }
+
+    /// Renders `figure` below the controls of the settings that the link has set.
+    pub fn view<C: Config>(&self, session: &Session<C>, layout: &LabLayout, figure: Html) -> Html {
+        let keys: Vec<&str> = self.keys.iter().copied().filter(|key| session.reveals(key)).collect();
+        let opens_tab = layout.mode == Mode::Play && !embed::is_embedded() && !layout.is_editing();
+        html! {
+            <div class="side-topic">
+                { panel(self.part, self.title, vec![fields(session, "", &keys), figure]) }
+                <OpenTheory open_tab={opens_tab.then(|| layout.open_tab.setter())} />
+            </div>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OpenTheoryProps {
+    open_tab: Option<UseStateSetter<Option<Tab>>>,
+}
+
+/// Opens the Theory tab once, when the lazily loaded section has arrived.
+#[component]
+fn OpenTheory(OpenTheoryProps { open_tab }: &OpenTheoryProps) -> Html {
+    let open_tab = open_tab.clone();
+    use_effect_with((), move |()| open_tab.iter().for_each(|open_tab| open_tab.set(Some(Tab::Theory))));
+    Html::default()
+}

@@ -51,6 +51,9 @@ export function settings(part = "main") {
     const [label, value] = isRadio ? [groupLabelOf(control), labelOf(control)] : [labelOf(control), valueOf(control).trim()];
     if (isSetting && label && value && !pairs.has(label)) pairs.set(label, value);
   }
+  for (const pressed of document.querySelectorAll(`${part} .switch-field [aria-pressed=true]`)) {
+    pairs.set(pressed.parentElement.getAttribute("aria-label"), pressed.textContent);
+  }
   return [...pairs];
 }
 

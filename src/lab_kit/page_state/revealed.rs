@@ -11,19 +11,22 @@ impl<C: Config> PageState<C> {
         &self.revealed
     }
 
-    /// Returns whether the lab's story is open at a step that has no use for this setting's control.
+    /// Returns whether the lab's story is open and has no use for this setting's control. All its steps have the same
+    /// controls, so that none comes and goes.
     pub fn story_omits(&self, key: &str) -> bool {
-        let Some((index, step)) = self.built_in_step() else { return false };
-        // The student may do by hand what the step's button says.
-        let mut steps = self.exercises().story.iter().skip(index).take(2);
-        let is_needed = step.is_free_goal() || steps.any(|step| step.controls.iter().any(|control| control == key));
+        let Some(step) = self.built_in_step() else { return false };
+        let value = value_of(&step.scene.query, key);
+        let uses = |other: &Exercise| {
+            other.controls.iter().any(|control| control == key) || value_of(&other.scene.query, key) != value
+        };
+        let is_needed = step.is_free_goal() || self.exercises().story.iter().any(uses);
         !is_needed && !self.revealed.contains(&key)
     }
 
-    /// Returns the open step with its index, unless the story is a lecturer's.
-    fn built_in_step(&self) -> Option<(usize, &'static Exercise)> {
+    /// Returns the open step, unless the story is a lecturer's.
+    fn built_in_step(&self) -> Option<&'static Exercise> {
         match *self.mode() {
-            Mode::Story { index, step, .. } if self.own_story().is_none() => Some((index, step)),
+            Mode::Story { step, .. } if self.own_story().is_none() => Some(step),
             _ => None,
         }
     }
@@ -38,7 +41,7 @@ impl<C: Config> PageState<C> {
 
     /// Reveals the settings that have an unusual value, or that the query `link` names.
     pub(super) fn reveal(&mut self, link: &str) {
-        let step = self.built_in_step().map(|(_, step)| self.mode().shown().unwrap_or(step));
+        let step = self.built_in_step().map(|step| self.mode().shown().unwrap_or(step));
         let usual_query = &step.unwrap_or(&self.exercises().play).scene.query;
         let usual: C = scene::parse(usual_query);
         let default = C::default();

@@ -51,7 +51,7 @@ fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
     let series: Vec<Series> = series.collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));
     // The axis rarely changes, so that the figure's settings can be compared.
-    let to = if highest <= 50.0 { 50.0 } else { 100.0 };
+    let to = if highest <= 20.0 { 20.0 } else { 100.0 };
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
         description: strings::description(runs),

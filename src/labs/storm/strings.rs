@@ -36,7 +36,7 @@ pub const SERVICE_TIME: &str = "Service time";
 pub const VARY: &str = "Service times vary";
 pub const INCIDENT: &str = "What goes wrong";
 pub const DURATION: &str = "Incident duration";
-pub const START: &str = "Start time";
+pub const START: &str = "Start of the incident";
 pub const RUN: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 

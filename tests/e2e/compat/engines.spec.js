@@ -129,7 +129,7 @@ test("a lesson underlines its glossary terms and fits a phone", async ({ site, e
 
 for (const [path, parts] of [
   ["labs/cap/?embed=1&step=6", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
-  ["labs/storm/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
+  ["labs/healing/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
   ["cards/quorums/?embed=1&card=leaderless-back-with-old-data", [SELECTORS.cardRun, SELECTORS.cardChoice]],
 ]) {
   test(`${path} fits a course page's column`, async ({ site, engine, baseURL }) => {

@@ -585,9 +585,9 @@ test.describe("in a course page's frame", () => {
 
   test("Tab follows the row of controls from left to right", async ({ page }) => {
     const lab = await openLab(page, "alarm", "seed=1&embed=1");
-    await lab.sliderOf("load").focus();
+    await lab.controls.getByRole("combobox").focus();
     const focusedX = async () => (await page.locator(":focus").boundingBox()).x;
-    for (const key of ["short", "errors"]) {
+    for (const key of ["short", "load"]) {
       const before = await focusedX();
       await page.keyboard.press("Tab");
       await expect(page.locator(`[data-setting=${key}] :focus`)).toBeInViewport();

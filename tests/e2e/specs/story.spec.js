@@ -62,7 +62,7 @@ for (const id of ["storm", "healing"]) {
   test(`${id}: a change in the first step leaves the story and plays to the end`, async ({ page }) => {
     const lab = await openLab(page, id);
     await expect(lab.story.button("Replay")).toBeVisible();
-    await lab.controls.getByRole("slider").first().press("ArrowRight");
+    await lab.controls.locator("input, select").first().press("ArrowDown");
     await expect(lab.story.button("Back to the story")).toBeVisible();
     const { playhead } = lab.playback;
     await expect(playhead).toHaveValue(await playhead.getAttribute("max"), { timeout: 20_000 });

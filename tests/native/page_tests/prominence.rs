@@ -55,7 +55,7 @@ fn a_link_shows_a_removed_setting_that_it_sets_to_the_default() {
 }
 
 #[test]
-fn a_story_step_has_only_the_controls_that_it_needs_or_that_a_link_has_changed() {
+fn a_story_has_only_the_controls_that_it_needs_or_that_a_link_has_changed() {
     let story = &content::exercises("storm").story;
     let index = story.iter().position(|step| step.controls == ["queue"]).expect("a step limits the queue");
     let step = press(&open::<storm::Spec>(""), Move::OpenStep(index));

@@ -28,6 +28,7 @@ mod view_model;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
+use crate::viz::chart::chart_image;
 use run::PlacementRun;
 use settings::PlacementConfig;
 use yew::{Html, html};
@@ -56,7 +57,8 @@ impl LabSpec for PlacementConfig {
 
     fn picture(&self, props: &StaticViewProps) -> Html {
         if routing::ROUTING.is_named_in(&props.query) {
-            return routing::figure(self, props.viewport.is_narrow);
+            let runs = routing::RoutingRun::all(self);
+            return chart_image(&routing::misrouted_chart(&runs, props.viewport.is_narrow));
         }
         if self.example.is_shown {
             return example::svg::render_static(&self.example, props.viewport.is_narrow);

@@ -71,11 +71,11 @@ impl RoutingRun {
 pub fn figure(config: &PlacementConfig, is_narrow: bool) -> Html {
     let all = RoutingRun::all(config);
     let totals = format!("{} {}", strings::description(&all), strings::costs(&all));
-    html! { <div class="chart-with-totals">{ misrouted_chart(&all, is_narrow) }{ status(totals) }</div> }
+    html! { <div>{ chart(&misrouted_chart(&all, is_narrow)) }{ status(totals) }</div> }
 }
 
 /// Charts the share of misrouted requests over time.
-fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
+pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
     let series = |run: &RoutingRun| {
         let point = |(at, seconds): (usize, &[RoutingStats])| {
             let n: u32 = seconds.iter().map(|stats| stats.n_requests).sum();
@@ -90,7 +90,7 @@ fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
     // The axis rarely changes, so that the figure's settings can be compared.
     let to = if highest <= 50.0 { 50.0 } else { 100.0 };
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
-    chart(&Chart {
+    Chart {
         description: strings::description(all),
         x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
         y: axis(strings::MISROUTED_SHARE, to, 1),
@@ -98,7 +98,7 @@ fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
         markers: Vec::new(),
         cursor: None,
         is_narrow,
-    })
+    }
 }
 
 #[cfg(test)]

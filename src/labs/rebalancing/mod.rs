@@ -32,6 +32,7 @@ mod view_model;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
+use crate::viz::chart::chart_image;
 use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
@@ -66,7 +67,8 @@ impl LabSpec for RebalancingConfig {
 
     fn picture(&self, props: &StaticViewProps) -> Html {
         if overload::AUTOMATION.is_named_in(&props.query) {
-            return overload::figure(&self.overload(), props.viewport.is_narrow);
+            let runs = overload::OverloadRuns::compute(&self.overload());
+            return chart_image(&overload::failure_chart(&runs, props.viewport.is_narrow));
         }
         view::static_view(self, props.viewport.is_narrow)
     }

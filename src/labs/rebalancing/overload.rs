@@ -34,11 +34,11 @@ pub const DECIDERS: [Decider; 2] = [Decider::Cluster, Decider::Human];
 /// Renders the chart, with its totals below it.
 pub fn figure(settings: &Overload, is_narrow: bool) -> Html {
     let runs = OverloadRuns::compute(settings);
-    html! { <div class="chart-with-totals">{ failure_chart(&runs, is_narrow) }{ status(strings::description(&runs)) }</div> }
+    html! { <div>{ chart(&failure_chart(&runs, is_narrow)) }{ status(strings::description(&runs)) }</div> }
 }
 
-/// Renders the share of failed requests over time.
-fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
+/// Charts the share of failed requests over time.
+pub fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Chart {
     let series = DECIDERS.iter().zip(&runs.0).map(|(decider, outcome)| {
         let points = outcome.moments.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
         let points = points.map(|(at, (samples, failed))| {
@@ -53,7 +53,7 @@ fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
     // The axis rarely changes, so that the figure's settings can be compared.
     let to = if highest <= 20.0 { 20.0 } else { 100.0 };
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
-    chart(&Chart {
+    Chart {
         description: strings::description(runs),
         x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
         y: axis(strings::FAILING, to, 1),
@@ -61,5 +61,5 @@ fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
         markers: Vec::new(),
         cursor: None,
         is_narrow,
-    })
+    }
 }

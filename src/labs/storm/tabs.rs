@@ -86,7 +86,7 @@ fn settings_tab(session: &Session<StormConfig>) -> Html {
             { panel("callers", strings::CALLERS, callers) }
             <div class="column">
                 { panel("trouble-settings", strings::OUTAGE_TITLE, all(&["trouble", "for"])) }
-                { panel("service", strings::SERVICE, all(&[capacity, "servers", "order", "forget"])) }
+                { panel("service", strings::SERVICE, all(&[capacity, "order", "forget"])) }
             </div>
         </div>
     }

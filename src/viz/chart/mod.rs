@@ -178,6 +178,30 @@ pub fn chart_svg(chart: &Chart) -> Html {
     }
 }
 
+/// Renders the chart and its legend as a single image, for a lesson's figure. Its points must lie within its axes.
+pub fn chart_image(chart: &Chart) -> Html {
+    const ROW: i32 = 20;
+    let plot = Plot::new(chart);
+    let Plot { width, height, .. } = plot;
+    let entry = |(at, series): (i32, &Series)| {
+        let y = height + at * ROW + ROW / 2;
+        html! {
+            <g key={series.name.clone()} class={format!("series series-{at}")}>
+                <path class="line" d={format!("M{LEFT} {y}h32")} />
+                <text x={(LEFT + 40).to_string()} y={(y + 4).to_string()}>{ &series.name }</text>
+            </g>
+        }
+    };
+    let view_box = format!("0 0 {width} {}", height + ROW * chart.series.len() as i32);
+    html! {
+        <svg class="chart-picture" role="img" aria-label={chart.description.clone()} viewBox={view_box}>
+            { axes(&plot) }
+            { for chart.series.iter().enumerate().map(|(at, series)| line(&plot, at, series)) }
+            { for (0..).zip(&chart.series).map(entry) }
+        </svg>
+    }
+}
+
 fn axes(plot: &Plot) -> Html {
     let Plot { chart, width, height } = *plot;
     let (bottom, right) = (height - BOTTOM, width - RIGHT);

@@ -32,6 +32,7 @@ mod view_model;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
+use crate::viz::chart::chart_image;
 use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
@@ -54,17 +55,21 @@ impl LabSpec for RebalancingConfig {
         ("tokens", strings::TOKENS),
         ("moved-curve", strings::MOVED_CURVE),
         ("even-curve", strings::EVEN_CURVE),
-        ("overload", strings::overload::TITLE),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
+    const RETIRED: &'static [EmbedOption] = &[("overload", strings::overload::TITLE)];
 
     fn page() -> Html {
         html! { <view::RebalancingLab /> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
+        if overload::AUTOMATION.is_named_in(&props.query) {
+            let runs = overload::OverloadRuns::compute(&self.overload());
+            return chart_image(&overload::failure_chart(&runs, props.viewport.is_narrow));
+        }
         view::static_view(self, props.viewport.is_narrow)
     }
 

@@ -36,7 +36,7 @@ pub const SERVICE_TIME: &str = "Service time";
 pub const VARY: &str = "Service times vary";
 pub const INCIDENT: &str = "What goes wrong";
 pub const DURATION: &str = "Incident duration";
-pub const START: &str = "Start time";
+pub const START: &str = "Start of the incident";
 pub const RUN: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 
@@ -130,10 +130,10 @@ pub fn discipline(discipline: QueueDiscipline) -> &'static str {
 pub fn breaker(breaker: Option<Breaker>) -> &'static str {
     match breaker {
         None => "None",
-        Some(Breaker::Resilience4j) => "resilience4j",
-        Some(Breaker::Polly) => "Polly",
-        Some(Breaker::Hystrix) => "Hystrix",
-        Some(Breaker::Gobreaker) => "gobreaker",
+        Some(Breaker::Resilience4j) => "Opens if 50 of 100 calls fail",
+        Some(Breaker::Polly) => "Opens if 10\u{a0}% fail in 30\u{a0}s",
+        Some(Breaker::Hystrix) => "Opens if 50\u{a0}% fail in 10\u{a0}s",
+        Some(Breaker::Gobreaker) => "Opens if 6 calls in a row fail",
     }
 }
 

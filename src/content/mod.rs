@@ -12,7 +12,7 @@ use std::cell::Cell;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 pub use faultline_content::exercise::{
-    Answer, Exercise, LabExercises, N_LISTED, Outcome, Requirement, Scene, exercises_file,
+    Answer, Exercise, LabExercises, N_LISTED_MAX, Outcome, Requirement, Scene, exercises_file,
 };
 pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
@@ -120,7 +120,7 @@ pub struct Pillar {
 pub const PROBLEM_LABS: [Lab; 4] = [rows::AVAILABILITY, rows::QUORUM, rows::CAP, rows::STORE];
 
 // The generated index: TOPICS, OUTLINES and LABS (in teaching order), CARD_IDS and PROBLEM_COUNTS (by topic), PILLARS
-// (in the order of the notes), `rows` (each lab by name) and `with_labs!`. GUIDES, STORY_CARDS, CHALLENGE_COUNTS and
+// (in the order of the notes), `rows` (each lab by name) and `with_labs!`. GUIDES, STORY_CARDS, LISTED_CHALLENGES and
 // STORY_LENGTHS are in the order of LABS. PARTS is in course order.
 #[cfg(not(embedded_content))]
 include!("index.rs");

@@ -29,6 +29,7 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
             playhead.jumped(start_time(exercise), false)
         }
         _ if !is_new => playhead,
+        _ if mode.is_text_only() => playhead.jumped(Tick::ZERO, false),
         // The end of Play's run would answer the predictions about it.
         (Mode::ChallengeList, _) if !playhead.is_open_ended() => playhead.jumped(Tick::ZERO, false),
         (_, Some(segment)) => playhead.playing(segment),

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::challenges::{OwnGoal, RunStatus, evidence};
+use super::challenges::{OwnGoal, RunStatus};
 use super::control_row::ControlRow;
 use super::controls::{BroughtControls, session_tools, undo_keys};
 use super::guest::{Guest, RunHandle};
@@ -122,6 +122,13 @@ pub struct PageSlots<'a> {
     pub below: Html,
 }
 
+impl PageSlots<'_> {
+    /// Leaves out the picture, and everything that plays or changes it.
+    fn without_picture(self) -> Self {
+        PageSlots { stage: placeholder(), playhead: None, controls: placeholder(), under: placeholder(), ..self }
+    }
+}
+
 /// Creates a lab's layout state. All tabs start closed, so that they cost nothing until they are wanted.
 #[hook]
 pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
@@ -133,7 +140,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     // During a question, a tab may hold only a note, and the question must stay in view.
     let is_asking = state.mode().awaits_answer();
     use_effect_with(*open_tab, move |tab: &Option<Tab>| match tab {
-        Some(_) if embed::is_embedded() || evidence::has_focus() => {}
+        Some(_) if embed::is_embedded() => {}
         Some(_) if is_asking => browser::reveal(".drawer.open .withheld"),
         Some(_) => browser::scroll_to(TABS_ID),
         None => {}
@@ -250,6 +257,8 @@ impl LabLayout {
 
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
     fn view_inner(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
+        let is_text_only = self.mode.is_text_only();
+        let page = if is_text_only { page.without_picture() } else { page };
         let [stage, sidebar] = page.aria_labels;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         let playhead = page.playhead.as_ref();
@@ -274,7 +283,7 @@ impl LabLayout {
         html! {
             <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={self.mode_name()}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
-                data-stale={page.is_stale.then_some("")}
+                data-stale={page.is_stale.then_some("")} data-text-only={is_text_only.then_some("")}
                 data-view={self.mode.shown().map(|shown| shown.view.join(" ")).filter(|view| !view.is_empty())}
                 onkeydown={self.closing_on_escape(undo_keys(&self.on_move))}>
                 { warnings }
@@ -292,7 +301,7 @@ impl LabLayout {
                             { for under_in_row }
                         </ControlRow>
                     </section>
-                    <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
+                    <section id={STAGE_ID} class="stage" aria-label={stage} hidden={is_text_only}>{ page.stage }</section>
                     { for under_stage }
                     { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }
                 </div>

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenges::{Condition, Judge, challenge_panel, evidence};
+use super::challenges::{Condition, Judge, challenge_panel};
 use super::guest::{RunHandle, Shared};
 use super::layout::LabLayout;
 use super::share::share_button;
@@ -163,12 +163,9 @@ impl LabLayout {
             if is_withheld {
                 return html! { <div class="section withheld">{ hint(CONCEALED) }</div> };
             }
-            let summaries = sections_of(tab).map(|section| section.summary);
-            let evidence_at = self.mode.shown().and_then(|question| evidence::position(question, tab?, summaries));
             // Keyed by summary, because a live run and a finite scenario have different sections.
             let content = |(nth, section): (usize, &RenderedSection)| {
-                let (id, tabindex) = (evidence_at == Some(nth)).then_some((evidence::ID, "-1")).unzip();
-                html! { <div key={format!("{nth} {}", section.summary)} class="section" {id} {tabindex}>{ section.content.clone() }</div> }
+                html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
             };
             sections_of(tab).enumerate().map(content).collect::<Html>()
         };

@@ -140,7 +140,7 @@ pub fn apply_locks(keys: &str, next: &str, before: &str) -> String {
 pub fn goal() -> Option<Exercise> {
     let requirement = |text: &str| {
         let (name, value) = text.split_once(':')?;
-        Some(Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false, is_minor: false })
+        Some(Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false })
     };
     let requirements = option("goal")?.split(',').filter_map(requirement).collect();
     Some(Exercise { answer: Answer::Requirements(requirements), ..Exercise::default() })

@@ -63,6 +63,7 @@ guide = { minutes = 5, aim = "Multiply.", belief = "Nines add up.", ask = "How l
 
 const STORY: &str = r#"[[stories]]
 lab = "availability"
+listed = ["pair"]
 
 [[stories.steps]]
 say = "Two are better."
@@ -115,6 +116,25 @@ fn a_lab_needs_one_story_with_assertions() {
         expect![[r#"
         content/reliability/stories.toml:2: `availability` has no assertions in step 1: add `shows` or `never_shows`
         content/reliability/stories.toml:2: `availability` sets `enough` without a setting in step 1: add `control`
+    "#]],
+    );
+}
+
+#[test]
+fn a_lab_lists_its_own_challenges_once_each() {
+    check(
+        "reliability/stories.toml",
+        &STORY.replace("listed = [\"pair\"]", ""),
+        expect![[r#"
+        content/reliability/stories.toml:2: `availability` needs `listed`, with the ids of one to eight challenges
+    "#]],
+    );
+    check(
+        "reliability/stories.toml",
+        &STORY.replace("\"pair\"", r#""pair", "pair", "trio""#),
+        expect![[r#"
+        content/reliability/stories.toml:2: `availability` lists `pair` twice
+        content/reliability/stories.toml:2: `availability` lists `trio`, which is not one of this lab's challenges in presets.toml
     "#]],
     );
 }

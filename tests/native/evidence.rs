@@ -8,7 +8,7 @@ use faultline::labs::{self, LabDescriptor, Report};
 use faultline::platform::query;
 use faultline::study::practice::NumericQuestion;
 use faultline_content::outcomes::complete_outcomes;
-use faultline_content::schema::{AnswerKind, Story, StoryStep};
+use faultline_content::schema::{AnswerKind, Preset, Story, StoryStep};
 use faultline_content::term_links::strip_terms;
 use faultline_content::types::Catalog;
 
@@ -77,6 +77,13 @@ fn figure_claims(figure: &Figure) -> Vec<Evidence> {
     std::iter::once(Evidence { shows: figure.shows.clone(), ..initial }).chain(others).collect()
 }
 
+/// Returns all presets, each with its lab's id.
+pub fn presets() -> impl Iterator<Item = (&'static str, &'static Preset)> {
+    authored().topics.iter().flat_map(|entry| {
+        entry.presets.iter().map(|preset| (preset.lab.as_deref().unwrap_or(&entry.topic.labs[0]), preset))
+    })
+}
+
 /// Returns all stories, each with its source.
 fn stories() -> impl Iterator<Item = (String, &'static Story)> {
     authored().topics.iter().flat_map(|entry| {
@@ -110,7 +117,7 @@ fn value_in<'a>(scenario: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// Sets or removes a setting in an unencoded query.
-fn with_setting(scenario: &str, key: &str, value: Option<&str>) -> String {
+pub fn with_setting(scenario: &str, key: &str, value: Option<&str>) -> String {
     let others = scenario.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with(&format!("{key}=")));
     others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
 }
@@ -137,12 +144,12 @@ fn evidence(lab: &str, scenario: &str, shows: &[&str], never_shows: &[&str]) -> 
     }
 }
 
-fn descriptor(id: &str) -> &'static LabDescriptor {
+pub fn descriptor(id: &str) -> &'static LabDescriptor {
     labs::descriptor(id).unwrap_or_else(|| panic!("there is no lab `{id}`"))
 }
 
 /// Runs an unencoded query and returns its report.
-fn report(lab_id: &str, scenario: &str) -> Report {
+pub fn report(lab_id: &str, scenario: &str) -> Report {
     reports::report(descriptor(lab_id), &query::encode_query(scenario))
 }
 

@@ -7,7 +7,9 @@ use std::path::{Path, PathBuf};
 use toml::Spanned;
 
 use crate::card_kinds;
+use crate::compile_exercises::lab_or_first;
 use crate::diagnostic::{Diagnostics, line_at};
+use crate::exercise::N_LISTED_MAX;
 use crate::load::{Content, TopicContent};
 use crate::markdown::parse_inline;
 use crate::outcomes::{complete_outcomes, missing_from_outcomes};
@@ -205,10 +207,7 @@ impl<'a> Checker<'a, '_> {
             if !(1..=N_STEPS_MAX).contains(&story.steps.len()) {
                 self.error(&at, "needs one to eight steps");
             }
-            let ids = || content.presets.iter().map(|it| &it.id).chain(content.challenges.iter().map(|it| &it.id));
-            for id in story.listed.iter().filter(|id| ids().all(|other| other.get_ref() != *id)) {
-                self.error(&at, format!("lists `{id}`, which is not in presets.toml"));
-            }
+            self.listed(&at, story, content);
             let step_texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]);
             for text in step_texts.chain(&story.learned).chain([&story.play]) {
                 self.term_links(&at, text);
@@ -233,6 +232,25 @@ impl<'a> Checker<'a, '_> {
                 if step.control.is_empty() && !step.enough.is_empty() {
                     self.error(&at, format!("sets `enough` without a setting in step {nth}: add `control`"));
                 }
+            }
+        }
+    }
+
+    /// Checks a lab's list of challenges.
+    fn listed(&mut self, at: &SourceSpan, story: &Story, content: &TopicContent) {
+        if !(1..=N_LISTED_MAX).contains(&story.listed.len()) {
+            self.error(at, "needs `listed`, with the ids of one to eight challenges");
+        }
+        let is_own = |lab: &Option<String>| lab_or_first(lab, content) == story.lab.get_ref();
+        for (nth, id) in story.listed.iter().enumerate() {
+            let preset = content.presets.iter().find(|preset| preset.id.get_ref() == id && is_own(&preset.lab));
+            let is_goal = content.challenges.iter().any(|goal| goal.id.get_ref() == id && is_own(&goal.lab));
+            if story.listed[..nth].contains(id) {
+                self.error(at, format!("lists `{id}` twice"));
+            } else if preset.is_none() && !is_goal {
+                self.error(at, format!("lists `{id}`, which is not one of this lab's challenges in presets.toml"));
+            } else if preset.is_some_and(|preset| preset.text_only) {
+                self.error(at, format!("lists `{id}`, which is `text_only`; its picture must show the answer"));
             }
         }
     }
@@ -421,9 +439,6 @@ impl<'a> Checker<'a, '_> {
         }
         if let Some(name) = challenge.keep.iter().find(|name| !challenge.conditions.contains_key(*name)) {
             self.error(at, format!("keeps `{name}`, which is not one of its conditions"));
-        }
-        if let Some(name) = challenge.warn.iter().find(|name| !challenge.keep.contains(name)) {
-            self.error(at, format!("warns of `{name}`, which is not in its `keep`"));
         }
     }
 

@@ -7,6 +7,7 @@
 use std::fmt::Write;
 
 use crate::compile_exercises::lab_exercises;
+use crate::exercise::LabExercises;
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
 
@@ -39,7 +40,7 @@ pub fn generate_index(content: &Content) -> String {
     table("STORY_CARDS", "&[&str]", list(&content.labs, |lab| strings(&lab.cards)));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
     let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
-    table("CHALLENGE_COUNTS", "u8", list(&exercises, |lab| lab.challenges.len().to_string()));
+    table("LISTED_CHALLENGES", "&[&str]", list(&exercises, listed_ids));
     table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
     out + &lab_rows(&content.labs) + &lab_macros(&content.labs)
 }
@@ -67,6 +68,11 @@ fn lab_macros(labs: &[Lab]) -> String {
     let ids: Vec<&str> = labs.iter().map(|lab| lab.id.get_ref().as_str()).collect();
     let single_labs: String = ids.iter().map(|id| definition(id, &[id])).collect();
     definition("all", &ids) + &single_labs
+}
+
+fn listed_ids(exercises: &LabExercises) -> String {
+    let ids: Vec<String> = exercises.listed().iter().map(|challenge| challenge.id.clone()).collect();
+    strings(&ids)
 }
 
 fn card_ids(entry: &TopicContent) -> String {

@@ -1,7 +1,7 @@
 //! Converts the story steps, presets and challenges of the content files into each lab's [`LabExercises`].
 
 use crate::compile_story::{one_line, prose, requirements, scene, story_steps, words};
-use crate::exercise::{Answer, Exercise, LabExercises, N_LISTED, Scene};
+use crate::exercise::{Answer, Exercise, LabExercises, Scene};
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset};
 
@@ -14,7 +14,7 @@ pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
         let presets = entry.presets.iter().filter(|preset| lab_or_first(&preset.lab, entry) == lab);
         predictions.extend(presets.map(|preset| prediction(preset, content)));
     }
-    let mut challenges = in_list_order(goals, predictions);
+    let mut challenges = [goals, predictions].concat();
     let mut stories = content.topics.iter().flat_map(|entry| &entry.stories);
     let Some(story) = stories.find(|story| story.lab.get_ref() == lab) else {
         return LabExercises { challenges, ..LabExercises::default() };
@@ -24,16 +24,9 @@ pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
         story: story_steps(story),
         learned: story.learned.iter().map(|sentence| prose(sentence)).collect(),
         play: Exercise { scene: scene(&story.play_scenario), prompt: prose(&story.play), ..Exercise::default() },
+        n_listed: challenges.iter().filter(|challenge| story.listed.contains(&challenge.id)).count(),
         challenges,
     }
-}
-
-/// Orders the challenges so that those listed before "More" are half goals and half predictions, if there are enough.
-fn in_list_order(mut goals: Vec<Exercise>, mut predictions: Vec<Exercise>) -> Vec<Exercise> {
-    let n_goals = goals.len().min((N_LISTED / 2).max(N_LISTED.saturating_sub(predictions.len())));
-    let more_goals = goals.split_off(n_goals);
-    let more_predictions = predictions.split_off(predictions.len().min(N_LISTED - n_goals));
-    [goals, predictions, more_goals, more_predictions].concat()
 }
 
 fn prediction(preset: &Preset, content: &Content) -> Exercise {
@@ -59,6 +52,7 @@ fn prediction(preset: &Preset, content: &Content) -> Exercise {
         },
         takeaway: prose(&preset.claim),
         view: words(&preset.view),
+        is_text_only: preset.text_only,
         ..Exercise::default()
     }
 }
@@ -81,7 +75,7 @@ fn goal(challenge: &Challenge) -> Exercise {
         prompt: prose(&challenge.goal),
         answer: match &challenge.count {
             Some(count) => Answer::Count { of: count.of.clone(), needed: count.needed },
-            None => requirements(&challenge.conditions, &challenge.keep, &challenge.warn),
+            None => requirements(&challenge.conditions, &challenge.keep),
         },
         controls: challenge.controls.clone(),
         locked: challenge.lock.clone(),
@@ -92,24 +86,6 @@ fn goal(challenge: &Challenge) -> Exercise {
     }
 }
 
-fn lab_or_first<'a>(lab: &'a Option<String>, entry: &'a TopicContent) -> &'a str {
+pub(crate) fn lab_or_first<'a>(lab: &'a Option<String>, entry: &'a TopicContent) -> &'a str {
     lab.as_deref().or(entry.topic.labs.first().map(String::as_str)).unwrap_or_default()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_listed_challenges_are_goals_and_predictions_in_equal_parts() {
-        let order = |n_goals: usize, n_predictions: usize| {
-            let of_kind = |kind: &str, n| vec![Exercise { id: kind.to_owned(), ..Exercise::default() }; n];
-            let all = in_list_order(of_kind("g", n_goals), of_kind("p", n_predictions));
-            all.into_iter().map(|challenge| challenge.id).collect::<String>()
-        };
-        assert_eq!(order(6, 6), "ggggppppggpp");
-        assert_eq!(order(2, 7), "ggppppppp");
-        assert_eq!(order(7, 2), "ggggggppg");
-        assert_eq!(order(0, 1), "p");
-    }
 }

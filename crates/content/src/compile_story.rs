@@ -56,7 +56,7 @@ fn step_answer(step: &StoryStep, outcomes: &[StepOutcome]) -> Answer {
         Some(AnswerKind::Decision) => Answer::Decision { choices },
         Some(AnswerKind::Task) => Answer::Task { choices, praise: prose(&step.praise) },
         _ if !choices.is_empty() => Answer::Choice { choices, correct, mistakes: Vec::new() },
-        _ if !step.goal.is_empty() => requirements(&step.goal, &[], &[]),
+        _ if !step.goal.is_empty() => requirements(&step.goal, &[]),
         _ => Answer::None,
     }
 }
@@ -80,12 +80,11 @@ fn outcome(outcome: StepOutcome) -> Outcome {
     Outcome { shown, change: outcome.change, is_right: outcome.right, leads_to: outcome.leads_to }
 }
 
-pub(crate) fn requirements(conditions: &BTreeMap<String, toml::Value>, kept: &[String], warned: &[String]) -> Answer {
+pub(crate) fn requirements(conditions: &BTreeMap<String, toml::Value>, kept: &[String]) -> Answer {
     let requirement = |(name, value): (&String, &toml::Value)| Requirement {
         name: name.clone(),
         value: value.as_str().map_or_else(|| value.to_string(), one_line),
         is_kept: kept.contains(name),
-        is_minor: kept.contains(name) && !name.contains("_max") && !warned.contains(name),
     };
     Answer::Requirements(conditions.iter().map(requirement).collect())
 }

@@ -37,6 +37,8 @@ pub struct Exercise {
     pub outcomes: Vec<Outcome>,
     /// Options for the lab's picture and controls, such as `no-rule`.
     pub view: Vec<String>,
+    /// Whether it is a prediction that opens without the picture, because that does not show its answer.
+    pub is_text_only: bool,
     /// Replaces the picture's caption, unless it is empty.
     pub caption: String,
     /// The rows of a small table below the text.
@@ -125,10 +127,8 @@ pub struct Requirement {
     pub name: String,
     /// Its parameter.
     pub value: String,
-    /// Whether it holds at the start, and must stay true.
+    /// Whether it holds at the start, and must stay true. The page shows such a guard only while it is broken.
     pub is_kept: bool,
-    /// Whether an embed lists it only once the student breaks it.
-    pub is_minor: bool,
 }
 
 /// A lab's story, Play mode and challenges.
@@ -140,12 +140,14 @@ pub struct LabExercises {
     pub learned: Vec<String>,
     /// The scene that Play starts in, and what to try there.
     pub play: Exercise,
-    /// The goals and predictions, in the order of their list.
+    /// The goals and predictions, beginning with the listed ones. The others open only from a link.
     pub challenges: Vec<Exercise>,
+    /// How many of the challenges are listed.
+    pub n_listed: usize,
 }
 
-/// The number of challenges that a lab lists before "More", in each column of its list.
-pub const N_LISTED: usize = 8;
+/// The most challenges that a lab may list.
+pub const N_LISTED_MAX: usize = 8;
 
 impl Exercise {
     /// Returns whether the student answers before seeing its outcome.
@@ -221,12 +223,17 @@ impl LabExercises {
         self.challenges.iter().find(|challenge| challenge.id == id)
     }
 
-    /// Returns the predictions, in teaching order.
+    /// Returns the challenges that the lab lists and counts, easiest first.
+    pub fn listed(&self) -> &[Exercise] {
+        &self.challenges[..self.n_listed]
+    }
+
+    /// Returns the predictions, listed or not.
     pub fn predictions(&self) -> impl DoubleEndedIterator<Item = &Exercise> + Clone {
         self.challenges.iter().filter(|challenge| challenge.is_question())
     }
 
-    /// Returns the goals, easiest first.
+    /// Returns the goals, listed or not.
     pub fn goals(&self) -> impl DoubleEndedIterator<Item = &Exercise> + Clone {
         self.challenges.iter().filter(|challenge| challenge.is_goal())
     }

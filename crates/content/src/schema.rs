@@ -434,6 +434,19 @@ pub struct Preset {
     /// Options for the lab's picture, separated by spaces.
     #[serde(default)]
     pub view: String,
+    /// Whether it opens without the picture, because that does not show its answer. It then cannot be listed.
+    #[serde(default)]
+    pub text_only: bool,
+    /// Text that gives the answer in the picture's last frame. A listed preset needs some.
+    #[serde(default)]
+    pub picture_shows: Vec<String>,
+    /// What proves the answer in the report of any seed, if `shows` is too exact for that. `{1.5..2}` matches a number
+    /// in that range.
+    #[serde(default)]
+    pub every_seed_shows: Vec<String>,
+    /// Whether the question describes what chance has brought about in this run, so that it fits no other seed.
+    #[serde(default)]
+    pub this_seed_only: bool,
 }
 
 /// A goal that the lab page checks automatically.
@@ -465,9 +478,6 @@ pub struct Challenge {
     /// The names of the conditions that hold at the start.
     #[serde(default)]
     pub keep: Vec<String>,
-    /// The conditions in `keep` that an obvious move breaks, besides upper limits. An embed lists them from the start.
-    #[serde(default)]
-    pub warn: Vec<String>,
     /// For a goal in a live run, what must happen. It takes the place of the conditions.
     pub count: Option<Count>,
     /// Lab-specific success conditions, such as `availability_min = "99.99"`.

@@ -35,7 +35,7 @@ pub struct Story {
     /// The summary after the last step: two or three sentences fit for an exam.
     #[serde(default, skip_serializing_if = "is_default")]
     pub learned: Vec<String>,
-    /// The ids of the challenges that are listed before "More", in order. By default, the first goals and predictions.
+    /// The ids of the challenges that the lab lists: one to eight, easiest first. A lecturer's own story has none.
     #[serde(default, skip_serializing_if = "is_default")]
     pub listed: Vec<String>,
     /// The steps, in order.

@@ -87,7 +87,7 @@ impl GoalView<'_> {
     }
 }
 
-/// Renders the conditions that the student must bring about, and then those that must stay true.
+/// Renders the conditions that the student must bring about, and then the guards that they have broken.
 pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
     let check = |(requirement, condition): &(Requirement, Condition)| {
         let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
@@ -99,8 +99,7 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
         };
         let (wanted, measured) = Condition::split(&condition.text);
         html! {
-            <li key={requirement.name.clone()} {class} data-kept={requirement.is_kept.then_some("")}
-                data-minor={requirement.is_minor.then_some("")} data-condition={requirement.to_option()}>
+            <li key={requirement.name.clone()} {class} hidden={requirement.is_kept && condition.is_met} data-condition={requirement.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span>
                     <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>

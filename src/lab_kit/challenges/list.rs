@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::content::{self, Answer, Exercise, N_LISTED};
+use crate::content::{self, Answer, Exercise, N_LISTED_MAX};
 use crate::lab_kit::layout::{LabLayout, next_link};
 use crate::lab_kit::page_state::Move;
 use crate::platform::embed;
@@ -21,7 +21,13 @@ fn offered(lab: &str) -> Vec<&'static Exercise> {
         Answer::Count { .. } => !embed::hides("challenges") && !embed::has_locks(),
         _ => !embed::hides("predictions") && !embed::has_locks(),
     };
-    content::exercises(lab).challenges.iter().filter(is_offered).collect()
+    let exercises = content::exercises(lab);
+    let listed: Vec<&Exercise> = exercises.listed().iter().filter(is_offered).collect();
+    if listed.is_empty() {
+        // Locks rule out the whole list of a lab whose listed goals are all live.
+        return exercises.goals().filter(is_offered).take(N_LISTED_MAX).collect();
+    }
+    listed
 }
 
 /// The challenges on offer, each with whether it has been solved, on this visit or an earlier one.
@@ -62,12 +68,6 @@ impl<'a> ChallengeList<'a> {
                 </li>
             }
         };
-        let rows = || self.entries.iter().enumerate().map(row);
-        let viewport = self.layout.viewport;
-        let n_fitting = if viewport.is_medium && !viewport.is_narrow { 2 * N_LISTED } else { N_LISTED };
-        // The button that unfolds the rest takes as much room as one more row.
-        let n_listed = if self.entries.len() == n_fitting + 1 { n_fitting + 1 } else { n_fitting };
-        let n_more = self.entries.len().saturating_sub(n_listed);
         let main_button = match suggested {
             Some(nth) => {
                 let is_untried = self.entries.iter().all(|(_, is_solved)| !is_solved);
@@ -78,11 +78,7 @@ impl<'a> ChallengeList<'a> {
         };
         html! {
             <section key="list" class="guide challenges listing" aria-label={super::CHALLENGES}>
-                <ol class="tasks">{ for rows().take(n_listed) }</ol>
-                <details class="more-tasks" hidden={n_more == 0} open={suggested.is_some_and(|nth| nth >= n_listed)}>
-                    <summary>{ dynamic_text(format!("More ({n_more})")) }</summary>
-                    <ol class="tasks">{ for rows().skip(n_listed) }</ol>
-                </details>
+                <ol class="tasks">{ for self.entries.iter().enumerate().map(row) }</ol>
                 <div class="moves">{ main_button }</div>
                 <p class="hint" hidden={!embed::is_storage_disabled() || embed::is_in_package()}>{ UNSAVED }</p>
             </section>
@@ -100,7 +96,7 @@ pub fn heading(layout: &LabLayout, challenge: &Exercise) -> Html {
     }
 }
 
-/// Renders the main button after a challenge: to the next one, or to the list after the last.
+/// Renders the main button after a challenge: to the next one, or to the list after the last or an unlisted one.
 pub fn onward(layout: &LabLayout, challenge: &Exercise) -> Option<Html> {
     match offered(layout.lab).into_iter().skip_while(|other| other.id != challenge.id).nth(1) {
         // The host has asked for this one question.

@@ -3,7 +3,6 @@
 //! All of it loads with the tabs, and `panel` renders it into the sidebar. A `prediction` needs nothing from the lab. A
 //! `goal` is judged on the lab's run by a [`Judge`], and so is the goal of a `story_step`.
 
-pub(super) mod evidence;
 mod goal;
 mod judge;
 mod list;

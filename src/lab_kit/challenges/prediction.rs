@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::evidence;
 use super::list::{heading, onward};
 use crate::content::{Answer, Exercise};
 use crate::lab_kit::autoplay::has_played;
@@ -19,13 +18,16 @@ const EXPLORE: &str = "Explore this run";
 /// Renders the question with its choices, or with the answer and what the run has shown.
 pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
     let (feedback, buttons) = match (phase, playhead) {
+        (Phase::Answered(choice), _) if question.is_text_only => {
+            (Some(feedback(question, choice)), onward(layout, question).into_iter().collect())
+        }
         (Phase::Answered(choice), Some(playhead)) if !has_played(question, Some(playhead)) => {
             (choice.map(|choice| verdict(question, choice, false)), vec![skip_button(question, playhead)])
         }
         (Phase::Answered(choice), _) => {
             let replay = playhead.map(|_| layout.move_button("", REPLAY, Move::Replay));
             let buttons = [onward(layout, question), replay, Some(layout.move_button("", EXPLORE, Move::Explore))];
-            (Some(feedback(layout, question, choice)), buttons.into_iter().flatten().collect())
+            (Some(feedback(question, choice)), buttons.into_iter().flatten().collect())
         }
         _ => (None, choice_buttons(question, &layout.on_move)),
     };
@@ -46,7 +48,7 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
     }
 }
 
-fn feedback(layout: &LabLayout, question: &Exercise, choice: Option<usize>) -> Html {
+fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
     let is_wrong = choice.is_some() && choice != question.correct();
     let mistake = match (&question.answer, choice) {
         (Answer::Choice { mistakes, .. }, Some(choice)) => mistakes.get(choice).map_or("", String::as_str),
@@ -57,7 +59,6 @@ fn feedback(layout: &LabLayout, question: &Exercise, choice: Option<usize>) -> H
             <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
             <p>{ with_terms(&question.takeaway) }</p>
             <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
-            { evidence::link(layout, question) }
         </div>
     }
 }

@@ -223,6 +223,11 @@ impl Mode {
         matches!(self, Mode::Challenge { exercise, .. } if !exercise.choices().is_empty())
     }
 
+    /// Returns whether the open prediction is asked without the picture.
+    pub fn is_text_only(&self) -> bool {
+        self.shown().is_some_and(|shown| shown.is_text_only)
+    }
+
     /// Returns the text of the lecturer's own question.
     pub fn own_prompt(&self) -> Option<&str> {
         self.exercise().filter(|(exercise, _)| exercise.answer == Answer::Spoken).map(|(own, _)| own.prompt.as_str())

@@ -217,7 +217,7 @@ impl Presentation {
                 let before = self.exercises().story.get(index.checked_sub(1)?);
                 (before.filter(|before| before.outcomes.is_empty())?, story_id, index - 1)
             }
-            _ => self.prediction().map(|(_, prediction)| (prediction, Some(prediction.id.as_str()), 0))?,
+            _ => self.prediction().map(|prediction| (prediction, Some(prediction.id.as_str()), 0))?,
         };
         let (order, correct) = (choice_order(question), question.correct()?);
         let ballot = Ballot {
@@ -230,16 +230,27 @@ impl Presentation {
         Some(ballot.view())
     }
 
-    /// Returns the prediction that is being presented, with its index among the lab's predictions.
-    fn prediction(&self) -> Option<(usize, &'static Exercise)> {
+    /// Returns the prediction that is being presented.
+    fn prediction(&self) -> Option<&'static Exercise> {
         let Mode::Challenge { exercise, .. } = &self.layout.mode else { return None };
-        self.exercises().predictions().enumerate().find(|(_, prediction)| prediction.id == exercise.id)
+        self.exercises().predictions().find(|prediction| prediction.id == exercise.id)
+    }
+
+    /// Returns the listed predictions, which are the slides after the story.
+    fn questions(&self) -> impl Iterator<Item = &'static Exercise> {
+        self.exercises().listed().iter().filter(|challenge| challenge.is_question())
+    }
+
+    /// Returns the index of the open prediction, if it is listed.
+    fn question_index(&self) -> Option<usize> {
+        let open = self.prediction()?;
+        self.questions().position(|question| question.id == open.id)
     }
 
     /// Returns the "next" button after the summary or a prediction's answer, which opens the next prediction.
     fn next_question(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
-        let mut predictions = self.exercises().predictions().filter(|_| self.layout.own_story.is_none());
-        let next = predictions.nth(self.prediction().map_or(0, |(at, _)| at + 1))?;
+        let mut predictions = self.questions().filter(|_| self.layout.own_story.is_none());
+        let next = predictions.nth(self.question_index().map_or(0, |at| at + 1))?;
         Some((NEXT_QUESTION, self.go(Move::OpenChallenge(next))))
     }
 
@@ -251,9 +262,11 @@ impl Presentation {
                 Move::OpenStep(*index)
             }
             (Mode::Story { index, .. }, _) => Move::OpenStep(index.checked_sub(1)?),
-            (Mode::Challenge { phase: Phase::Answered(_), .. }, Some((_, open))) => Move::OpenChallenge(open),
-            (_, Some((at, _))) if at > 0 => Move::OpenChallenge(self.exercises().predictions().nth(at - 1)?),
-            _ => last_step()?,
+            (Mode::Challenge { phase: Phase::Answered(_), .. }, Some(open)) => Move::OpenChallenge(open),
+            _ => match self.question_index() {
+                Some(at) if at > 0 => Move::OpenChallenge(self.questions().nth(at - 1)?),
+                _ => last_step()?,
+            },
         };
         Some(self.go(to))
     }

@@ -40,8 +40,9 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     if run.nodes.n() == 1 {
         return format!("The only server gets all the {load}.");
     }
-    // As precise as a goal's check.
-    let most = fixed(f64::from(most) / 1_000.0, 2);
+    // As precise as a goal's check, and rounded half up like the bars' labels.
+    let hundredths = (most + 5) / 10;
+    let most = fixed(f64::from(hundredths) / 100.0, 2);
     let cost = match run.n_nodes_queried(outcome, QueryKind::Next) {
         _ if config.n_hot > 0 => {
             format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts)

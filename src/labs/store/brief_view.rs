@@ -74,14 +74,14 @@ impl Brief<'_> {
             Some(None) => ("met", "✓", "Passed: "),
             None => ("open", "○", "Not tested: "),
         };
+        let is_intact_guard = condition.is_kept && !matches!(result, Some(Some(_)));
         let replay = result.and_then(Option::as_ref).map(|failure| {
             let name = if failure.witness.is_some() { "Replay" } else { "Show" };
             let onclick = self.on_answer(Test::On(Some(index as u8)), false);
             html! { <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>{ dynamic_text(name) }</button> }
         });
         Some(html! {
-            <li key={condition.name.clone()} {class} data-kept={condition.is_kept.then_some("")}
-                data-minor={condition.is_minor.then_some("")} data-condition={condition.to_option()}>
+            <li key={condition.name.clone()} {class} hidden={is_intact_guard} data-condition={condition.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span><span class="hidden-name">{ state }</span>{ dynamic_text(text) }</span>
                 { for replay }

@@ -239,8 +239,6 @@ function challenges(page) {
   const open = () => modes(page).open("Challenges");
   const choose = async (entry) => {
     await open();
-    await entry.waitFor({ state: "attached" });
-    if (!(await entry.isVisible())) await region.locator(".more-tasks > summary").click();
     await entry.click();
   };
   const goals = region.locator(".tasks > .goal > button");
@@ -261,7 +259,7 @@ function challenges(page) {
     text: region.locator(".say"),
     hint: region.locator(".nudge"),
     /** What is to be done. A condition that held at the start is among these only while it is broken. */
-    conditions: region.locator(".checks > li:is(:not([data-kept]), .broken)"),
+    conditions: region.locator(".checks > li:not([hidden])"),
     metConditions: region.locator(".checks > :is(.met, .kept)"),
     /** The announcement that the goal is reached, by the student or by "Show me". */
     reached: region.getByText(/^(Goal reached|One way to do it$|One of the cheapest designs|(Right: n|N)o design can do this)/),

@@ -8,7 +8,7 @@ export function presenter({ page }) {
     next: page.locator("[data-hall=next]"),
     pollOptions: page.locator(".ballot .text"),
     correctOption: page.locator(".ballot .right .text"),
-    challengeConditions: page.locator(".checks > li:is(:not([data-kept]), .broken)"),
+    challengeConditions: page.locator(".checks > li:not([hidden])"),
     /** Checks the layout of the slide with this `name`, whose text must have `minFontSize` pixels. */
     expectSlideToFit: (slide) => expectNoProblems(page, slideProblems, slide),
 

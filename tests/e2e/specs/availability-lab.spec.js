@@ -374,7 +374,7 @@ test("predictions and challenges follow the diagram", async ({ page }) => {
   const lab = await openAvailabilityLab(page);
   const { text, result, challenges } = lab;
   await test.step("a prediction opens its run", async () => {
-    await challenges.select("Correlated failures");
+    await lab.reopen("challenge=common-cause");
     await challenges.choices.filter({ hasText: "99.9995 %" }).click();
     await expect(challenges.verdict).toContainText("Correct: “99.995 %”");
     await expect(result).toContainText("99.99491 %");
@@ -393,7 +393,7 @@ test("predictions and challenges follow the diagram", async ({ page }) => {
   });
 
   await test.step("every solution reaches its goal", async () => {
-    for (const title of ["Survive a crash", "Four nines from three", "Beat a common cause", "Six cheap components"]) {
+    for (const title of ["Survive a crash", "Four nines from three", "Six cheap components"]) {
       await challenges.select(title);
       expect(await challenges.showSolution(), title).toBe(true);
       await expect(challenges.reached, title).toBeVisible();

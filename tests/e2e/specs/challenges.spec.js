@@ -30,18 +30,20 @@ test("the focus goes from a prediction's choice to the main button, and from Exp
   await expect(page.getByRole("group", { name: "Mode" }).getByRole("button", { name: "Play" })).toBeFocused();
 });
 
-test("an answer leads to the section with its evidence, also if that tab is open", async ({ page }) => {
-  const lab = await openLab(page, "placement", "challenge=stale-tables&guess=1");
-  for (const state of ["closed", "open"]) {
-    await lab.button("See it under Theory").click();
-    await expect(page.locator(":focus").getByRole("heading", { name: /rout/i }).first(), state).toBeInViewport();
-  }
+test("a prediction without a picture is marked at once, and Play has the picture again", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const lab = await openLab(page, "single_leader", "challenge=cold-standby");
+  await lab.challenges.choices.first().press("Enter");
+  await expect(lab.challenges.button("Back to the list")).toBeFocused({ timeout: 2_000 });
+  await expect(lab.stage).toBeHidden();
+  await lab.modes.open("Play");
+  await expect(lab.target("Crash A")).toBeVisible();
 });
 
 test("a challenge opens without the menu of the one before", async ({ page }) => {
   const lab = await openLab(page, "membership", "challenge=membership-bury-the-living");
   await lab.openFaultMenu("D");
   await expect(lab.button("Delay its messages")).toBeVisible();
-  await lab.challenges.select("Quick, but not hasty");
+  await lab.challenges.selectGoal(0);
   await expect(lab.button("Delay its messages")).toBeHidden();
 });

@@ -39,9 +39,8 @@ test("a shorter counterexample is announced, and played only on request", async 
 });
 
 test("a solved challenge offers the search for a shorter run", async ({ page }) => {
-  const lab = await openLab(page, "multi_leader");
-  const { region: card, select, showSolution, reached } = lab.challenges;
-  await select("Lose a write in a conflict");
+  const lab = await openLab(page, "multi_leader", "challenge=lose-a-write-to-another");
+  const { region: card, showSolution, reached } = lab.challenges;
   await showSolution();
   await expect(reached).toBeVisible();
   await card.getByRole("button", { name: "Is there a shorter one?" }).click();

@@ -595,10 +595,10 @@ test.describe("in a course page's frame", () => {
     }
   });
 
-  test("the list has room for 16 challenges", async ({ page }) => {
+  test("the list has room for all eight challenges", async ({ page }) => {
     const lab = await openLab(page, "quorum", "embed=1");
     await lab.modes.open("Challenges");
-    await expect(page.locator(".tasks li:visible")).toHaveCount(16);
+    await expect(page.locator(".tasks li:visible")).toHaveCount(8);
     await expect(page.locator(".tasks li:visible").last()).toBeInViewport();
   });
 });

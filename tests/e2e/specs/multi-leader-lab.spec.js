@@ -39,9 +39,8 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
   });
 
   await test.step("a challenge is judged as the script changes", async () => {
-    await lab.reopen("between=100ms&do=0 write c0 x=1;20 write c1 x=2;40 write c0 x=3;60 write c1 x=4");
     const solved = lab.challenges.reached;
-    await lab.challenges.select("Fast, and no conflict");
+    await lab.reopen("challenge=quick-and-in-order");
     await expect(solved).toBeHidden();
     await lab.challenges.openStepEditor();
     await enter(lab.script, "0 write c0 x=1\n150 write c1 x=2\n300 write c0 x=3\n450 write c1 x=4");

@@ -198,7 +198,7 @@ test("predictions and challenges can be presented, and no answer shows before it
   await expect(correctOption).toHaveCount(1, { timeout: 30_000 });
   await expect(next).toHaveText("Next question");
   await page.keyboard.press("Escape");
-  await lab.challenges.select("A catalogue");
+  await lab.reopen("challenge=catalogue");
   await lab.share.open("Present");
   await lab.button("Present", { exact: true }).click();
   await expect(challengeConditions.first()).toBeInViewport({ ratio: 1 });

@@ -6,12 +6,11 @@ import { atSize } from "../support/page-checks.js";
 
 test.use({ ...STILL, ...WARM });
 
-test("a prediction hides the queues, and its feedback leads to the tab with the evidence", async ({ page }) => {
-  const lab = await openLab(page, "queues", "challenge=queues-more-machines");
+test("a prediction hides the queues until it is answered", async ({ page }) => {
+  const lab = await openLab(page, "queues", "challenge=queues-same-power");
   await expect(lab.stage.getByRole("img", { name: "before any request is shown" })).toBeVisible();
-  await lab.button("About 6 times").click();
-  await lab.button("See it under Theory").click();
-  await expect(page.getByText("Throughput peaks at 31 servers").first()).toBeVisible();
+  await lab.button("About 120 ms").click();
+  await expect(lab.caption).toContainText("response time");
 });
 
 test("the story, the load and a user's own numbers drive the picture and the verdicts", async ({ page }) => {
@@ -32,7 +31,7 @@ test("the story, the load and a user's own numbers drive the picture and the ver
 
   await test.step("a shared queue solves a challenge", async () => {
     await lab.challenges.selectGoal(0);
-    await expect(queues).toHaveValue("chance");
+    await expect(queues).toHaveValue("turns");
     await expect(lab.challenges.reached).toBeHidden();
     await queues.selectOption({ label: "One shared queue" });
     await expect(lab.challenges.reached).toBeVisible();

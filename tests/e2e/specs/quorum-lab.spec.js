@@ -11,7 +11,7 @@ const STALE_READ = "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 
 test("a prediction, a verdict and a challenge follow the run", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "quorum");
   const { challenges, verdicts } = lab;
-  await challenges.select("A read with R = 1");
+  await lab.reopen("challenge=stale-without-overlap");
   await challenges.choices.first().click();
   await lab.expectParameter("r", "1");
   await expect(challenges.verdict).toBeVisible();
@@ -31,9 +31,8 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
   });
 
   await test.step("a challenge is judged as the sliders move", async () => {
-    await lab.reopen("seed=1");
     const solved = challenges.reached;
-    await challenges.select("A catalogue");
+    await lab.reopen("challenge=catalogue");
     // Restarting an unsolved challenge once left it unjudged.
     await challenges.button("Restart challenge").click();
     await expect(lab.slider(/\(W\)$/)).toHaveValue("3");

@@ -55,9 +55,8 @@ test("the settings and the playhead drive the picture, the logs and the failover
   });
 
   await test.step("a challenge is judged as the timeout changes", async () => {
-    await lab.reopen("seed=1");
     const solved = lab.challenges.reached;
-    await lab.challenges.select("The right timeout");
+    await lab.reopen("challenge=the-right-time-out");
     await expect(solved).toBeHidden();
     await enter(lab.setting("Timeout before followers suspect the leader"), "45ms");
     await expect(solved).toBeVisible();

@@ -32,6 +32,8 @@ fn check_goal<C: LabSpec>(goal: &Exercise, start: &PageState<C>, live: Option<&L
     }
     let (page, is_reached) = judged(start);
     require(!is_reached, || "is reached at its start".to_owned())?;
+    let is_listed = content::exercises(C::LAB).listed().contains(goal);
+    require(!(is_listed && page.offers_script()), || "is listed, but is edited as a script".to_owned())?;
     let is_setting = |key: &String| C::SETTINGS.iter().any(|row| row.key == key);
     require(goal.locked.iter().all(is_setting), || "locks an unknown setting".to_owned())?;
     if start.mode().is_challenges() && goal.solution.is_some() {
@@ -92,7 +94,7 @@ fn check_checks(goal: &Exercise, page: &Page) -> Result<(), String> {
     require(checks.len() == goal.requirements().len(), || "has a condition that the lab does not know".to_owned())?;
     let met: Vec<&str> = checks.iter().filter(|(_, is_met, _)| *is_met).map(|(name, ..)| *name).collect();
     let kept: Vec<&str> = goal.requirements().iter().filter(|it| it.is_kept).map(|it| it.name.as_str()).collect();
-    require(met == kept && checks.iter().all(|(_, is_met, is_to_do)| is_met != is_to_do), || {
+    require(met == kept && checks.iter().all(|(_, is_met, is_shown)| is_met != is_shown), || {
         format!("needs keep = {met:?}")
     })
 }
@@ -168,10 +170,7 @@ fn a_run_that_misses_the_point_reaches_no_goal() {
     fn check<C: LabSpec>(id: &str, changes: &[(&str, &str)]) {
         let start = open::<C>(&format!("challenge={id}"));
         let page = Page::new(&changes.iter().fold(start, |state, (key, value)| set(&state, key, value)));
-        assert!(
-            page.text_of(&["checks"]).contains("Must stay true") && !page.has_class("takeaway"),
-            "{id}: {changes:?}"
-        );
+        assert!(page.shows(&["checks"], "Must stay true") && !page.has_class("takeaway"), "{id}: {changes:?}");
     }
     check::<storm::Spec>("storm-shortest-outage", &[("queue", "1")]);
     check::<storm::Spec>("storm-shortest-outage", &[("load", "400")]);
@@ -196,4 +195,17 @@ fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
     check::<once::Spec>("once-whatever-happens", "error", "forgotten");
     check::<once::Spec>("lost-though-done-is-last", "tries", "1");
     check::<single_leader::Spec>("the-right-time-out", "fencing", "off");
+}
+
+#[test]
+fn moving_nearly_every_key_does_not_replace_a_server_in_time() {
+    let start = open::<faultline::labs::rebalancing::Spec>("challenge=rebalancing-in-time");
+    let page = Page::new(&set(&start, "n", "14"));
+    let unmet: Vec<&str> = page.checks().into_iter().filter(|(_, is_met, _)| !is_met).map(|(name, ..)| name).collect();
+    assert_eq!(unmet, ["moved_max"]);
+}
+
+#[test]
+fn an_unlisted_goal_keeps_its_step_editor() {
+    assert!(Page::new(&open::<faultline::labs::multi_leader::Spec>("challenge=overtake")).offers_script());
 }

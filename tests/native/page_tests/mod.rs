@@ -2,6 +2,7 @@
 //! page from the URL that the reducer has produced, as a reload would.
 
 mod addresses;
+mod challenge_list;
 mod closed_tabs;
 mod goals;
 mod instants;
@@ -21,10 +22,15 @@ macro_rules! lab_tests {
             // Labs with a live run have `Probe::LIVE` of their own.
             #[allow(unused_imports)]
             use super::NotLive as _;
-            use super::{LiveControls, Probe, goals, number_fields, predictions, random_presses};
+            use super::{LiveControls, Probe, challenge_list, goals, number_fields, predictions, random_presses};
             use faultline::labs::$lab::Spec;
 
             const LIVE: Option<LiveControls<Spec>> = Probe::<Spec>::LIVE;
+
+            #[test]
+            fn every_released_challenge_opens() {
+                challenge_list::check_released::<Spec>();
+            }
 
             #[test]
             fn goals_start_unmet_and_are_reached_with_the_controls_on_screen() {

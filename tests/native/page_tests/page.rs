@@ -67,11 +67,32 @@ impl Page {
         })
     }
 
-    /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is still to do.
+    /// Returns whether the open goal brings a text area or a step editor as one of its controls.
+    pub fn offers_script(&self) -> bool {
+        let is_script = |element: &Element| element.name == "textarea" || element.has_class("steps-panel");
+        let mut scripts = (0..self.0.len()).filter(|index| is_script(&self.0[*index]));
+        scripts.any(|index| ancestors(&self.0, index).any(|element| element.has_class("goal-controls")))
+    }
+
+    /// Returns the visible words and numbers of the picture and its caption.
+    pub fn picture_text(&self) -> String {
+        let is_unseen = |element: &Element| {
+            element.get("hidden").is_some() || element.has_class("hidden-name") || element.name == "details"
+        };
+        let is_seen = |index: &usize| {
+            let chain = || std::iter::once(&self.0[*index]).chain(ancestors(&self.0, *index));
+            let is_text = ["text", "p", "td", "th", "li", "button"].contains(&self.0[*index].name.as_str());
+            is_text && chain().any(|element| element.has_class("stage")) && !chain().any(is_unseen)
+        };
+        let words = (0..self.0.len()).filter(is_seen).flat_map(|index| self.0[index].text.split_whitespace());
+        words.collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the open goal's checks, each as its condition's name, whether it is met and whether it is shown.
     pub fn checks(&self) -> Vec<(&str, bool, bool)> {
         let checks = self.0.iter().filter_map(|element| {
             let (name, _) = element.get("data-condition")?.split_once(':')?;
-            Some((name, element.has_class("met") || element.has_class("kept"), element.get("data-kept").is_none()))
+            Some((name, element.has_class("met") || element.has_class("kept"), element.get("hidden").is_none()))
         });
         checks.collect()
     }

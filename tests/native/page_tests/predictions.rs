@@ -1,11 +1,12 @@
 //! Every question shows its own scene with the outcome hidden, whatever was open before. Nothing else hides one,
-//! although a story's task withholds the theory.
+//! although a story's task withholds the theory. The picture of a listed prediction then shows its answer.
 
 use faultline::content::{self, Exercise};
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, scene};
 use faultline::lab_kit::setting::Config;
 
 use super::page::{Page, open, press};
+use crate::evidence::presets;
 
 const STAGE: &[&str] = &["stage"];
 const CAPTION: &[&str] = &["caption", "stage-caption"];
@@ -58,13 +59,34 @@ fn problem<C: Config>(question: &Exercise, asked: &PageState<C>, answered: &Page
         () if after.attribute("data-asking").is_some() || after.has_class("withheld") => {
             "stays hidden after the answer"
         }
+        () if question.is_text_only => return text_only_problem(&before, &after).map(str::to_owned),
         () if before.text_of(STAGE) == after.text_of(STAGE) => "has the same picture before and after the answer",
         () if !outcome.is_empty() && before.text_of(CAPTION) == outcome => {
             "has its outcome's caption before the answer"
         }
-        () => return None,
+        () => return picture_problem(C::LAB, question, &before, &after),
     };
     Some(format!("{problem}: {outcome}"))
+}
+
+fn text_only_problem(before: &Page, after: &Page) -> Option<&'static str> {
+    if before.is_shown("stage") || after.is_shown("stage") {
+        return Some("is `text_only`, but has a picture");
+    }
+    (!after.has_class("takeaway")).then_some("waits for a run that is not shown")
+}
+
+/// Checks that a preset's `picture_shows` appears in the picture, and only after the answer.
+fn picture_problem(lab: &str, question: &Exercise, before: &Page, after: &Page) -> Option<String> {
+    let (_, preset) = presets().find(|(own, preset)| *own == lab && *preset.id.get_ref() == question.id)?;
+    let has_answer = |text: String| preset.picture_shows.iter().all(|part| text.contains(part));
+    let problem = match preset.picture_shows.is_empty() {
+        true if content::exercises(lab).listed().contains(question) => "is listed, so it needs `picture_shows`",
+        false if !has_answer(after.picture_text()) => "does not end on its `picture_shows`",
+        false if has_answer(before.picture_text()) => "has its `picture_shows` before the answer",
+        _ => return None,
+    };
+    Some(format!("{problem}: {}", after.picture_text()))
 }
 
 #[test]

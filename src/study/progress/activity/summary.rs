@@ -1,7 +1,7 @@
 //! Derives progress from the activity log: how far each lab is, and the place that "Continue" opens.
 
 use super::log::{Activity, Entry, Kind};
-use crate::content::{self, CHALLENGE_COUNTS, LABS, Lab, STORY_LENGTHS, Topic};
+use crate::content::{self, LABS, LISTED_CHALLENGES, Lab, STORY_LENGTHS, Topic};
 use crate::platform::course_path;
 use crate::platform::route::Route;
 use crate::study::progress::{Mastery, Progress};
@@ -14,7 +14,7 @@ pub struct LabProgress {
     /// The step at which an unfinished story was left, from 1.
     pub step: Option<usize>,
     pub n_steps: usize,
-    /// Number of challenges solved: goals and predictions.
+    /// Number of listed challenges solved: goals and predictions.
     pub n_solved: usize,
     pub n_challenges: usize,
 }
@@ -58,17 +58,17 @@ impl Activity {
     /// Returns the progress in a lab. Counts are limited to what the lab has today.
     pub fn lab(&self, lab: &Lab) -> LabProgress {
         let index = lab_index(lab.id);
-        let (n_steps, n_challenges) = (usize::from(STORY_LENGTHS[index]), usize::from(CHALLENGE_COUNTS[index]));
+        let n_steps = usize::from(STORY_LENGTHS[index]);
+        let listed = LISTED_CHALLENGES[index];
         let is_finished = self.contains(Kind::Story, lab.id, "");
         let step = self.step(lab.id);
-        let is_challenge =
-            |entry: &&Entry| matches!(entry.kind, Kind::Goal | Kind::Prediction) && entry.subject == lab.id;
+        let is_solved = |id: &str| self.contains(Kind::Goal, lab.id, id) || self.contains(Kind::Prediction, lab.id, id);
         LabProgress {
             is_finished,
             step: step.filter(|_| !is_finished).map(|step| step.min(n_steps)),
             n_steps,
-            n_solved: self.entries.iter().filter(is_challenge).count().min(n_challenges),
-            n_challenges,
+            n_solved: listed.iter().filter(|id| is_solved(id)).count(),
+            n_challenges: listed.len(),
         }
     }
 
@@ -193,14 +193,21 @@ mod tests {
     }
 
     #[test]
-    fn every_task_of_every_lab_can_be_saved_and_is_counted() {
+    fn the_tick_of_an_unlisted_challenge_is_kept_but_not_counted() {
+        let saved = activity("goal,quorum,catalogue,1 goal,quorum,stale-read,2");
+        assert!(saved.contains(Kind::Goal, "quorum", "catalogue"));
+        assert_eq!(saved.lab(&content::rows::QUORUM).n_solved, 1);
+    }
+
+    #[test]
+    fn a_student_who_solved_every_challenge_has_completed_each_list() {
         for lab in LABS {
             let exercises = content::exercises(lab.id);
             let entry = |challenge: &content::Exercise| {
                 format!(" {},{},{},1", if challenge.is_goal() { "goal" } else { "prediction" }, lab.id, challenge.id)
             };
             let entries = format!("step,{},99,1{}", lab.id, exercises.challenges.iter().map(entry).collect::<String>());
-            let (n_steps, n_challenges) = (exercises.story.len(), exercises.challenges.len());
+            let (n_steps, n_challenges) = (exercises.story.len(), exercises.listed().len());
             let expected =
                 LabProgress { is_finished: false, step: Some(n_steps), n_steps, n_solved: n_challenges, n_challenges };
             assert_eq!(activity(&entries).lab(lab), expected, "{}", lab.id);

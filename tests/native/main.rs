@@ -30,6 +30,7 @@ mod quorum_cases;
 mod real_systems;
 mod report_labels;
 mod reports;
+mod seeds;
 mod source;
 mod store_cases;
 mod syllabus;

@@ -575,10 +575,10 @@ test.describe("in a course page's frame", () => {
     await expect(lab.sliderOf("n")).toHaveAttribute("aria-valuetext", "1");
   });
 
-  test("a goal lists the limits that an obvious move breaks, and leaves out the minor ones", async ({ page }) => {
-    await openLab(page, "storm", "challenge=storm-four-tries&embed=1");
+  test("a goal lists what is to do and the guard that is broken, and leaves out the others", async ({ page }) => {
+    await openLab(page, "storm", "challenge=storm-four-tries&tries=4&load=100&embed=1");
     const condition = (name) => page.locator(`.checks > [data-condition^=${name}]`);
-    for (const name of ["back_max", "capacity_max", "load_min"]) await expect(condition(name)).toBeInViewport();
+    for (const name of ["back_max", "load_min"]) await expect(condition(name)).toBeInViewport();
     await expect(condition("stopped_min")).toBeAttached();
     await expect(condition("stopped_min")).toBeHidden();
   });

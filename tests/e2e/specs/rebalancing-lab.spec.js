@@ -98,7 +98,7 @@ test("the scheme and the link drive the summary, the tables and the charts", asy
 
   await test.step("a challenge is judged", async () => {
     await lab.reopen("challenge=rebalancing-few-shards");
-    await lab.expectParameter("shards", "16");
+    await expect(lab.slider("Shards in total")).toHaveAttribute("aria-valuetext", "16");
     await expect(lab.challenges.reached).toBeHidden();
     for (let stop = 0; stop < 6; stop += 1) await lab.slider("Shards in total").press("ArrowRight");
     await lab.expectParameter("shards", "72");

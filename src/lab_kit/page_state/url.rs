@@ -313,10 +313,9 @@ fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
 /// Shows a step in the URL's scene. If the step's text is not true of that scene, the step has been taken over.
 fn in_scene<C: Config>(own: Screen<C>, given: Option<C>, story: &[Exercise]) -> Screen<C> {
     let Some(scene) = given else { return own };
-    let is_former = |query: &str| !query.is_empty() && scene::is_same(&scene, &scene::parse(query));
     match own.mode {
         _ if own.mode.shown().is_some_and(|shown| scene::fits(&scene, shown)) => Screen { scene, ..own },
-        Mode::Story { step, .. } if is_former(&step.former_query) => own,
+        Mode::Story { step, .. } if scene::is_former(&scene, step) => own,
         Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
         Mode::Summary if story.last().is_some_and(|last| last.is_goal() && scene::fits(&scene, last)) => {
             Screen { scene, ..own }

@@ -11,7 +11,7 @@ use crate::ui::format::pluralise;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::dynamic_text;
 
-lazy_view! { pub static DUE_TODAY: () = progress::due_today(render); }
+lazy_view! { pub static DUE_TODAY: () = quiz::due_today(render); }
 
 fn render(_: &()) -> Html {
     html! { <DueTodayLink /> }

@@ -164,7 +164,7 @@ fn a_misspelt_key() {
         "distractors =",
         "distractor =",
         expect![[r#"
-            content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`, `term`, `picture`, `edition`
+            content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`, `term`, `picture`, `edition`, `tier`, `studied_in`
         "#]],
     );
 }

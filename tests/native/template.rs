@@ -49,7 +49,7 @@ fn the_shell_has_an_empty_app_element() {
 #[test]
 fn the_404_page_uses_the_base_path() {
     let html = template().page(&Route::NotFound(String::new()), Some("/course/"));
-    assert!(html.contains("data-root=\"/course/\"") && html.contains("href=\"/course/glossary/\""), "{html}");
+    assert!(html.contains("data-root=\"/course/\"") && html.contains("href=\"/course/search/\""), "{html}");
 }
 
 #[test]
@@ -58,7 +58,8 @@ fn every_page_can_be_read_without_wasm_and_has_no_frame() {
     for route in Route::all() {
         let html = template.page(&route, None);
         assert!(html.matches("<h1").count() == 1, "one h1 on {}", route.path());
-        assert!(html.len() > 2_000, "{} has text", route.path());
+        let main = &html[html.find("<main").unwrap()..html.find("</main>").unwrap()];
+        assert!(main.len() > 250 && main.contains("</p>"), "{} has text", route.path());
         assert!(!html.contains("<iframe"), "no frame on {}", route.path());
         assert!(!html.contains("style="), "no inline style on {}", route.path());
     }

@@ -151,7 +151,7 @@ mod tests {
         for (topics, typed, expected) in [
             (&all[..1], "", " cards to learn. Without an exam date, you get 10 new cards a day."),
             (&all[..1], "2026-11-21", "Choose a date after today."),
-            (&all[..1], "2026-12-16", " cards to learn in 25 days: up to 3 new cards a day"),
+            (&all[..3], "2026-12-16", " cards to learn in 25 days: up to 3 new cards a day"),
             (&all[..], "2026-11-26", " cards are too many for 5 days, even with 40 new cards a day."),
         ] {
             let sentence = workload(&Progress::default(), topics, typed, today, 0);

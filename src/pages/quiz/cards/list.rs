@@ -159,8 +159,8 @@ impl List {
         let card_id = params.take_text("card");
         let mut chosen_ids = params.take_text(CHOSEN_KEY);
         let mut tier = None;
-        // A package scores every card of the topic's file.
-        if let (Route::TopicCards(topic), None, None, false) = (route, story, &chosen_ids, embed::is_in_package()) {
+        // An embed asks every card of the topic's file, and a package scores them all.
+        if let (Route::TopicCards(topic), None, None, false) = (route, story, &chosen_ids, embed::is_embedded()) {
             tier = TopicList::with_card(topic, card_id.as_deref().unwrap_or_default());
             chosen_ids = card_id.clone().filter(|_| tier.is_none());
         }

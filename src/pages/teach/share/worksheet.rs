@@ -56,6 +56,7 @@ pub struct WorksheetOutputProps {
 #[component]
 pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) -> Html {
     let (site, has_answers) = (use_site(), use_state_eq(|| false));
+    let is_paged = use_state_eq(|| false);
     let tasks = use_memo((), |()| tasks(&site, request));
     let drawn = use_drawings(&tasks);
     let is_ready = drawn.len() == tasks.len() && !tasks.is_empty();
@@ -87,10 +88,12 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
         }
     });
     let on_answers = has_answers.setter();
+    let on_paged = is_paged.setter();
     let form = html! {
         <>
             <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
             { hint("Later pictures and sentences continue the run, so check that they do not give an earlier answer away.") }
+            { checkbox("paged", "One question a page, to hand out in turn".to_owned(), *is_paged, move |is_on| on_paged.set(is_on)) }
             { checkbox("answers", "Show the answers".to_owned(), *has_answers, move |is_on| on_answers.set(is_on)) }
             <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
             <button type="button" disabled={!has_pictures} onclick={on_save}>{ "Save the pictures" }</button>
@@ -106,7 +109,7 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
         <article class="worksheet">
             <header><h3 dir="auto">{ title }</h3><span>{ "Name" }</span></header>
             { for request.story.as_ref().map(|story| credit(&story.by)) }
-            <ol>{ for tasks.iter().enumerate().map(task) }</ol>
+            <ol class={is_paged.then_some("paged")}>{ for tasks.iter().enumerate().map(task) }</ol>
             <p dir="auto">{ closing.unwrap_or_default() }</p>
             <p hidden={!tasks.is_empty()}>{ "Add a question or a goal to the story to get a worksheet." }</p>
         </article>

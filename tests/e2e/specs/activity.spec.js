@@ -83,7 +83,8 @@ test("activity is exported, deleted and restored, and a damaged line is set asid
   await expect(notice).toBeHidden();
 
   await page.getByLabel("Import").setInputFiles(backup);
-  await expect(totals(course)).toHaveText([/^1 /, /^2 /, /^1 /]);
+  // One of the two solved challenges is unlisted. It is not counted, but it is restored.
+  await expect(totals(course)).toHaveText([/^1 /, /^1 /, /^1 /]);
   await expect(notice).toBeVisible();
   expect(await page.evaluate((key) => localStorage.getItem(key), KEY)).toBe(RELEASED);
 });

@@ -376,6 +376,7 @@ test.describe("the shell", () => {
     await page.goto(`${unpacked.url}${TOPIC}.html`);
     const frame = page.locator("main iframe");
     const link = (name) => page.frameLocator("main iframe").getByRole("link", { name, exact: true });
+    await page.getByRole("button", { name: /^Read/ }).click();
     await expect(frame).toHaveAttribute("src", /site\/topics\/cap\/index\.html\?embed=1&course=1/);
 
     await link("Another topic").click();

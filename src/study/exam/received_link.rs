@@ -41,8 +41,16 @@ pub fn with_decks(query: &str) -> Option<String> {
     let asked = deck_topics(query);
     RECEIVED.with_borrow(|received| {
         let link = received.iter().rfind(|link| deck_topics(&link.query).iter().any(|topic| asked.contains(topic)))?;
-        Some(attachment::carried_over(&link.query, query.to_owned()))
+        // Any other exam asks the stored cards.
+        let asks_its_cards = link.cards.is_empty() || value_of(&link.query, "seed") == value_of(query, "seed");
+        asks_its_cards.then(|| attachment::carried_over(&link.query, query.to_owned()))
     })
+}
+
+/// Returns whether an attempt's query has decks, and they are not those of the latest link.
+pub fn has_other_decks(attempt_query: &str) -> bool {
+    let [query, decks] = attachment::split(attempt_query);
+    !decks.is_empty() && with_decks(&query).as_deref() != Some(attempt_query)
 }
 
 fn deck_topics(query: &str) -> Vec<String> {

@@ -1,6 +1,7 @@
 // A lecturer corrects a course that students have begun, and hands out courses that strain a format.
 import { readFileSync } from "node:fs";
 import { cardPage } from "../pages/cards.js";
+import { examPage } from "../pages/exam.js";
 import { labPage } from "../pages/lab.js";
 import { storyEditor } from "../pages/story-editor.js";
 import { downloadPackage, linkOf, openCourseFile, openHandout, saveCards, saveCourseFile } from "../pages/teach.js";
@@ -46,6 +47,7 @@ test("a course link resumes a half-played story at its step", async ({ page }) =
   await expect(page.locator(".story [aria-current=step]")).toHaveAccessibleName("Step 2");
   for (const name of ["The latest value", "Set R to 2"]) await labPage(page, "quorum").story.follow(name);
   await expect(page).toHaveURL(/step=3/);
+  await page.getByRole("button", { name: "Step 1", exact: true }).click();
   await open(page, shortened);
   await expect(page.getByRole("link", { name: /^Continue ?: Week 6/ })).toHaveAttribute("href", /step=2/);
 });
@@ -55,13 +57,18 @@ test("older links keep a correction, and an older exam keeps its questions", asy
   const oldCourse = await linkOf(page, "Course link", "Course link");
   const oldExam = await linkOf(page, "Practice exam", "Exam link");
   await openCourseFile(page, (await saveCourseFile(page)).replaceAll('?"', ' (corrected)?"'));
+  const newExam = await linkOf(page, "Practice exam", "Exam link");
   const newCourse = await linkOf(page, "Course link", "Course link");
   await switchBrowser(page);
   await open(page, newCourse);
   await expect(page.getByRole("link", { name: /: Week 1$/ })).toBeVisible();
   await open(page, oldExam);
   await page.getByRole("button", { name: /^Begin/ }).click();
-  await expect(cardPage(page).question).toHaveText(/(writs|majority)\?$/);
+  await expect(examPage(page).prompt).toHaveText(/(writs|majority)\?$/);
+  await page.goto("about:blank");
+  await open(page, newExam);
+  await page.getByRole("link", { name: "Continue that exam" }).click();
+  await expect(examPage(page).prompt).toHaveText(/(writs|majority)\?$/);
   await open(page, oldCourse);
   await page.getByRole("link", { name: "Open the latest version" }).click();
   await expect(page).toHaveURL(newCourse);

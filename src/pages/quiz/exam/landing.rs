@@ -10,7 +10,7 @@ use crate::platform::course_path::in_course_order;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::query::QueryWarning;
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
+use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet, received_link};
 use crate::ui::format::pluralise;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::widgets::{client_only, dynamic_text, placeholder};
@@ -58,6 +58,8 @@ impl ExamSetup {
             if let Some(questions) = &*setup.questions {
                 let query = setup.config.to_query();
                 setup.site.replace_query.emit(query.clone());
+                // With its decks, the attempt can be continued after the student has received other versions.
+                let query = received_link::with_decks(&query).unwrap_or(query);
                 setup.attempt.begin(Attempt::begin(questions, query, browser::local_time().at));
             }
         })

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::content::Topic;
 use crate::platform::browser;
-use crate::study::exam::{Attempt, AttemptTab, ExamConfig, QuestionSet};
+use crate::study::exam::{Attempt, AttemptTab, ExamConfig, QuestionSet, received_link};
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -103,8 +103,13 @@ pub fn use_attempt(
     let dispatcher = state.dispatcher();
     use_storage_refresh(move || dispatcher.dispatch(Box::new(|tab| tab.refresh(&LocalStorage))));
     let query = config.to_query();
-    let is_current =
-        |attempt: &&Attempt| attempt.query == query || ExamConfig::from_query(&attempt.query, all_topics).0 == *config;
+    let fingerprint = questions.as_ref().as_ref().map(|questions| questions.fingerprint.clone());
+    let is_current = |attempt: &&Attempt| {
+        let has_config = attempt.query == query || ExamConfig::from_query(&attempt.query, all_topics).0 == *config;
+        // Answers are saved by position, so they do not fit a link with corrected questions.
+        let has_questions = fingerprint.as_ref().is_none_or(|it| *it == attempt.fingerprint);
+        has_config && (has_questions || !received_link::has_other_decks(&attempt.query))
+    };
     let saved = state.0.attempt.as_ref().filter(is_current);
     let cards = saved.map(|it| {
         (it.fingerprint.clone(), it.clock.started_at, it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>())

@@ -54,7 +54,7 @@ impl LinkContents {
         self.deliveries.iter().map(|it| &it.deck).filter(differs).cloned().collect()
     }
 
-    /// Stores the decks, and returns the ids that they have in this browser. The course then uses those ids too.
+    /// Stores the decks, and returns the ids that they have in this browser. The course then lists them as stored.
     pub fn store(&mut self, storage: &dyn Storage, decks: &mut DeckCollection) -> Vec<String> {
         if self.deliveries.is_empty() {
             return Vec::new();
@@ -62,7 +62,12 @@ impl LinkContents {
         let ids = receive(storage, decks, &self.deliveries);
         if let Some((contents, _)) = &mut self.course {
             let n_others = ids.len() - contents.decks_mut().count();
-            contents.decks_mut().zip(&ids[n_others..]).for_each(|(deck, id)| deck.id.clone_from(id));
+            for (deck, id) in contents.decks_mut().zip(&ids[n_others..]) {
+                deck.id.clone_from(id);
+                if let Some(stored) = decks.deck(id) {
+                    deck.cards.clone_from(&stored.cards);
+                }
+            }
         }
         ids
     }

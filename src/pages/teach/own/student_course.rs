@@ -61,7 +61,7 @@ pub fn student_course(
             <p>
                 <button type="button" class="plain" onclick={leave}>{ format!("See all {} topics", course_path::topics().count()) }</button>
             </p>
-            <p class="hint">{ "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they are." }</p>
+            <p class="hint" hidden={is_outdated}>{ "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they are." }</p>
         </div>
     }
 }
@@ -87,7 +87,8 @@ fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (us
             let ids = [progress_id(story), former_progress_id(story)];
             let n_steps = story.steps.len().max(1);
             let is_finished = ids.iter().any(|id| activity.contains(Kind::Story, id, ""));
-            let n_passed = activity.latest_step(&step_progress_ids(story)).unwrap_or(0);
+            let n_passed =
+                step_progress_ids(story).iter().rposition(|id| activity.contains(Kind::Step, id, "")).unwrap_or(0);
             return (if is_finished { n_steps } else { n_passed }, n_steps);
         }
         Entry::Deck(deck) => {

@@ -50,12 +50,6 @@ fn lab_index(lab: &str) -> usize {
 }
 
 impl Activity {
-    /// Returns the index of the step that was opened last, in a story whose steps have their own ids.
-    pub fn latest_step(&self, step_ids: &[String]) -> Option<usize> {
-        let opened_at = |index: usize| Some((self.entry(Kind::Step, &step_ids[index], "")?.at, index));
-        (0..step_ids.len()).filter_map(opened_at).max().map(|(_, index)| index)
-    }
-
     /// Returns the progress in a lab. Counts are limited to what the lab has today.
     pub fn lab(&self, lab: &Lab) -> LabProgress {
         let index = lab_index(lab.id);

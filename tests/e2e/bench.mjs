@@ -234,7 +234,7 @@ async function call() {
 async function reveal(page, locator) {
   const id = await locator.first().evaluate((element) => element.closest(".drawer:not(.open)")?.id);
   if (id) await page.click(`[aria-controls=${id}]`);
-  const summary = page.locator(".theory-details:not([open])", { has: locator }).locator("> summary");
+  const summary = page.locator(".fold:not([open])", { has: locator }).locator("> summary");
   if (await summary.count()) await summary.click();
 }
 

@@ -37,8 +37,8 @@ test("the story drives the picture, and bits are flipped by pointer and by keybo
 
 test("on a phone, a prediction's verdict comes into view, and Play has the message's field", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  const lab = await openLab(page, "flips", "challenge=three-bits-in-memory");
-  await lab.button("It detects the error").click();
+  const lab = await openLab(page, "flips", "challenge=half-the-message-gone");
+  await lab.button("Two").click();
   await expect(page.getByText("You said")).toBeInViewport({ ratio: 1 });
   await expect(lab.button("Next challenge")).toBeInViewport({ ratio: 0.9 });
   await lab.button("Next challenge").click();

@@ -15,13 +15,13 @@ test("each core feature is one press from the home page", async ({ page }) => {
   for (const id of ["map", "pillars"]) await expect(page.locator(`#${id}`)).toBeVisible();
 });
 
-test("the course is a numbered path, and a lesson's Next leads to its lab", async ({ page }) => {
+test("the course is a numbered path, and a lesson's Next leads to its cards", async ({ page }) => {
   await open(page, "");
   await follow(page, navLink(page, "Course"), "**/course/");
   const topic = courseTopic(page, "CAP and consistency");
-  await expect(topic).toHaveText(/^7/);
+  await expect(topic).toHaveText(/^9/);
   await follow(page, topic.getByRole("link", { name: "Lesson" }), "**/topics/cap/");
-  await follow(page, page.getByRole("link", { name: "Next: CAP theorem lab" }), "**/labs/cap/**");
+  await follow(page, page.getByRole("link", { name: "Next: 20 quiz cards" }), "**/cards/cap/");
 });
 
 test("on a phone the header is one row, and its menu closes after a choice @phone-only", async ({ page }) => {
@@ -66,7 +66,7 @@ test.describe("without JavaScript", () => {
     await test.step("a topic can be read, and its links lead on", async () => {
       await expect(page.getByRole("heading", { level: 2, name: "Series: when every part is needed" })).toBeVisible();
       await expect(page.getByText("Only the ratio counts")).toBeVisible();
-      await page.getByRole("link", { name: "Open the lab" }).click();
+      await page.getByRole("link", { name: /^Availability .* lab$/ }).click();
       await expect(page.getByText("Ana is ordering from a shop")).toBeVisible();
       await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
       await page.getByRole("link", { name: "Search", exact: true }).first().click();

@@ -134,7 +134,7 @@ test("new cards come as many a day as the settings say, of one topic if one is c
 });
 
 test("whoever is done can take ten more cards, or revise the mistakes", async ({ page }) => {
-  await study(page, { reviews: [[CHOICE, 0.01, "good"]] });
+  await study(page, { reviews: [["reliability-wrong-basket", 0.01, "good"]] });
   await expect(done(page)).toBeVisible();
   await page.getByRole("link", { name: "10 new cards" }).click();
   await length(page, 10);
@@ -198,7 +198,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
 
 test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {
   await page.clock.setFixedTime(NOW);
-  await open(page, "cards/reliability/");
+  await open(page, `cards/reliability/?card=${CHOICE}`);
   const ids = await page.locator(".all-cards a").evaluateAll((links) =>
     links.slice(0, 40).map((link) => new URL(link.href).searchParams.get("card")),
   );

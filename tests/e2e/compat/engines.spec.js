@@ -152,7 +152,7 @@ test("the controls that do not fit an embed's row are clipped", async ({ site, e
   await engine.goto(new URL("/", baseURL).href);
   await site.evaluate(
     (src) => document.body.prepend(Object.assign(document.createElement("iframe"), { src, width: 688, height: 600 })),
-    `${baseURL}labs/raft/?embed=1`,
+    `${baseURL}labs/raft/?embed=1&mode=play`,
   );
   /** In the page: says for the first and the last checkbox whether a pointer would reach it. */
   const reachable = () => {

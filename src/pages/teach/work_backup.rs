@@ -14,7 +14,7 @@ use crate::ui::notice::notice;
 use crate::ui::widgets::button;
 
 const EXPLANATION: &str = "Your stories, courses and decks are stored only in this browser, which may delete them without \
-                           asking. Save them as one file. The page Progress can restore it.";
+                           asking. Save them as one file. Restore it under Quiz, Settings and backup.";
 
 /// The reminder, while a backup is due and the browser refuses persistent storage. It needs a `ProgressProvider`.
 #[component]

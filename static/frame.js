@@ -19,14 +19,14 @@
   };
   /** The parts that pages of every kind have; a lab's own are fetched with its texts. */
   const PARTS = {
-    title: ".lab-head, h1, .bar-title",
+    title: ".lab-head, h1",
     open: ".embed-foot",
     moves: ".session-moves",
     list: ".all-cards",
-    panels: ".drawers, .more-tabs",
+    panels: ".drawer, .drawer-names, .take",
   };
   /** What `hide=beside` hides. The challenges are beside the picture too, but have names of their own. */
-  const SIDEBAR = ".beside > :is(.story, .play), :root:not(:has([data-mode=goal])) .beside > :is(.controls, .further-controls), .controls > :not(.goal-host), .modes > :not(:last-child)";
+  const SIDEBAR = ".guide-host, .player-steps, .more-controls, .lab-result, .controls > :not(.goal-host), .modes > :not(:last-child)";
   /** Those of a challenge to write a program. */
   const PARTS_OF_TASK = { hint: ".hint-of-task", solution: ".solution" };
   /** The longest query that is taken from a host, as in src/link.rs. */
@@ -36,7 +36,7 @@
   const WORK_MS = 250;
   const RESULT_MS = 60_000;
   /** The heights of the sheets, in pixels. On a phone, most drawings are upright, but those of the core labs are low. */
-  const SHEET = { lab: 600, narrowCore: 620, narrowLab: 720, card: 540 };
+  const SHEET = { lab: 600, wideLab: 650, narrowCore: 620, narrowLab: 720, card: 540 };
   /** The keys that change a slide, with the matching method of reveal.js. */
   const PAGING = { PageDown: "next", PageUp: "prev", ArrowRight: "right", ArrowLeft: "left" };
   const CONTROLS = "input, select, textarea, button";
@@ -100,7 +100,7 @@
     const { key, target } = event;
     const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
     if (!host || !Object.hasOwn(PAGING, key) || isModified || event.defaultPrevented) return;
-    if ("presented" in root.dataset || target.closest?.(".drawer, textarea, [contenteditable]")) return;
+    if ("presented" in root.dataset || target.closest?.(".drawer, [role=tabpanel]:focus, textarea, [contenteditable]")) return;
     // On a slide, a remote's Page Down is meant for the slide, even if a slider has the focus.
     if (target.closest?.("input, select") && !(fit && key.startsWith("Page"))) return;
     tell("key", { key });
@@ -308,10 +308,10 @@
   /** A name below a lab's picture goes if all that stands behind it is hidden. */
   function hideEmptyDrawers() {
     if (!hiddenParts) return;
-    for (const button of document.querySelectorAll(".drawer-names [aria-controls]")) {
-      const drawer = document.getElementById(button.getAttribute("aria-controls"));
-      const parts = [...drawer.querySelectorAll(".panel")];
-      button.parentElement.hidden = parts.length > 0 && parts.every((part) => part.matches(hiddenParts));
+    for (const button of document.querySelectorAll("[data-drawer]")) {
+      const parts = [...document.querySelectorAll(`#${button.dataset.drawer} .panel`)];
+      const hasControls = button.dataset.drawer === "tab-settings" && document.querySelector(".more-controls .control");
+      if (parts.length) button.hidden = !hasControls && parts.every((part) => part.matches(hiddenParts));
     }
   }
 
@@ -372,7 +372,7 @@
     if (!met.length) return;
     show(box);
     // The picture may be at any moment of the run.
-    box.querySelector("strong").textContent = document.querySelector(".stage .timeline") ? "Goal for the whole run" : "Goal";
+    box.querySelector("strong").textContent = document.querySelector(".player .timeline") ? "Goal for the whole run" : "Goal";
     box.querySelector("ul").replaceChildren(...met.map(([text, name]) => element("li", name, text)));
     box.querySelector("p").textContent = reached ? "✓ Goal reached." : "";
     if (reached !== isReached) tell("goal", { goal: asked.get("goal"), reached });
@@ -434,8 +434,6 @@
   // ---- The page's life ----
 
   let lastHeight;
-  /** The greatest height of the open story so far, and the width at which it was measured. */
-  let story = { width: 0, height: 0 };
 
   /** Returns the height of the goal and the warnings above the sheet. */
   function noticesHeight() {
@@ -447,24 +445,16 @@
   function sheetHeight() {
     const isNarrow = matchMedia("(max-width: 34.99rem)").matches;
     const narrow = document.querySelector(".lab > .core") ? SHEET.narrowCore : SHEET.narrowLab;
-    const labHeight = "medium" in root.dataset ? (isNarrow ? narrow : SHEET.lab) : 0;
+    const labHeight = isNarrow ? narrow : matchMedia("(max-width: 62.5rem)").matches ? SHEET.lab : SHEET.wideLab;
     const sheet = lab ? labHeight : isCards && !isNarrow ? SHEET.card : 0;
     const scale = parseFloat(getComputedStyle(root).fontSize) / 16;
     return sheet && Math.ceil(sheet * scale) + noticesHeight();
   }
 
-  /** Returns the page's own height. In a story it never shrinks, so that the host's page does not jump back and forth. */
-  function contentHeight() {
-    const height = Math.ceil(document.body.getBoundingClientRect().height);
-    const holds = root.dataset.app === "ready" && document.querySelector("[data-mode=story]:not(.with-drawer)");
-    if (!holds) return height;
-    story = { width: innerWidth, height: Math.max(height, story.width === innerWidth ? story.height : 0) };
-    return story.height;
-  }
-
   function announceHeight() {
     root.style.setProperty("--notices", `${noticesHeight()}px`);
-    const height = fit || sheetHeight() || contentHeight();
+    root.style.setProperty("--above", `${document.querySelector(".embed-head").offsetHeight}px`);
+    const height = fit || sheetHeight() || Math.ceil(document.body.getBoundingClientRect().height);
     if (height === lastHeight) return;
     lastHeight = height;
     tell("height", { height });
@@ -537,7 +527,7 @@
     head.setAttribute("aria-label", "About this frame");
     for (const part of [head, ...head.children]) part.hidden = true;
     document.body.prepend(head);
-    document.body.append(element("footer", "embed-foot", wholeLink("Open in Faultline")));
+    if (!lab) document.body.append(element("footer", "embed-foot", wholeLink("Open in Faultline")));
   }
 
   /** One card is no “Card 3 of 45”. Its place is hidden from the eye by the style sheet. */

@@ -97,7 +97,7 @@ function drawPage({ isWhite, hasCaption }) {
       return { title, shows, src: SVG_PREFIX + encodeURIComponent(text), name: fileName(link, title) };
     });
   const checks = [...document.querySelectorAll(".checks .goal-text")].map((text) => text.textContent);
-  return { pictures: isWhite ? onWhite(drawAll) : drawAll(), settings: settings(".beside .controls"), checks };
+  return { pictures: isWhite ? onWhite(drawAll) : drawAll(), settings: settings(".beside :is(.controls, .more-controls)"), checks };
 }
 
 /**
@@ -131,7 +131,7 @@ async function drawElsewhere({ url, isSilent, ...options }) {
   try {
     const page = await settled(frame);
     // The caption and the history would tell the results.
-    const telling = `.caption, .stage-caption, .strip${isSilent ? ", .bubble, .term-label" : ""}`;
+    const telling = `.caption-row, .strip${isSilent ? ", .bubble, .term-label" : ""}`;
     for (const part of page.querySelectorAll(`.stage :is(${telling})`)) part.remove();
     return await new Promise((resolve, reject) => {
       const fail = (/** @type {Error} */ { message }) => reject(new Error(message));

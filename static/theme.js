@@ -1,4 +1,4 @@
-// Sets the chosen theme and the layout before the first paint, so that the page does not flash. Classic and synchronous
+// Sets the chosen theme before the first paint, so that the page does not flash. Classic and synchronous
 // on purpose. No choice means: as the system does. Storage may be blocked, which throws.
 //
 // In another site's page (`?embed=1`) the host chooses, nothing is kept unless it allows that (`store=1`), and frame.js
@@ -26,15 +26,6 @@
       // The system's theme it is.
     }
   }
-  // Labs have a medium layout (css/medium.css). It is on from 560 to 1,000 px, in any narrower frame, and with `fit`.
-  const isFitted = "embed" in root && /^\d{3,4}$/.test(asked.get("fit"));
-  const widths = "embed" in root ? "(max-width: 62.5rem)" : "(min-width: 35rem) and (max-width: 62.5rem)";
-  const chooseLayout = () => {
-    const isMedium = (isFitted || matchMedia(widths).matches) && !("presented" in root || "editing" in root);
-    document.documentElement.toggleAttribute("data-medium", isMedium);
-  };
-  chooseLayout();
-  addEventListener("resize", chooseLayout);
   // The prerendered page is not the one that a link to a lecturer's own material opens.
   if (/[?&]edit=|(#|%23)(story|deck|course)(=|%3D)/i.test(location.href)) root.own = "";
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;

@@ -26,7 +26,7 @@ use crate::platform::share_request::ShareRequest;
 use crate::platform::{attachment, browser, embed};
 use crate::ui::icon::{self, icon};
 use crate::ui::lazy::{lazy_view, use_lazy_if};
-use crate::ui::theme::use_theme_picker;
+use crate::ui::theme::ThemePicker;
 
 lazy_view! { static OWN_PAGE: OwnPageProps = own_material::load_own_page(own::render); }
 lazy_view! { static SHARE: (ShareRequest, Callback<()>) = sharing::load_share_dialog(share::render); }
@@ -53,8 +53,7 @@ pub fn App(props: &AppProps) -> Html {
     let shared = use_state(|| None);
     let site = use_router(props, shared.setter());
     let dialog = use_share_dialog(&shared, site.navigation_id);
-    let theme = use_theme_picker();
-    let header = header(&site, theme, use_state(|| None));
+    let header = header(&site, use_state(|| None));
     html! {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
@@ -240,7 +239,7 @@ fn use_history(
 /// Renders the site header. On a phone it is one row, and the theme picker is behind a menu button.
 ///
 /// `menu_opened_at` is the navigation during which the menu was opened, so the next one closes it.
-fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
+fn header(site: &Site, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
     let navigation_id = site.navigation_id;
     let is_expanded = *menu_opened_at == Some(navigation_id);
     let expanded = if is_expanded { "true" } else { "false" };
@@ -251,16 +250,15 @@ fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>)
                 { crate::ui::brand::logo() }
                 <span>{ "Faultline" }</span>
             </Link>
-            <nav aria-label="Main">{ for MAIN_LINKS.map(nav_link) }</nav>
+            <nav aria-label="Main">{ for Route::MAIN.map(nav_link) }</nav>
             <button type="button" class="more" aria-label="Menu" aria-expanded={expanded} {onclick}>
                 { icon(icon::MENU) }
             </button>
-            <div class="site-tools">{ theme }</div>
+            // Keyed, because a lab's menu may have changed the theme.
+            <div class="site-tools"><ThemePicker key={navigation_id} /></div>
         </header>
     }
 }
-
-const MAIN_LINKS: [Route; 5] = [Route::Labs, Route::Course, Route::Quiz, Route::Teachers, Route::Search];
 
 fn nav_link(route: Route) -> Html {
     html! { <Link to={route.clone()} is_nav=true>{ route.title() }</Link> }

@@ -80,3 +80,16 @@ pub fn end_time(exercise: &Exercise, playhead: &Playhead) -> Tick {
 fn start_time(exercise: &Exercise) -> Tick {
     Tick(exercise.scene.from_ms * 1_000)
 }
+
+/// Returns the handler that resumes a mode's part of the run at its own speed, or replays it if it has finished.
+pub fn resume(story: &[Exercise], mode: &Mode, playhead: Playhead) -> Callback<MouseEvent> {
+    let segment = segment(story, mode).unwrap_or(PlaySegment { from: None, until: None, lasts_ms: None });
+    let from = segment.from.unwrap_or_default();
+    let until = segment.until.unwrap_or(playhead.end).min(playhead.end);
+    Callback::from(move |_| {
+        let at = playhead.now();
+        let start = if at < until { at } else { from };
+        let lasts_ms = segment.lasts_ms.map(|ms| ms * (until.0 - start.0) / until.0.saturating_sub(from.0).max(1));
+        playhead.request_segment(PlaySegment { from: Some(start), until: Some(until), lasts_ms });
+    })
+}

@@ -14,10 +14,8 @@ use crate::platform::number::Quantity;
 use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{button, placeholder, select_from, select_options, tool_button};
+use crate::ui::widgets::{button, placeholder, select_from, select_options};
 
-const UNDO: &str = "Undo";
-const REDO: &str = "Redo";
 const NEW_SEED: &str = "New seed";
 
 /// Renders the controls for the given setting keys, in a group with the CSS class `class`.
@@ -30,8 +28,12 @@ pub fn fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str
 /// # Panics
 /// If one of the settings has a text field.
 pub fn basic_fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str]) -> Html {
-    let field = |key: &&str| field_with(session, key, Field::render_basic);
-    html! { <div class={classes!("fields", class)}>{ for keys.iter().map(field) }</div> }
+    html! { <div class={classes!("fields", class)}>{ for keys.iter().map(|key| basic_field(session, key)) }</div> }
+}
+
+/// Renders one of the [`basic_fields`].
+pub fn basic_field<C: Config>(session: &Session<C>, key: &str) -> Html {
+    field_with(session, key, Field::render_basic)
 }
 
 /// Renders the control for the setting `key`.
@@ -94,17 +96,17 @@ impl BroughtControls {
         BroughtControls { fields, drag: session.drag.clone() }
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.fields.is_empty()
+    pub fn keys(&self) -> Vec<&'static str> {
+        self.fields.iter().map(|(field, _)| field.key).collect()
     }
 }
 
 pub(super) fn brought_controls(BroughtControls { fields, drag }: &BroughtControls) -> Html {
     let render = |(field, control): (Field, Control)| {
         let typed = field.text_half(&control).map(|(field, control)| field.render(control, drag));
-        wrapper(field.key, classes!("setting"), html! { <>{ field.render(control, drag) }{ for typed }</> })
+        wrapper(field.key, classes!("control"), html! { <>{ field.render(control, drag) }{ for typed }</> })
     };
-    html! { <div class="fields">{ for fields.iter().cloned().map(render) }</div> }
+    fields.iter().cloned().map(render).collect()
 }
 
 /// Returns the classes for a control's wrapper, which is highlighted while the story refers to the setting.
@@ -260,20 +262,6 @@ impl Field {
             }
         });
         html! { <div class="seed">{ self.number(Quantity::Integer) }{ button(NEW_SEED, on_new_seed) }</div> }
-    }
-}
-
-/// Renders the undo, redo and reset buttons.
-pub fn session_tools<C: Config>(session: &Session<C>, reset: &'static str) -> Html {
-    let session_tool = |name, is_enabled, pressed: Move| {
-        tool_button(name, is_enabled, session.on_move().reform(move |_| pressed.clone()))
-    };
-    html! {
-        <>
-            { session_tool(UNDO, session.can_undo, Move::Undo) }
-            { session_tool(REDO, session.can_redo, Move::Redo) }
-            { session_tool(reset, true, Move::StartAgain) }
-        </>
     }
 }
 

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::page_state::Mode;
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::dynamic_text;
@@ -57,17 +56,9 @@ pub fn switch(
     html! { <span class="option-switch" role="group" aria-label={label}>{ for options.iter().enumerate().map(button) }</span> }
 }
 
-/// Renders a term's definition with its source. A story explains the term itself, so it has them folded.
-pub fn definition(name: &'static str, meaning: &'static str, source: &'static str, mode: &Mode) -> Html {
-    let text = html! {
-        <div key={name} class="sheet-definition"><p><b>{ "Definition: " }{ name }{ ". " }</b>{ meaning }</p><cite>{ source }</cite></div>
-    };
-    match mode.is_story() {
-        true => {
-            html! { <details class="folded-definition"><summary>{ "Definition and source" }</summary>{ text }</details> }
-        }
-        false => text,
-    }
+/// Renders a term's definition with its source.
+pub fn definition(name: &'static str, meaning: &'static str, source: &'static str) -> Html {
+    html! { <div key={name} class="sheet-definition"><p><b>{ "Definition: " }{ name }{ ". " }</b>{ meaning }</p><cite>{ source }</cite></div> }
 }
 
 /// Renders the text area with a picture's notation. `canonical` parses typed text and formats it again.

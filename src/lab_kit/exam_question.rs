@@ -72,12 +72,8 @@ pub fn use_exam<C: ExamConfig>(
     let question = use_memo((number, ready.is_some()), |_| ready.map(|generate| Rc::new(generate(&number))));
     let answered = use_state(|| None::<(u32, usize)>);
     let choice = answered.filter(|(answered, _)| *answered == number).map(|(_, choice)| choice);
-    use_effect_with((question.is_some(), number, choice), |(.., choice)| {
+    use_effect_with((question.is_some(), number, choice), |_| {
         browser::focus_if_lost(".exam-question .moves > :first-child");
-        // On a phone, the results appear above the question and push it off the screen.
-        if choice.is_some() && embed::fills_phone() {
-            browser::reveal(".exam-question .moves");
-        }
     });
     let panel = match &*question {
         None => generate.err().filter(|_| number > 0),

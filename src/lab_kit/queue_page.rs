@@ -3,23 +3,21 @@
 use std::rc::Rc;
 
 use faultline_model::maths::confidence::Mean;
-use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::controls::{fields, session_tools};
-use super::layout::{LabLayout, PageSlots, pending_stage, use_layout, use_prerendered_view};
-use super::service_inputs::sidebar_controls;
+use super::controls::fields;
+use super::frame::{PageSlots, caption};
+use super::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
+use super::service_inputs::service_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
 use crate::ui::format;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
-use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, panel};
-use crate::viz::playback::player::{Player, Step};
-use crate::viz::playback::{Playhead, use_playhead};
-use crate::viz::queue::layout::window_length;
+use crate::viz::playback::player::{Step, clip_clock};
+use crate::viz::playback::{Playhead, animated, use_playhead};
 use crate::viz::verdicts::{VerdictLine, verdicts};
 
 pub const GUARANTEES: &str = "Guarantees";
@@ -59,13 +57,8 @@ pub struct QueueTabProps<C: Config, R> {
 /// A run and how to display it.
 pub struct QueuePageSpec<'a, R> {
     pub run: Rc<R>,
-    /// The setup to draw. `run_id` identifies the run.
-    pub setup: &'a Setup,
-    pub run_id: usize,
-    /// Memoisation key for everything else that the visualisation shows.
-    pub view_key: String,
-    /// The playhead time.
-    pub at: Tick,
+    /// The time that the picture shows.
+    pub clip: Playhead,
     pub draw: Callback<Tick, Html>,
     pub step: Option<Step>,
     /// What the settings lead to and why. It may link glossary terms.
@@ -77,11 +70,11 @@ pub struct QueuePageSpec<'a, R> {
     /// The keys of the settings in the sidebar.
     pub sidebar_keys: &'static [&'static str],
     /// The working for the current settings, shown below the controls.
-    pub working: Html,
-    /// Takes the place of the visualisation and its caption.
-    pub other_stage: Option<Html>,
-    /// Content directly under the visualisation.
-    pub under: Html,
+    pub working: Option<Html>,
+    /// Takes the place of the animated picture.
+    pub other_picture: Option<Html>,
+    /// The result's figure.
+    pub figure: Option<Html>,
 }
 
 /// Creates the page host. The tabs load after the first render.
@@ -102,13 +95,15 @@ pub fn use_queue_page<C: Config, R: 'static>(
 impl<C: Config, R> QueuePage<C, R> {
     /// Renders the page while the first run is being computed.
     pub fn pending(self, progress_bar: Html) -> Html {
-        self.layout.view(&self.session, PageSlots { stage: pending_stage(self.prerendered, progress_bar), ..self.page })
+        self.layout.view(
+            &self.session,
+            PageSlots { picture: pending_picture(self.prerendered), progress: progress_bar, ..self.page },
+        )
     }
 
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, step, .. } = spec;
-        let look = format!("{look} {}", self.layout.is_asking());
+        let QueuePageSpec { run, clip, draw, step, .. } = spec;
         let props = QueueTabProps {
             session: self.session,
             layout: self.layout,
@@ -116,21 +111,20 @@ impl<C: Config, R> QueuePage<C, R> {
             is_settled: spec.is_settled,
             playhead: self.playhead,
         };
-        let stage = html! {
-            <>
-                <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} {step} />
-                <p class="stage-caption" role="status">{ with_terms(&spec.caption) }</p>
-                { spec.progress_bar }
-            </>
-        };
+        let mut controls = service_controls(&props.session, spec.sidebar_keys);
+        controls.result = spec.working;
+        controls.figure = spec.figure;
         let page = PageSlots {
             fingerprint: Some(spec.fingerprint),
             is_stale: !spec.is_settled,
-            stage: spec.other_stage.unwrap_or(stage),
-            controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ spec.working }</> },
-            play: props.layout.play_tools(&props.session),
-            under: spec.under,
-            below: self.tabs.render(&props),
+            clock: spec.other_picture.is_none().then(|| clip_clock(&clip, step)),
+            picture: spec.other_picture.unwrap_or_else(
+                || html! { <div class="squared played">{ animated(&clip, move |at| draw.emit(at)) }</div> },
+            ),
+            caption: caption(&spec.caption),
+            progress: spec.progress_bar,
+            controls,
+            tabs: self.tabs.render(&props),
             ..self.page
         };
         props.layout.view(&props.session, page)
@@ -148,9 +142,8 @@ impl<C: Config, R> QueueTabProps<C, R> {
         panel("guarantees", GUARANTEES, vec![verdicts(lines, &self.playhead)])
     }
 
-    /// Renders a panel with the given settings, and the undo, redo and reset buttons.
-    pub fn settings(&self, heading: &'static str, keys: &[&str], reset: &'static str) -> Html {
-        let tools = html! { <div class="tools">{ session_tools(&self.session, reset) }</div> };
-        client_only(|| panel("more", heading, vec![fields(&self.session, "", keys), tools]))
+    /// Renders a panel with the given settings.
+    pub fn settings(&self, heading: &'static str, keys: &[&str]) -> Html {
+        client_only(|| panel("more", heading, vec![fields(&self.session, "", keys)]))
     }
 }

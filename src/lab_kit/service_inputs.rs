@@ -12,7 +12,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::arrivals::Arrivals;
-use super::controls::fields;
+use super::frame::Controls;
 use super::session::Session;
 use super::setting::{Config, Lens};
 use crate::platform::browser;
@@ -34,7 +34,7 @@ pub const LOAD: &str = "load";
 const LOAD_NAME: &str = "Requests per second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
-/// Heading of the section in the Settings tab, and its entry in the tab's second line.
+/// Heading of the section in the Settings tab.
 pub const SUMMARY: &str = "Your own numbers";
 const INACTIVE_HINT: &str = "Enter the figures of a service that you know. The form appears beside the picture, and \
                              starts from the current load, rounded.";
@@ -91,20 +91,15 @@ pub struct DerivedMetrics {
     pub detail: String,
 }
 
-/// Renders the sidebar controls for `keys`, without those that a story step omits or the active service form replaces.
-pub fn sidebar_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Html {
-    let keys: Vec<&str> = keys.iter().copied().filter(|key| !session.state.story_omits(key)).collect();
-    let Some(inputs) = C::SERVICE_INPUTS else { return fields(session, "sizes", &keys) };
-    let is_active = (inputs.is_active)(&session.config);
-    let remaining = keys.iter().filter(|key| !is_active || !inputs.replaces.contains(key));
-    let extra = inputs.extra_keys.iter().filter(|key| is_active && !keys.contains(key));
-    let visible_keys: Vec<&str> = remaining.chain(extra).copied().collect();
-    html! {
-        <>
-            { if is_active { sentence(session, inputs) } else { placeholder() } }
-            { fields(session, "sizes", &visible_keys) }
-        </>
-    }
+/// Returns the controls for `keys`. An active service form comes first, in place of the controls that it replaces.
+pub fn service_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Controls {
+    let Some(inputs) = C::SERVICE_INPUTS.filter(|inputs| (inputs.is_active)(&session.config)) else {
+        return Controls::default().fields(session, keys);
+    };
+    let remaining = keys.iter().filter(|key| !inputs.replaces.contains(key));
+    let extra = inputs.extra_keys.iter().filter(|key| !keys.contains(key));
+    let keys: Vec<&str> = remaining.chain(extra).copied().collect();
+    Controls::default().with("service", sentence(session, inputs)).fields(session, &keys).with_n_main(3)
 }
 
 /// Renders the section of the Settings tab that activates the service form.

@@ -15,12 +15,12 @@ use crate::platform::route::Route;
 use crate::platform::share_request::{ShareRequest, SharedRun};
 use crate::platform::{attachment, browser, permalink};
 use crate::ui::notice::notice;
+use crate::ui::portal::PortalTo;
 
 /// The button's name.
 pub const SHARE: &str = "Share";
-const SUMMARY: &str = "Link, present, embed, own story";
 
-/// Renders the last item of the tab bar.
+/// Renders the button into the frame's bar and menu.
 pub fn share_button(run: &RunHandle) -> Html {
     let for_script = |name: &'static str, text: fn(&RunHandle) -> String| {
         let run = run.clone();
@@ -32,12 +32,13 @@ pub fn share_button(run: &RunHandle) -> Html {
         let run = run.clone();
         Callback::from(move |_| run.layout.site.share.emit(request(&run)))
     };
+    let button = html! { <button type="button" class="quiet take" aria-haspopup="dialog" {onclick}>{ SHARE }</button> };
     html! {
-        <li key="share" class="take">
-            <button type="button" aria-haspopup="dialog" {onclick}>{ SHARE }{ " " }<small>{ SUMMARY }</small></button>
+        <div class="take" hidden=true>
+            { for run.layout.share_hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }
             { for_script("link", link) }
             { for_script("report", |run| (run.shared.report)()) }
-        </li>
+        </div>
     }
 }
 

@@ -9,7 +9,7 @@ use super::layout::LabLayout;
 use super::page_state::Mode;
 use super::session::Session;
 use super::setting::Config;
-use super::tabs::Tab;
+use super::tabs::{OpenTab, Tab};
 use crate::platform::{embed, query};
 use crate::ui::widgets::panel;
 
@@ -37,21 +37,8 @@ impl SideTopic {
         html! {
             <div class="side-topic">
                 { panel(self.part, self.title, vec![fields(session, "", &keys), figure]) }
-                <OpenTheory open_tab={opens_tab.then(|| layout.open_tab.setter())} />
+                <OpenTab room={layout.room.clone()} tab={opens_tab.then_some(Tab::Theory)} />
             </div>
         }
     }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenTheoryProps {
-    open_tab: Option<UseStateSetter<Option<Tab>>>,
-}
-
-/// Opens the Theory tab once, when the lazily loaded section has arrived.
-#[component]
-fn OpenTheory(OpenTheoryProps { open_tab }: &OpenTheoryProps) -> Html {
-    let open_tab = open_tab.clone();
-    use_effect_with((), move |()| open_tab.iter().for_each(|open_tab| open_tab.set(Some(Tab::Theory))));
-    Html::default()
 }

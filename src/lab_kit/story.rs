@@ -18,7 +18,6 @@ use crate::viz::playback::Playhead;
 
 pub const LEARNED: &str = "What you learned";
 const THE_END: &str = "That is the end of the story";
-const REPLAY: &str = "Replay";
 const EXPLORE: &str = "Try it yourself";
 const RETURN: &str = "Back to the story";
 
@@ -39,13 +38,13 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
     };
     let step = layout.mode.exercise().map(|(step, _)| step);
     let onkeydown = step.filter(|_| layout.mode.awaits_answer()).map(|question| choice_keys(question, &layout.on_move));
-    let on_replay = step.and(playhead).map(|_| layout.on_move.reform(|_| Move::Replay));
+    let place = match layout.mode {
+        Mode::Story { index, .. } => format!("Step {} of {}", index + 1, layout.exercises.story.len()),
+        _ => String::new(),
+    };
     html! {
         <section class={classes!("guide", "story", layout.is_asking().then_some("asks"))} aria-label="Story" {onkeydown}>
-            <div class="where">
-                { step_numbers(layout) }
-                <button type="button" class="plain" hidden={on_replay.is_none()} onclick={on_replay}>{ REPLAY }</button>
-            </div>
+            <p class="where if-tall" hidden={place.is_empty()}>{ dynamic_text(place) }</p>
             <div class="words" aria-live="polite">{ text }<div class="step-host" ref={&layout.step_host}></div></div>
             <div class="moves">{ for buttons }</div>
         </section>
@@ -72,11 +71,16 @@ pub fn step_numbers(layout: &LabLayout) -> Html {
             true => (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string())),
             false => (LEARNED.to_owned(), icon(icon::TICK)),
         };
+        let room = layout.room.clone();
+        let onclick = layout.on_move.reform(move |_| {
+            room.open(None);
+            Move::OpenStep(nth)
+        });
         html! {
             <li key={nth}>
                 <button type="button" class={classes!((Some(nth) < open).then_some("seen"))} aria-label={label}
                     aria-current={(open == Some(nth)).then_some("step")} disabled={open != Some(nth) && is_withheld(nth)}
-                    onclick={layout.on_move.reform(move |_| Move::OpenStep(nth))}>
+                    {onclick}>
                     <i>{ face }</i>
                 </button>
             </li>

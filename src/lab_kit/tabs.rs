@@ -1,4 +1,4 @@
-//! The tabs below a lab's picture. Each lab declares its sections in a table, and at most one tab is open.
+//! The tabs of a lab's panel. Each lab declares its sections in a table, and at most one tab is open.
 //!
 //! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
 //! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
@@ -11,14 +11,16 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenges::{Condition, Judge, challenge_panel};
+use super::frame::Room;
 use super::guest::{RunHandle, Shared};
 use super::layout::LabLayout;
 use super::share::share_button;
+use crate::platform::embed;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
 use crate::ui::widgets::{fold, hint};
 
-/// A tab below the picture.
+/// A tab of the panel, other than the guide.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
     /// What is true of any run.
@@ -27,20 +29,32 @@ pub enum Tab {
     Run,
     /// The settings that are not beside the picture.
     Settings,
-    /// Recordings of real systems.
-    RealSystem,
+    /// How the result follows from the settings.
+    Working,
 }
 
-/// DOM id of the tab bar with its panels.
-pub const TABS_ID: &str = "tabs";
+impl Tab {
+    /// Returns the DOM id of the tab's sections.
+    pub fn id(self) -> &'static str {
+        match self {
+            Tab::Theory => "tab-theory",
+            Tab::Run => "tab-run",
+            Tab::Settings => "tab-settings",
+            Tab::Working => "tab-working",
+        }
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Tab::Theory => "Theory",
+            Tab::Run => "This run",
+            Tab::Settings => "Settings",
+            Tab::Working => "Working",
+        }
+    }
+}
+
 pub const REAL_SYSTEM: &str = "On a real system";
-/// Each tab with its DOM id and its name.
-const TABS: [(Tab, &str, &str); 4] = [
-    (Tab::Theory, "tab-theory", "Theory"),
-    (Tab::Run, "tab-run", "This run"),
-    (Tab::RealSystem, "tab-real", REAL_SYSTEM),
-    (Tab::Settings, "tab-settings", "Settings"),
-];
 const CONCEALED: &str = "This could give the answer away. It appears once the question has been answered.";
 
 /// A lab's sections, rendered from props `V`.
@@ -65,7 +79,7 @@ pub struct Section<V> {
 }
 
 /// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
-/// for the tab's second line, or empty; `view` renders the section with its heading.
+/// that identify it, or empty; `view` renders the section with its heading.
 pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
     Section {
         tab: Some(tab),
@@ -183,7 +197,12 @@ impl LabLayout {
         html! { <Memo {memo_key} {view} {deferred} /> }
     }
 
-    /// Renders the tab bar, the tab panels, and the challenges or the story editor. A tab without sections is left out.
+    /// Returns the classes of an element that only `tab` shows.
+    pub(super) fn drawer_class(&self, tab: Tab) -> Classes {
+        classes!("drawer", self.is_open(tab).then_some("open"))
+    }
+
+    /// Renders the tabs' sections, the Share button, and the challenges or the story editor.
     pub fn tab_bar(&self, sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
         let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
         let share = self.editor.is_none().then(|| share_button(&run));
@@ -192,11 +211,11 @@ impl LabLayout {
             // The theory would solve a story's task, whereas the run only shows the attempt.
             let is_withheld = match tab {
                 Some(Tab::Theory) => self.mode.awaits_answer(),
-                Some(Tab::Run | Tab::RealSystem) => self.is_asking(),
+                Some(Tab::Run) => self.is_asking(),
                 _ => false,
             };
             if is_withheld {
-                return html! { <div class="section withheld">{ hint(CONCEALED) }</div> };
+                return withheld();
             }
             // Keyed by summary, because a live run and a finite scenario have different sections.
             let content = |(nth, section): (usize, &RenderedSection)| {
@@ -204,29 +223,37 @@ impl LabLayout {
             };
             sections_of(tab).enumerate().map(content).collect::<Html>()
         };
-        let tabs = || TABS.into_iter().filter(|(tab, ..)| sections_of(Some(*tab)).next().is_some());
-        let button = |(tab, id, name): (Tab, &'static str, &'static str)| {
-            let (open, is_open) = (self.open_tab.setter(), self.is_open(tab));
-            let closes = is_open && !self.has_more_button();
-            let onclick = Callback::from(move |_| open.set((!closes).then_some(tab)));
-            let summaries = sections_of(Some(tab)).map(|section| section.summary).filter(|summary| !summary.is_empty());
-            html! {
-                <li key={id}>
-                    <button type="button" {onclick} aria-expanded={is_open.to_string()} aria-controls={id}>
-                        { name }{ " " }<small>{ summaries.collect::<Vec<_>>().join(" · ") }</small>
-                    </button>
-                </li>
-            }
-        };
-        let panel = |(tab, id, _): (Tab, &'static str, &'static str)| {
-            html! { <div key={id} {id} class={classes!("drawer", self.is_open(tab).then_some("open"))}>{ contents(Some(tab)) }</div> }
-        };
+        let drawer =
+            |tab: Tab| html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> };
         html! {
-            <section id={TABS_ID} class="drawers" aria-label="More about this lab">
-                <ul class="drawer-names">{ for tabs().map(button).chain(share) }</ul>
-                <div>{ for tabs().map(panel) }</div>
+            <div class="drawers">
+                { for [Tab::Settings, Tab::Run, Tab::Theory].map(drawer) }
+                { for share }
                 { self.editor.as_ref().map_or_else(|| challenge_panel(self, judge, contents(None)), |editor| editor.emit(run)) }
-            </section>
+            </div>
         }
     }
+}
+
+/// Renders the note that replaces a tab's sections during a question.
+pub(super) fn withheld() -> Html {
+    html! { <div class="section withheld">{ hint(CONCEALED) }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct OpenTabProps {
+    pub room: Room,
+    pub tab: Option<Tab>,
+}
+
+/// Opens a tab when a link asks for something in it.
+#[component]
+pub fn OpenTab(OpenTabProps { room, tab }: &OpenTabProps) -> Html {
+    let room = room.clone();
+    use_effect_with(*tab, move |tab| {
+        if tab.is_some() && room.tab().is_none() && !embed::hides("panels") {
+            room.open(*tab);
+        }
+    });
+    Html::default()
 }

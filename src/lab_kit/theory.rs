@@ -37,10 +37,10 @@ impl Chapter {
     }
 }
 
-/// Renders the chapters below `controls`, which change the lab itself.
-pub fn chapters(controls: Html, all: [Chapter; 3]) -> Html {
+/// Renders numbered chapters.
+pub fn chapters(all: [Chapter; 3]) -> Html {
     let chapters = (1..).zip(all).map(|(number, chapter)| chapter.view(Some(number)));
-    html! { <div class="theory"><div class="tuners">{ controls }</div>{ for chapters }</div> }
+    html! { <div class="theory">{ for chapters }</div> }
 }
 
 /// The summary of the section that [`main_idea`] renders.

@@ -6,24 +6,22 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::autoplay::{has_played, use_autoplay};
-use super::controls::session_tools;
-use super::layout::{LabLayout, PageSlots, use_layout};
-use super::service_inputs::sidebar_controls;
+use super::autoplay::use_autoplay;
+use super::frame::{PageSlots, caption};
+use super::layout::LabLayout;
+use super::service_inputs::service_controls;
 use super::session::Session;
 use super::setting::{Config, Lens};
 use super::tabs::TabSet;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Memo;
-use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, panel};
-use crate::viz::playback::controls::playback_controls;
 use crate::viz::playback::trace_index::TraceIndex;
+use crate::viz::playback::transport::finite_transport;
 use crate::viz::playback::{Playhead, use_playhead};
 
 const STAGE_LABEL: &str = "The run";
 const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
-const RESET: &str = "Start again";
 /// Label of the sidebar and of the settings tab.
 pub const SETTINGS: &str = "Settings";
 pub const RESULTS: &str = "Results";
@@ -75,6 +73,7 @@ pub struct TimelineSlots {
 #[hook]
 pub fn use_timeline_page<C: Config>(
     session: &Session<C>,
+    layout: LabLayout,
     trace_index: &Rc<TraceIndex>,
     spec: &'static TimelinePageSpec<C>,
 ) -> TimelinePage {
@@ -83,7 +82,7 @@ pub fn use_timeline_page<C: Config>(
         Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
     let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_stop);
-    let (layout, playhead) = (use_layout(session), use_autoplay(session, playhead));
+    let playhead = use_autoplay(session, playhead);
     let permalink = {
         let (mut config, trace_index) = (session.config.clone(), trace_index.clone());
         (spec.at.set)(&mut config, playhead.at);
@@ -98,41 +97,32 @@ pub fn use_timeline_page<C: Config>(
 impl TimelinePage {
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, spec: &TimelinePageSpec<C>, slots: TimelineSlots) -> Html {
-        let tools = (session.can_undo || session.can_redo).then(|| session_tools(session, RESET));
-        let working = slots.working.filter(|_| !self.layout.is_asking());
-        let working =
-            html! { <p class="working" hidden={working.is_none()}>{ dynamic_text(working.unwrap_or_default()) }</p> };
+        let mut controls = service_controls(session, spec.sidebar_keys);
+        controls.result = slots.working.map(|text| html! { <p class="working">{ dynamic_text(text) }</p> });
         let page = PageSlots {
             class: spec.class,
             aria_labels: [STAGE_LABEL, SETTINGS],
             fingerprint: Some(&|| self.trace_index.recording().fingerprint()),
             is_stale: !slots.is_settled,
-            stage: self.stage(slots.visualisation, tools, &slots.caption, slots.progress_bar),
+            picture: self.picture(slots.visualisation),
+            caption: caption(&slots.caption),
+            progress: slots.progress_bar,
+            clock: Some(finite_transport(&self.playhead, std::slice::from_ref(&self.trace_index))),
             playhead: Some(self.playhead.clone()),
-            controls: html! { <>{ sidebar_controls(session, spec.sidebar_keys) }{ working }</> },
-            below: slots.tabs,
+            controls,
+            tabs: slots.tabs,
             ..PageSlots::default()
         };
         self.layout.view(session, page)
     }
 
-    fn stage(&self, visualisation: Html, tools: Option<Html>, caption: &str, progress_bar: Html) -> Html {
-        let is_over = self.layout.mode.shown().is_some_and(|step| has_played(step, Some(&self.playhead)));
-        let limit = self.has_question_ahead.then_some(if is_over { "reached" } else { "ahead" });
-        let has_keys = !self.layout.is_asking() && limit.is_none();
+    fn picture(&self, visualisation: Html) -> Html {
+        let has_keys = !self.layout.is_asking() && !self.has_question_ahead;
         html! {
-            <>
-                <div class="squared" role="group" tabindex="0" aria-label={if has_keys { KEYBOARD_HELP } else { "The picture" }}
-                    onkeydown={has_keys.then(|| self.playhead.on_key())}>
-                    { visualisation }
-                </div>
-                <div class="under-picture one-row" data-limit={limit}>
-                    { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
-                    <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
-                </div>
-                <p class="stage-caption" role="status">{ with_terms(caption) }</p>
-                { progress_bar }
-            </>
+            <div class="squared" role="group" tabindex="0" aria-label={if has_keys { KEYBOARD_HELP } else { "The picture" }}
+                onkeydown={has_keys.then(|| self.playhead.on_key())}>
+                { visualisation }
+            </div>
         }
     }
 

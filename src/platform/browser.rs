@@ -200,16 +200,16 @@ pub fn scroll_up_to(selector: &str) {
     scroll_by(bounds_of(selector).map(|rect| rect.top().min(0.0)));
 }
 
-/// Scrolls the first matching element just off the top of the screen.
-pub fn scroll_past(selector: &str) {
-    scroll_by(bounds_of(selector).map(|rect| rect.bottom()));
+/// Scrolls the content of the first matching element back to its start.
+pub fn rewind(selector: &str) {
+    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+        element.set_scroll_top(0);
+    }
 }
 
-/// Scrolls down until the element `panel`, which stays at the bottom of the screen, no longer covers `covered`, or until
-/// that reaches the top.
-pub fn uncover(covered: &str, panel: &str) {
-    let both = bounds_of(covered).zip(bounds_of(panel)).filter(|(covered, panel)| panel.top() > covered.top());
-    scroll_by(both.map(|(covered, panel)| (covered.bottom() - panel.top()).min(covered.top()).max(0.0)));
+/// Returns whether any element matches.
+pub fn exists(selector: &str) -> bool {
+    document().is_some_and(|document| matches!(document.query_selector(selector), Ok(Some(_))))
 }
 
 fn bounds_of(selector: &str) -> Option<web_sys::DomRect> {
@@ -278,15 +278,6 @@ pub fn focus_if_idle(selector: &str) {
 pub fn scroll_to(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         element.scroll_into_view();
-    }
-}
-
-/// Scrolls down just far enough to show the end of the first matching element.
-pub fn reveal(selector: &str) {
-    let found = document().and_then(|document| document.query_selector(selector).ok()?);
-    let height = window().and_then(|window| window.inner_height().ok()?.as_f64());
-    if let Some(element) = found.filter(|element| Some(element.get_bounding_client_rect().bottom()) > height) {
-        element.scroll_into_view_with_bool(false);
     }
 }
 
@@ -499,13 +490,6 @@ pub fn set_fullscreen(enable: bool) {
     if let Some(promise) = promise {
         // Await the promise so that a refusal is not logged as an unhandled rejection.
         spawn_local(async move { drop(JsFuture::from(promise).await) });
-    }
-}
-
-/// Dispatches a `resize` event on the window, so that views measure their space again.
-pub fn dispatch_resize() {
-    if let (Some(window), Ok(event)) = (window(), web_sys::Event::new("resize")) {
-        let _ = window.dispatch_event(&event);
     }
 }
 

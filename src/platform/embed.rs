@@ -55,9 +55,9 @@ pub fn is_embedded() -> bool {
     EMBED_QUERY.with_borrow(|options| !options.is_empty())
 }
 
-/// Returns whether the page has a phone's screen to itself, so that it may scroll without moving a host page.
-pub fn fills_phone() -> bool {
-    browser::is_narrow() && !is_embedded()
+/// Returns whether the page is in a host's iframe. A standalone page can have a preset too.
+pub fn is_in_frame() -> bool {
+    option("embed").is_some()
 }
 
 /// Returns whether a lab may open with its story: on a standalone page, or in an embed with no lock, goal or preset.
@@ -92,7 +92,7 @@ pub fn is_in_package() -> bool {
 
 /// Returns whether persistence is off, which is the default in an embed unless `store=1`.
 pub fn is_storage_disabled() -> bool {
-    option("embed").is_some() && option("store").as_deref() != Some("1")
+    is_in_frame() && option("store").as_deref() != Some("1")
 }
 
 /// Adds the embed options to a URL's query.

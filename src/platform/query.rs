@@ -210,6 +210,12 @@ pub fn truncate(text: &str) -> String {
     text.chars().take(CHARS_MAX).chain(['…']).collect()
 }
 
+/// Returns the keys that have different values in two queries, or that only one of them has.
+pub fn differing_keys(one: &str, other: &str) -> Vec<String> {
+    let keys = one.split('&').chain(other.split('&')).filter_map(|pair| Some(pair.split_once('=')?.0));
+    keys.filter(|key| value_of(one, key) != value_of(other, key)).map(str::to_owned).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

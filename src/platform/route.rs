@@ -79,6 +79,9 @@ pub enum Route {
 }
 
 impl Route {
+    /// The pages that the site's header and a lab's menu link to.
+    pub const MAIN: [Route; 5] = [Route::Labs, Route::Course, Route::Quiz, Route::Teachers, Route::Search];
+
     /// Returns the path relative to the site root. It is empty for the home page, and otherwise ends in a slash.
     pub fn path(&self) -> String {
         match self {

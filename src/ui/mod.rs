@@ -14,6 +14,7 @@ pub mod portal;
 pub mod presenter_link;
 pub mod rich_text;
 pub mod shortcuts;
+pub mod size_watch;
 pub mod slider;
 pub mod sortable_list;
 pub mod storage_warning;

@@ -19,3 +19,19 @@ pub fn Portal(PortalProps { host, children }: &PortalProps) -> Html {
     let key = use_memo(host.clone(), |_| n_hosts.replace_with(|n| *n + 1));
     html! { <><key={*key}>{ create_portal(children.clone(), host.clone()) }</></> }
 }
+
+#[derive(Properties, PartialEq)]
+pub struct PortalToProps {
+    pub host: NodeRef,
+    pub children: Html,
+}
+
+/// Like [`Portal`], for a host that may be created by the same render.
+#[component]
+pub fn PortalTo(PortalToProps { host, children }: &PortalToProps) -> Html {
+    let is_mounted = super::widgets::use_is_mounted();
+    match host.cast::<Element>() {
+        Some(host) if is_mounted => html! { <Portal {host}>{ children.clone() }</Portal> },
+        _ => Html::default(),
+    }
+}

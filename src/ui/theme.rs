@@ -53,14 +53,13 @@ impl Theme {
     }
 }
 
-/// Renders the theme picker.
-#[hook]
-pub fn use_theme_picker() -> Html {
+#[component]
+pub fn ThemePicker() -> Html {
     let theme = use_state(|| Theme::System);
     {
         let theme = theme.setter();
         use_effect_with((), move |()| {
-            if let Ok(Some(id)) = storage::read(KEY) {
+            if let Some(id) = browser::root_attribute("data-theme") {
                 theme.set(Theme::from_id(&id));
             }
         });

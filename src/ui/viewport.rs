@@ -1,4 +1,4 @@
-//! Viewport size classes. Some visualisations have another layout for phones, and labs have one for medium widths.
+//! Size classes of the window or of a lab's stage. Most pictures have another drawing for a narrow one.
 
 use yew::prelude::*;
 
@@ -8,12 +8,12 @@ use crate::platform::browser;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Viewport {
     pub is_narrow: bool,
-    /// Whether a lab is one sheet of fixed height. `static/theme.js` decides, so that the first paint has that layout.
+    /// Whether the widest drawings would be illegible.
     pub is_medium: bool,
 }
 
 fn measure() -> Viewport {
-    Viewport { is_narrow: browser::is_narrow(), is_medium: browser::has_root_attribute("data-medium") }
+    Viewport { is_narrow: browser::is_narrow(), is_medium: browser::matches_media("(max-width: 62.5rem)") }
 }
 
 /// Returns the viewport's size class; wide when prerendering.
@@ -24,8 +24,6 @@ pub fn use_viewport() -> Viewport {
         let viewport = viewport.setter();
         use_effect_with((), move |()| {
             let update = move || viewport.set(measure());
-            // This render may have entered presenter mode.
-            update();
             let listener =
                 web_sys::window().map(|window| gloo::events::EventListener::new(&window, "resize", move |_| update()));
             move || drop(listener)

@@ -16,7 +16,6 @@ use crate::ui::widgets::dynamic_text;
 pub const HINT: &str = "Give me a hint";
 pub const SHOW: &str = "Show me";
 const SHOWN: &str = "One way to do it";
-const RESTART: &str = "Restart challenge";
 const RESUME: &str = "This is set up for you: resume the run to watch it.";
 const TRY: &str = "Try it myself";
 
@@ -37,8 +36,7 @@ pub fn goal_controls(layout: &LabLayout, sections: Html) -> Html {
 }
 
 impl GoalView<'_> {
-    /// Renders the goal, followed by `controls`.
-    pub fn view(&self, controls: Html) -> Html {
+    pub fn view(&self) -> Html {
         let GoalView { layout, goal, help, is_reached, .. } = *self;
         // A live solution schedules its faults, so a paused run shows nothing of it.
         let is_paused = layout.playhead().is_some_and(|playhead| playhead.is_open_ended() && !playhead.is_playing);
@@ -49,8 +47,7 @@ impl GoalView<'_> {
             Help::Hint | Help::Solution => goal.hint.clone(),
         };
         html! {
-            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}
-                data-has-controls={(!layout.brought.is_empty() && !is_reached).then_some("")}>
+            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
                 { heading(layout, goal) }
                 <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
                 { checks(self.judgement, self.is_pending) }
@@ -60,7 +57,6 @@ impl GoalView<'_> {
                     <div>{ for is_reached.then(|| self.takeaway()) }</div>
                 </div>
                 <div class="moves">{ for self.buttons() }</div>
-                { controls }
             </section>
         }
     }
@@ -83,7 +79,8 @@ impl GoalView<'_> {
             Help::None | Help::Hint => loading(SHOW, Move::ShowSolution),
             Help::Solution => None,
         };
-        first.into_iter().chain(loading(if help == Help::Solution { TRY } else { RESTART }, Move::StartAgain)).collect()
+        let retry = if help == Help::Solution { loading(TRY, Move::StartAgain) } else { None };
+        first.into_iter().chain(retry).collect()
     }
 }
 

@@ -47,9 +47,9 @@ impl<'a> ChallengeList<'a> {
     }
 
     /// Renders how many have been solved.
-    pub fn score(&self) -> Html {
+    fn score(&self) -> Html {
         let (n_solved, n) = (self.entries.iter().filter(|(_, is_solved)| *is_solved).count(), self.entries.len());
-        dynamic_text(if n == 0 { String::new() } else { format!(" {n_solved}/{n}") })
+        dynamic_text(format!("{n_solved} of {n} solved"))
     }
 
     pub fn view(&self) -> Html {
@@ -78,8 +78,9 @@ impl<'a> ChallengeList<'a> {
         };
         html! {
             <section key="list" class="guide challenges listing" aria-label={super::CHALLENGES}>
+                <p class="where">{ self.score() }</p>
                 <ol class="tasks">{ for self.entries.iter().enumerate().map(row) }</ol>
-                <div class="moves">{ main_button }</div>
+                <div class="moves">{ main_button }{ for self.layout.problems.as_ref().map(|links| links.random.clone()) }</div>
                 <p class="hint" hidden={!embed::is_storage_disabled() || embed::is_in_package()}>{ UNSAVED }</p>
             </section>
         }

@@ -12,7 +12,6 @@ use super::list::ChallengeList;
 use super::prediction::prediction_panel;
 use super::story_step::use_step_extras;
 use crate::content::{Exercise, Requirement};
-use crate::lab_kit::autoplay::has_played;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::browser::{self, IS_BROWSER};
@@ -73,16 +72,6 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             on_move.emit(Move::GoalReached);
         }
     });
-    // On a phone, the picture lies between a challenge and its verdict.
-    let is_answered = layout.mode.is_prediction() && layout.has_moved && !layout.is_asking();
-    let is_marked =
-        is_answered && layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
-    use_effect_with(is_reached || is_marked, |has_verdict| {
-        if *has_verdict && embed::fills_phone() {
-            browser::reveal(".challenge-host .takeaway");
-            browser::reveal(".challenge-host .moves > :first-child");
-        }
-    });
     let host_goal = use_memo((), |()| embed::goal());
     let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
     // The sidebar's elements exist only after the first render.
@@ -106,22 +95,17 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         }
     });
     let saved = use_activity();
-    let list = ChallengeList::new(layout, &saved);
-    let controls = || goal_controls(layout, sections.clone());
-    let has_row = layout.viewport.is_medium && layout.mode.is_challenges() && layout.mode.goal().is_some();
+    let has_goal = layout.mode.is_challenges() && layout.mode.goal().is_some();
+    let controls = if has_goal { goal_controls(layout, sections.clone()) } else { placeholder() };
     let content = match (&layout.mode, &layout.own_goal) {
-        (Mode::ChallengeList, _) => list.view(),
+        (Mode::ChallengeList, _) => ChallengeList::new(layout, &saved).view(),
         (_, Some(own)) => own.view.clone(),
         (Mode::Challenge { exercise, phase }, _) if exercise.is_question() && !layout.is_presented => {
             prediction_panel(layout, exercise, *phase, layout.playhead().as_ref())
         }
         (Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } }, None) => {
             let is_reached = is_reached || is_met;
-            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view(if has_row {
-                placeholder()
-            } else {
-                controls()
-            })
+            GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view()
         }
         _ => placeholder(),
     };
@@ -133,9 +117,8 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     html! {
         <>
             { for portal(content, &layout.challenge_host) }
-            { for portal(if has_row { controls() } else { placeholder() }, &layout.goal_host).filter(|_| IS_BROWSER) }
+            { for portal(controls, &layout.goal_host) }
             { for portal(step_extras, &layout.step_host) }
-            { for portal(list.score(), &layout.score_host) }
             { for (host_goal.is_some() && !layout.is_asking() && !status.is_stale).then(|| report_to_host(judge, &host_judgement)) }
         </>
     }

@@ -12,7 +12,6 @@ use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 
-const REPLAY: &str = "Replay";
 const EXPLORE: &str = "Explore this run";
 
 /// Renders the question with its choices, or with the answer and what the run has shown.
@@ -25,8 +24,7 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
             (choice.map(|choice| verdict(question, choice, false)), vec![skip_button(question, playhead)])
         }
         (Phase::Answered(choice), _) => {
-            let replay = playhead.map(|_| layout.move_button("", REPLAY, Move::Replay));
-            let buttons = [onward(layout, question), replay, Some(layout.move_button("", EXPLORE, Move::Explore))];
+            let buttons = [onward(layout, question), Some(layout.move_button("", EXPLORE, Move::Explore))];
             (Some(feedback(question, choice)), buttons.into_iter().flatten().collect())
         }
         _ => (None, choice_buttons(question, &layout.on_move)),

@@ -18,7 +18,7 @@ use crate::viz::strings::format_time_rounded;
 use crate::viz::verdicts::guarantee_item;
 
 /// The interval that the diagram shows, for a time scale of 1.
-const WINDOW: Tick = Tick(90_000);
+const WINDOW: Tick = Tick(45_000);
 /// The number of entries in the log.
 const N_ENTRIES: usize = 8;
 /// The distance between two lanes, and the width of their names, in SVG units.
@@ -51,16 +51,10 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         (0..).zip(&layout.clients).filter(|(_, slot)| slot.is_some()).map(|(nth, _)| Participant::Client(nth));
     let servers = (0..layout.servers.len() as u8).map(Participant::Server);
     let lanes: Vec<Participant> = clients.next().into_iter().chain(servers).chain(clients).collect();
-    let Viewport { is_narrow, is_medium } = view.viewport;
-    let width = if is_narrow {
-        340.0
-    } else if is_medium {
-        620.0
-    } else {
-        1_180.0
-    };
+    let is_narrow = view.viewport.is_narrow;
+    let width = if is_narrow { 340.0 } else { 620.0 };
     let height = LANE * lanes.len() as f64 + 30.0;
-    let window = Tick(WINDOW.0 * view.strings.time_scale / if is_narrow || is_medium { 2 } else { 1 });
+    let window = Tick(WINDOW.0 * view.strings.time_scale);
     let from = Tick(view.at.0.saturating_sub(window.0));
     let x = |at: Tick| LEFT + (at.0 - from.0) as f64 / window.0 as f64 * (width - LEFT - 8.0);
     let y = |participant: Participant| Some(LANE * (lanes.iter().position(|lane| *lane == participant)? as f64 + 0.7));

@@ -21,15 +21,16 @@ use faultline_model::scenario::{AT_MAX, STEPS_MAX};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::dispatch::{Moment, live_actions, next_tenth, record_pause, record_progress, suggestion};
+use self::dispatch::{Moment, live_actions, record_pause, record_progress, suggestion};
 use self::history_strip::StripProps;
 pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
-use self::stage::{MenuProps, Rewind, Stage, StageSlots, legend};
+use self::stage::{MenuProps, Rewind, Stage};
 use self::timeline::LiveTimeline;
 use super::autoplay::use_autoplay;
 use super::controls::field;
-use super::layout::{LabLayout, PageSlots, use_layout};
+use super::frame::{Controls, PageSlots};
+use super::layout::{LabLayout, use_layout};
 use super::live::{LiveLab, n_user_actions, use_live_run};
 use super::page_state::{Mode, Move};
 use super::session::{Session, use_session};
@@ -38,9 +39,9 @@ use super::sim::live_params::{CHANGES_MAX, config_at};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
-use crate::ui::memo::{Memo, use_stable_callback};
+use crate::ui::memo::use_stable_callback;
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::{hint, placeholder, select, tool_button};
+use crate::ui::widgets::{hint, placeholder, select};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press, Staging};
 use crate::viz::cluster::caption::{CaptionOptions, caption};
@@ -73,7 +74,7 @@ impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
 pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
     let mut session = use_session::<C>();
     let mut layout = use_layout(&session);
-    if let Some(config) = session.config.for_phone().filter(|_| layout.viewport.is_narrow) {
+    if let Some(config) = session.config.for_phone().filter(|_| layout.viewport.is_narrow && browser::is_narrow()) {
         session.config = config;
     }
     let suggested = suggestion(&session.state);
@@ -98,8 +99,9 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     );
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
     let server_menu = use_lazy_idle(spec.server_menu);
-    let lazy_history = use_lazy_fn(spec.history, spec.first_history.is_none() && !layout.mode.is_scripted());
-    let page = Page { session, layout, playhead, rewind, selection, history: spec.first_history.or(lazy_history.ok()) };
+    let is_history_wanted = spec.first_history.is_none() && !layout.mode.is_scripted();
+    let lazy_history = use_lazy_fn(spec.history, is_history_wanted).ok().filter(|_| is_history_wanted);
+    let page = Page { session, layout, playhead, rewind, selection, history: spec.first_history.or(lazy_history) };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
     let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());
@@ -129,48 +131,43 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let can_act = can_act && !(layout.is_asking() && layout.mode.is_challenges());
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
-    let with_rule = |stage: Stage, slots| (C::RULE.map(|rule| stage.rule(rule)), stage.view(slots));
+    let with_rule = |stage: Stage, scrubber| (C::RULE.map(|rule| stage.rule(rule)), stage.slots(scrubber));
     let (rule, stage) = match (&live, &finite) {
-        (Some(run), _) => {
-            let steps = &session.config.scenario().steps;
-            let menu = match selection.selected {
-                Some(Selection::Replica(server)) => server_menu.render(&MenuProps {
-                    server,
-                    names: Names(run.model.server_names()),
-                    actions: current.config.menu_actions(server, steps),
-                    on_press: on_press.clone(),
-                }),
-                _ => placeholder(),
-            };
-            with_rule(
-                page.live_stage(run, &current.config, input, notice_span),
-                StageSlots { menu, scrubber: None, tools: page.tools() },
-            )
+        (Some(run), _) => with_rule(page.live_stage(run, &current.config, input, notice_span), None),
+        (None, Ok(finite)) => with_rule(page.finite_stage(finite, input), Some((finite.scrubber)(playhead))),
+        (None, Err(loading)) => {
+            let picture = html! { <div class="squared unfinished">{ loading.clone() }</div> };
+            (None, PageSlots { picture, ..PageSlots::default() })
         }
-        (None, Ok(finite)) => {
-            let menu = sim_page.as_ref().map_or_else(placeholder, |sim_page| action_menu.render(sim_page));
-            let scrubber = Some((finite.scrubber)(playhead));
-            with_rule(page.finite_stage(finite, input), StageSlots { menu, scrubber, tools: page.tools() })
-        }
-        (None, Err(loading)) => (None, html! { <div class="squared unfinished">{ loading.clone() }</div> }),
+    };
+    let menu = match (&live, selection.selected) {
+        (Some(run), Some(Selection::Replica(server))) => Some(server_menu.render(&MenuProps {
+            server,
+            names: Names(run.model.server_names()),
+            actions: current.config.menu_actions(server, &session.config.scenario().steps),
+            on_press: on_press.clone(),
+        })),
+        (None, _) if selection.is_open() => sim_page.as_ref().map(|sim_page| action_menu.render(sim_page)),
+        _ => None,
     };
     let fingerprint = || match &finite {
         Ok(finite) if live.is_none() => (finite.fingerprint)(),
         _ => (*live_fingerprint).clone().unwrap_or_default(),
     };
-    let (memo_key, controls) = (format!("{} {}", current.memo_key(), current.actions_so_far().len()), spec.controls);
+    let memo_key = format!("{} {} {}", current.memo_key(), current.actions_so_far().len(), layout.is_asking());
+    let mut controls = Controls::clone(&use_memo(memo_key, |memo_key| (spec.controls)(&current).memoised(memo_key)));
+    controls.result = rule.or(controls.result);
     let slots = PageSlots {
         class: spec.class,
         aria_labels: ["The system", "Guide and controls"],
         fingerprint: (live.is_none() || live_fingerprint.is_some()).then_some(&fingerprint),
         is_stale: live.is_none() && finite.is_err(),
-        stage,
         playhead: Some(playhead.clone()),
         play_prompt: live.is_none().then_some(FINITE_PROMPT),
-        play: legend(),
-        controls: html! { <><Memo {memo_key} view={Callback::from(move |()| controls(&current))} />{ for rule }</> },
-        below: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
-        ..PageSlots::default()
+        controls,
+        selection: menu,
+        tabs: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
+        ..stage
     };
     layout.view(session, slots)
 }
@@ -331,35 +328,6 @@ impl<C: LiveLab> Page<C> {
         self.act(UserActionKind::Set(key, input.text), input.is_gesture);
     }
 
-    /// Takes over if the user has played a live run beyond the end of the step or the summary.
-    fn leave_finished_step(&self) {
-        let (at, until, mode) = (self.playhead.now(), self.config().scenario().live.until, &self.layout.mode);
-        if (mode.is_story() || *mode == Mode::ChallengeList)
-            && !mode.runs_on()
-            && until.is_some_and(|until| at >= until)
-        {
-            let is_playing = self.playhead.latest().is_playing;
-            // A configuration with a playhead opens paused.
-            self.session.change(false, move |config| {
-                let scenario = config.scenario_mut();
-                (scenario.live.until, scenario.at) = (Some(next_tenth(at)), (!is_playing).then_some(next_tenth(at)));
-            });
-        }
-    }
-
-    fn tools(&self) -> Html {
-        let tool = |name, is_enabled, pressed: Move| {
-            tool_button(name, is_enabled, self.layout.on_move.reform(move |_| pressed.clone()))
-        };
-        html! {
-            <>
-                { tool("Undo", self.session.can_undo, Move::Undo) }
-                <span>{ for self.session.can_redo.then(|| tool("Redo", true, Move::Redo)) }</span>
-                { tool("Start again", true, Move::StartAgain) }
-            </>
-        }
-    }
-
     fn canvas(&self, run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, input: Option<CanvasInput>) -> Canvas {
         let (label, is_asking) = (self.config().strings().label, self.layout.is_asking());
         let step = self.layout.mode.shown().filter(|_| self.layout.mode.is_story());
@@ -400,7 +368,6 @@ impl<C: LiveLab> Page<C> {
             is_narrow,
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
-            on_advance: self.handler(|page, ()| page.leave_finished_step()),
             history: self.history,
         }
     }
@@ -418,14 +385,13 @@ impl<C: LiveLab> Page<C> {
             is_narrow: self.layout.viewport.is_narrow,
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
-            on_advance: Callback::noop(),
             history: self.history,
         }
     }
 }
 
 /// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply.
-pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Html {
+pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Controls {
     let control = |key: &&'static str| {
         let (key, setting) = (*key, C::SETTINGS.iter().find(|setting| setting.key == *key)?);
         if C::choices(key).is_empty() {
@@ -439,10 +405,7 @@ pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Html {
             html! { <div {key} {class} data-setting={key}>{ select(setting.label, options, &value, on_select) }</div> },
         )
     };
-    html! {
-        <>
-            <div class="fields">{ for C::TIMED_KEYS.iter().filter_map(control) }</div>
-            <div class="working">{ hint(session.config.explain_settings()) }</div>
-        </>
-    }
+    let all = C::TIMED_KEYS.iter().filter_map(|key| Some((*key, control(key)?)));
+    let result = html! { <div class="working">{ hint(session.config.explain_settings()) }</div> };
+    all.fold(Controls::default(), |controls, (key, view)| controls.with(key, view)).with_result(result)
 }

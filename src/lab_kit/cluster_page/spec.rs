@@ -1,9 +1,8 @@
 //! The parts that a simulator lab supplies to its page.
 
-use yew::Html;
-
 use super::history_strip::StripProps;
 use super::stage::MenuProps;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::{LiveLab, Simulate};
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
@@ -14,8 +13,8 @@ use crate::ui::lazy::{LazyView, RenderFn};
 pub struct ClusterSpec<C: LiveLab> {
     /// The lab's CSS class.
     pub class: &'static str,
-    /// Renders the controls beside the picture.
-    pub controls: fn(&Session<C>) -> Html,
+    /// Returns the lab's controls.
+    pub controls: fn(&Session<C>) -> Controls,
     /// The history chart, if the story's first screen has one. Otherwise it loads with the tabs, as `history`.
     pub first_history: Option<RenderFn<StripProps>>,
     pub history: &'static LazyView<StripProps>,

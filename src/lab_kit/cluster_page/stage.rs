@@ -8,8 +8,9 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::history_strip::StripProps;
+use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::platform::browser;
-use crate::ui::icon::{self, icon};
+use crate::ui::icon::icon;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
@@ -47,35 +48,33 @@ pub struct Stage {
     pub is_narrow: bool,
     pub describe_change: DescribeChange,
     pub summarise: Summarise,
-    /// Called before the user plays or steps the run by hand.
-    pub on_advance: Callback<()>,
     /// Renders the history chart, once its code has loaded.
     pub history: Option<RenderFn<StripProps>>,
 }
 
-/// The parts of the stage that differ between a live run and a finite scenario.
-pub struct StageSlots {
-    /// The open fault menu.
-    pub menu: Html,
-    /// The time slider of a finite scenario.
-    pub scrubber: Option<Html>,
-    /// Undo and the like.
-    pub tools: Html,
-}
-
 impl Stage {
-    pub fn view(self, slots: StageSlots) -> Html {
-        let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());
-        let on_press = self.on_advance.reform(move |()| rewind.set(Rewind { selected: None, ..rewind.get() }));
-        let progress = slots.scrubber.map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
-        let transport = transport(&playhead, progress, slots.tools, on_press);
+    /// Returns the picture, strip, caption and clock. Only a finite scenario has a `scrubber`.
+    pub fn slots(self, scrubber: Option<Html>) -> PageSlots<'static> {
+        let rewind = self.rewind.clone();
+        let on_press = Callback::from(move |()| rewind.set(Rewind { selected: None, ..rewind.get() }));
+        let progress = scrubber.map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
         let stage = Rc::new(self);
-        let sheet = animated(&playhead, move |at| {
-            let class = classes!("playing-area", (at < stage.rewind.get().from).then_some("past"));
-            let history = stage.history.map(|render| render(&(stage.clone(), at)));
-            html! { <div {class}>{ stage.canvas.view(at) }{ stage.caption(at) }<div class="strip">{ for history }</div></div> }
-        });
-        html! { <div class="living">{ sheet }{ slots.menu }{ transport }</div> }
+        let part = |view: fn(&Stage, Tick) -> Html| {
+            let drawn = stage.clone();
+            animated(&stage.playhead, move |at| view(&drawn, at))
+        };
+        let charted = stage.clone();
+        PageSlots {
+            picture: part(Stage::picture),
+            strip: stage.history.map(|render| animated(&stage.playhead, move |at| render(&(charted.clone(), at)))),
+            caption: part(Stage::caption),
+            clock: Some(transport(&stage.playhead, progress, on_press)),
+            ..PageSlots::default()
+        }
+    }
+
+    fn picture(&self, at: Tick) -> Html {
+        html! { <div class={classes!("living", (at < self.rewind.get().from).then_some("past"))}>{ self.canvas.view(at) }</div> }
     }
 
     /// Renders a rule about the picture, which follows the playhead.
@@ -98,13 +97,13 @@ impl Stage {
             let onclick = Callback::from(move |_: MouseEvent| {
                 playhead.jump(rewind.take().from, false);
                 // The pressed button is about to be hidden.
-                browser::focus(".living .play");
+                browser::focus(".player .play, .player .restart");
             });
             html! {
-                <div class="caption">
-                    <p aria-live={if *is_announced { "polite" } else { "off" }}>{ with_terms(text) }</p>
+                <>
+                    { caption_of(with_terms(text), *is_announced) }
                     <button type="button" hidden={!is_past} {onclick}>{ NOW }</button>
-                </div>
+                </>
             }
         })
     }
@@ -147,14 +146,4 @@ pub fn server_menu(&MenuProps { server, names, ref actions, ref on_press }: &Men
             <button type="button" class="plain" onclick={close.reform(|_| ())}>{ "Close" }</button>
         </div>
     }
-}
-
-/// Renders what can be pressed in the picture, for Play mode.
-pub fn legend() -> Html {
-    let rows = [
-        (icon::CRASH, "Press a server to crash or restart it."),
-        (icon::SCISSORS, "Press a link to cut or repair it."),
-        (icon::CLOCK, "Press a mark in the history to replay it."),
-    ];
-    html! { <ul class="how-to">{ for rows.map(|(path, text)| html! { <li>{ icon(path) }{ text }</li> }) }</ul> }
 }

@@ -20,7 +20,6 @@ use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
 use crate::lab_kit::tabs::{RenderedSection, Section, Tab, TabSet, dynamic_section, goal_section};
-use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
@@ -35,8 +34,8 @@ use crate::viz::strings::summary_at;
 const STEPS_KEY: &str = "do";
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
-/// The width of a space-time diagram: alone, as one of two or in the medium layout, and as one of three or on a phone.
-const DIAGRAM_WIDTHS: [i32; 3] = [1_180, 560, 340];
+/// The width of a space-time diagram in a wide and in a narrow panel.
+const DIAGRAM_WIDTHS: [i32; 2] = [620, 340];
 
 impl<C: LiveLab> SimPage<C> {
     /// Renders the lab's own sections from `props`, followed by the shared ones.
@@ -181,15 +180,7 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the space-time diagrams.
     fn space_time_panel(&self) -> Html {
-        let Viewport { is_narrow, is_medium } = self.layout.viewport;
-        let n_columns = if is_narrow {
-            3
-        } else if is_medium {
-            2
-        } else {
-            self.systems.len().clamp(1, 3)
-        };
-        let width = DIAGRAM_WIDTHS[n_columns - 1];
+        let width = DIAGRAM_WIDTHS[usize::from(self.layout.viewport.is_narrow)];
         let diagram = |system: &System, _: &'static str| {
             space_time(&system.index, system.styles, &self.playhead, &self.controls(system), width)
         };

@@ -1,7 +1,7 @@
 //! Presenter mode: a lab as a single lecture slide, with a question to vote on, the visualisation and a "next" button.
 //!
 //! It is the same page in the same state as usual, with a slide in place of the guide, scaled to fit the window
-//! (`static/css/fit.css`).
+//! (`static/css/present.css`).
 //!
 //! [`PresenterMode`] is mounted on every lab page. The rest is a separate chunk, which students never load: `tools` has
 //! the toolbar, `remote` maps the keys of a presentation remote to buttons, and `slides` is the slide view.
@@ -85,5 +85,4 @@ pub fn PresenterMode(&PresenterModeProps { is_on, ref on_move }: &PresenterModeP
 
 fn set_presented(is_presented: bool) {
     browser::set_root_attribute(PRESENTING_ATTR, is_presented.then_some(""));
-    browser::dispatch_resize();
 }

@@ -13,7 +13,7 @@ use crate::platform::browser;
 /// Selectors of the slide's buttons.
 const NEXT: &str = "[data-hall=next]";
 const BACK: &str = "[data-hall=back]";
-const PAUSE: &str = "[data-hall=pause]:enabled, .player button, .bench:has(.own) .living .play";
+const PAUSE: &str = "[data-hall=pause]:enabled, .player .play";
 const REWIND: &str = "[data-hall=rewind]";
 const FULLSCREEN: &str = "[data-hall=fill]";
 const COPY_LINK: &str = "[data-hall=link]";

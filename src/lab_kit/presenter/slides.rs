@@ -308,21 +308,9 @@ impl Presentation {
         })
     }
 
-    /// Resumes playback at the segment's speed, or replays it if it has finished.
     fn resume(&self) -> Callback<MouseEvent> {
-        let Some(playhead) = self.playhead.clone() else { return Callback::noop() };
-        let (from, until, duration_ms) =
-            (self.start_time(), self.end_time(&playhead), self.segment().and_then(|segment| segment.lasts_ms));
-        Callback::from(move |_| {
-            let at = playhead.now();
-            let start = if at < until { at } else { from };
-            let scale = |ms: u64| ms * (until.0 - start.0) / until.0.saturating_sub(from.0).max(1);
-            playhead.request_segment(PlaySegment {
-                from: Some(start),
-                until: Some(until),
-                lasts_ms: duration_ms.map(scale),
-            });
-        })
+        let resume = |playhead| autoplay::resume(&self.exercises().story, &self.layout.mode, playhead);
+        self.playhead.clone().map(resume).unwrap_or_default()
     }
 
     /// Returns a callback that rewinds the run by one step, or `None` at its start.

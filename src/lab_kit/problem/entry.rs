@@ -1,10 +1,11 @@
-//! The ways into a problem: the component that shows it in the place of a lab, and the two buttons in Play.
+//! The ways into a problem: the component that shows it in the place of a lab, and the lab's two buttons.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::{BACK_KEY, KEY, THIS};
+use crate::content;
 use crate::lab_kit::page_state::PageState;
 use crate::lab_kit::setting::Config;
 use crate::platform::navigation::{Location, Site, use_site};
@@ -60,18 +61,30 @@ pub(super) fn returning_to(problem: &str, lab: &str) -> String {
     format!("{problem}&{}", query::write(&[(BACK_KEY, lab.to_owned())]))
 }
 
-/// Renders Play's two buttons. An embed has none, because its host has chosen what it shows.
-pub fn buttons<C: Config>(site: &Site, state: &Rc<PageState<C>>) -> Html {
-    let open = |query: fn(&C) -> String| {
-        let (site, state) = (site.clone(), state.clone());
-        Callback::from(move |_| {
-            site.push.emit(Location { route: site.location.route.clone(), query: query(state.scene()) });
+/// The buttons that lead from a lab to a problem.
+#[derive(Clone)]
+pub struct ProblemButtons {
+    pub random: Html,
+    pub about_scene: Html,
+}
+
+impl ProblemButtons {
+    /// Returns `None` for a lab without problems, and in an embed, whose host has chosen what it shows.
+    pub fn new<C: Config>(site: &Site, state: &Rc<PageState<C>>) -> Option<ProblemButtons> {
+        if embed::is_embedded() || content::PROBLEM_LABS.iter().all(|lab| lab.id != C::LAB) {
+            return None;
+        }
+        let button = |name: &'static str, query: fn(&C) -> String| {
+            let route = site.location.route.clone();
+            let state = state.clone();
+            let onclick = site.push.reform(move |_| Location { route: route.clone(), query: query(state.scene()) });
+            html! { <button type="button" class="problem-link" {onclick}>{ name }</button> }
+        };
+        Some(ProblemButtons {
+            random: button("Try an exam problem", |scene| {
+                returning_to(&from_seed(browser::new_seed()), &scene_query(scene))
+            }),
+            about_scene: button("Make an exam problem from these settings", about),
         })
-    };
-    html! {
-        <p class="problem-links" hidden={embed::is_embedded()}>
-            <button type="button" onclick={open(|scene| returning_to(&from_seed(browser::new_seed()), &scene_query(scene)))}>{ "Try an exam problem" }</button>
-            <button type="button" class="plain" onclick={open(about)}>{ "Ask about this diagram" }</button>
-        </p>
     }
 }

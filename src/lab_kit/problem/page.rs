@@ -10,7 +10,7 @@ use super::question::{Press, Question, working};
 use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, LETTERS, Part, Problem, ProblemSource, answers, entry};
 use crate::content;
 use crate::lab_kit::exam_question::EXAM_MAX;
-use crate::lab_kit::medium_bar::bar_title;
+use crate::lab_kit::frame::{Bar, STAGE_ID};
 use crate::lab_kit::setting::Config;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams};
@@ -37,7 +37,7 @@ pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
             html! { <p>{ message(&reason) }{ " " }{ links.link("", "Open it in the lab", &links.scene) }</p> },
         ),
     };
-    html! { <div class="problem" data-mode="problem">{ query_warnings(&link.warnings) }{ content }</div> }
+    html! { <div class="lab-view problem" data-mode="problem">{ query_warnings(&link.warnings) }{ content }</div> }
 }
 
 /// A problem's identity, and the queries that its page leads to.
@@ -137,27 +137,31 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     };
     let title = links.number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
     html! {
-        <div class="bench">
-            <section class="stage" aria-label="The problem">
-                <p class="statement"><b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i></p>
-                <div class="squared">{ (problem.picture)(&figure) }</div>
-                { solution(&problem.parts, &attempts, at) }
-            </section>
-            <section class="beside" aria-label="Your answers">
-                { bar_title(links.lab, None) }
-                <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
-                    { progress(&attempts, at, &on_go) }
-                    { so_far(&problem.parts[..at], question.is_some()) }
-                    <div key={format!("words {at}")}>{ words }</div>
-                    <div class="feedback" aria-live="polite">{ feedback }</div>
-                    <div key={format!("moves {at} {is_done}")} class="moves">{ moves }</div>
-                </form>
+        <div class="frame">
+            <div class="bench" data-tab="tab-guide">
+                <Bar />
+                <section id={STAGE_ID} class="stage" aria-label="The problem">
+                    <p class="statement"><b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i></p>
+                    <div class="canvas"><div class="squared">{ (problem.picture)(&figure) }</div></div>
+                    { solution(&problem.parts, &attempts, at) }
+                </section>
+                <section class="beside" aria-label="Your answers">
+                    <div class="panel-body">
+                        <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
+                            { so_far(&problem.parts[..at], question.is_some()) }
+                            <div key={format!("words {at}")}>{ words }</div>
+                            <div class="feedback" aria-live="polite">{ feedback }</div>
+                            <div key={format!("moves {at} {is_done}")} class="moves">{ moves }</div>
+                        </form>
+                        { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copied)) }
+                    </div>
+                </section>
+                <div class="player">{ progress(&attempts, at, &on_go) }</div>
                 <nav class="elsewhere" aria-label="Problems">
                     { for part.map(|_| links.another("")) }
                     { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
                 </nav>
-                { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copied)) }
-            </section>
+            </div>
         </div>
     }
 }
@@ -277,7 +281,7 @@ fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>
                 <p class="hint">
                     { "Everyone gets the same problem. To set your own, " }
                     { links.link("", "edit it in the lab", &links.scene) }
-                    { " and press “Ask about this diagram”. The lab shows the answers, so use it for practice." }
+                    { " and press “Make an exam problem from these settings”. The lab shows the answers, so use it for practice." }
                 </p>
             </details>
             <details class="other-topics"><summary>{ "Problems on other topics" }</summary><p>{ for others }</p></details>

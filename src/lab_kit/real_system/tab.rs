@@ -1,4 +1,4 @@
-//! The tab "On a real system", and the lines under the picture that connect a simulated run with a recording.
+//! The section "On a real system", and the lines in the guide that connect a simulated run with a recording.
 
 use faultline_model::checks::Property;
 use yew::prelude::*;
@@ -10,16 +10,16 @@ use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
-use crate::platform::embed;
+use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
-use crate::ui::widgets::{button, dynamic_text, panel, placeholder};
+use crate::ui::widgets::{button, dynamic_text, placeholder};
 
 lazy_view! { static PLAYER: &'static str = real_system::real_system(player::render); }
 
 /// Renders the tab's section. The recordings are fetched only once the tab is open.
 pub fn real_system_section(layout: &LabLayout) -> Html {
-    let player = layout.is_open(Tab::RealSystem).then(|| html! { <LazyPlayer lab={layout.lab} /> });
-    panel("real-system", REAL_SYSTEM, player.into_iter().collect())
+    let player = layout.is_open(Tab::Theory).then(|| html! { <LazyPlayer lab={layout.lab} /> });
+    html! { <section class="panel real-system" aria-label={REAL_SYSTEM} tabindex="-1"><h2>{ REAL_SYSTEM }</h2>{ for player }</section> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -51,11 +51,14 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
             responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
         }),
     };
-    if !has_lost_write || layout.is_asking() || layout.is_open(Tab::RealSystem) || embed::is_embedded() {
+    if !has_lost_write || layout.is_asking() || layout.is_open(Tab::Theory) || embed::is_embedded() {
         return placeholder();
     }
-    let open_tab = layout.open_tab.setter();
-    let onclick = Callback::from(move |_| open_tab.set(Some(Tab::RealSystem)));
+    let room = layout.room.clone();
+    let onclick = Callback::from(move |_| {
+        room.open(Some(Tab::Theory));
+        browser::focus_after_render(".real-system".to_owned(), browser::focus_into_view);
+    });
     html! {
         <p class="real-offer">
             { "Do real databases lose acknowledged writes, as in this run?" }

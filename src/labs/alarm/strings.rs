@@ -16,7 +16,7 @@ use crate::ui::format::{
 };
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const ERRORS: &str = "Error rate during the incident";
+pub const ERRORS: &str = "Incident’s error rate";
 pub const CURVE: &str = "Error schedule: “10m 1%” is 1 % from minute 10";
 pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
@@ -37,7 +37,7 @@ pub const RULES: [&str; 3] = [
     "Page if 5 % of the error budget burns in 6 hours",
     "Open a ticket if 10 % of the error budget burns in 3 days",
 ];
-pub const SHORT: &str = "Multi-window: check a short window too";
+pub const SHORT: &str = "Check a short window too";
 pub const MIN_FAILURES: &str = "Minimum failed requests for an alert";
 pub const LENGTH: &str = "Length of the run";
 pub const SEED: &str = "Seed";

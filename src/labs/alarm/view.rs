@@ -11,10 +11,11 @@ use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
 use super::tabs::{self, AlarmRun, AlarmTabProps};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::viewport::Viewport;
 use crate::viz::playback::trace_index::TraceIndex;
 
 const PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
@@ -33,15 +34,16 @@ struct PreparedRun {
 /// The lab's root component.
 #[component]
 pub fn AlarmLab() -> Html {
-    let (session, viewport) = (use_session::<AlarmConfig>(), use_viewport());
-    let prepared = use_memo((session.config.run.clone(), viewport.is_narrow), |(run, is_narrow)| {
+    let session = use_session::<AlarmConfig>();
+    let layout = use_layout(&session);
+    let prepared = use_memo((session.config.run.clone(), layout.viewport.is_narrow), |(run, is_narrow)| {
         let outcome = outcome(run);
         let metrics = metrics(run, &outcome);
         let renderer = AlertRenderer::new(run, &outcome, &metrics, *is_narrow);
         PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
     let tabs = use_lazy_idle(&LAZY_TABS);
-    let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
+    let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let is_predicting = session.mode().is_asking_alone();
     let visualisation = prepared.renderer.render(

@@ -19,6 +19,8 @@ pub struct EditorContext {
     pub selection: Option<BlockPath>,
     pub is_narrow: bool,
     pub is_medium: bool,
+    /// Whether the Working tab is open.
+    pub shows_working: bool,
     /// Whether the fields behind the toolbar's "…" are open.
     pub shows_fields: UseStateHandle<bool>,
     pub on_select: Callback<Option<BlockPath>>,
@@ -30,6 +32,7 @@ pub struct EditorContext {
 }
 
 /// Inputs of the lazy-loaded views that show results.
+#[derive(Clone)]
 pub struct PlayProps {
     pub context: EditorContext,
     pub run: Rc<AvailabilityRun>,
@@ -56,9 +59,9 @@ impl EditorContext {
         *self.session.mode() == Mode::Play
     }
 
-    /// Returns the panel that is open beside the picture.
+    /// Returns the section of the Working tab that is on screen.
     pub fn panel(&self) -> Option<Panel> {
-        self.session.config.panel.filter(|_| self.is_play())
+        (self.shows_working && self.is_play()).then(|| self.session.config.panel.unwrap_or(Panel::Working))
     }
 
     /// Returns the selected block with its path.

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::settings::AvailabilityConfig;
 use super::strings;
+use crate::lab_kit::frame::Controls;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_percent};
 use crate::ui::format;
@@ -22,21 +23,18 @@ use crate::ui::widgets::dynamic_text;
 const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "99.999"];
 
 /// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
-pub fn controls(context: &EditorContext, system: Option<Probability>) -> Html {
+pub fn controls(context: &EditorContext, system: Option<Probability>) -> Controls {
     let config = &context.session.config;
     let figure = |format: &dyn Fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
     let downtime = figure(&|system| strings::headline_downtime(system, config.calendar));
     let period = if config.calendar == Calendar::Average { strings::PER_YEAR } else { strings::PER_MONTH };
-    html! {
-        <>
-            { availability_fields(context) }
-            <section class="results" aria-label={strings::RESULT}>
-                <p class="headline"><b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
-                <p class="working"><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
-                { for target_verdict(config, system) }
-            </section>
-        </>
-    }
+    Controls::default().with("percent", availability_fields(context)).with_result(html! {
+        <section class="results" aria-label={strings::RESULT}>
+            <p class="headline"><b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
+            <p class="working"><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
+            { for target_verdict(config, system) }
+        </section>
+    })
 }
 
 /// Renders whether the system meets the target, if there is one.

@@ -11,7 +11,6 @@ use super::draw::{path, text};
 use super::mission_controls::{N_STEPS, on_time_step};
 use super::run::{MissionRun, reference_component};
 use super::strings;
-use crate::lab_kit::controls::session_tools;
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::draw::coord;
 
@@ -100,13 +99,10 @@ pub fn curve(props: &PlayProps) -> Html {
     html! {
         <>
             <div class="curve" hidden={!has_curve}>{ mission.map_or_else(placeholder, |mission| chart(props, mission)) }</div>
-            <div class="sheet-foot">
-                <p class="curve-key" hidden={!has_curve}>
-                    <span>{ key("system") }{ "the system" }</span>{ " " }
-                    <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
-                </p>
-                <div class="toolbar tools">{ session_tools(session, strings::RESET) }</div>
-            </div>
+            <p class="curve-key" hidden={!has_curve}>
+                <span>{ key("system") }{ "the system" }</span>{ " " }
+                <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
+            </p>
         </>
     }
 }

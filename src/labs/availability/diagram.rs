@@ -3,8 +3,6 @@
 //! They follow the ARIA tree pattern: one tab stop, arrow keys inside, and a name, level and position for every block.
 
 use faultline_model::block_diagram::{Block, BlockPath, Edit, Toward};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::context::EditorContext;
@@ -17,7 +15,6 @@ use crate::platform::browser;
 
 /// CSS selector of the diagram's tab stop: the selected block, or else the first component.
 pub const SELECTED_BLOCK: &str = ".availability .block[tabindex='0']";
-const TOOLBAR_ROW: &str = ".availability .toolbar-row";
 const FIRST_TOOL: &str = ".availability .toolbar-row button";
 
 /// Renders the blocks.
@@ -168,13 +165,6 @@ pub fn after_render(was_edited: bool) {
     if find(".availability .block:focus").is_some() {
         browser::focus_element(&block);
     }
-    let Some(row) = find(TOOLBAR_ROW).and_then(|row| row.dyn_into::<HtmlElement>().ok()) else {
-        return;
-    };
-    let (block, bounds) = (block.get_bounding_client_rect(), row.get_bounding_client_rect());
-    // A percentage stays right when the window is resized.
-    let percent = (block.left() + block.width() / 2.0 - bounds.left()) / bounds.width() * 100.0;
-    let _ = row.style().set_property("--anchor", &format!("{}%", percent.round() as i32));
 }
 
 /// The effect of a key press.

@@ -10,7 +10,7 @@ use super::context::EditorContext;
 use super::input_mode::InputMode;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
-use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, apply, new_component};
+use super::toolbar::{NEW_NAMES, apply, new_component};
 use crate::lab_kit::controls::field;
 use crate::platform::browser;
 use crate::platform::number::Quantity;
@@ -111,11 +111,7 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
 /// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
 pub fn play_text(context: &EditorContext) -> Html {
     let prompts = redundancy_prompts(&context.session.config.diagram);
-    if !prompts.is_empty() {
-        return prompts_panel(context, prompts);
-    }
-    let item = |(shape, text): (&'static str, &'static str)| html! { <li>{ icon(shape) }<span>{ text }</span></li> };
-    html! { <ul class="how-to">{ for [SERIES_ICON, PARALLEL_ICON, icon::CRASH].into_iter().zip(strings::HOW_TO).map(item) }</ul> }
+    if prompts.is_empty() { placeholder() } else { prompts_panel(context, prompts) }
 }
 
 /// Renders the redundancy prompts. Each answer edits the diagram.

@@ -15,11 +15,12 @@ use super::digits::{in_hours, precise_percent, to_digits};
 use super::input_mode::{InputMode, without_hours_separator};
 use super::settings::parse_mission;
 use super::strings;
+use crate::lab_kit::frame::Controls;
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::dynamic_text;
 
 /// The number of steps of the mission time's slider.
 pub const N_STEPS: i32 = 100;
@@ -27,7 +28,7 @@ pub const N_STEPS: i32 = 100;
 const LIVES: [u64; 9] = [10, 100, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_000_000];
 
 /// Renders the controls.
-pub fn mission_controls(props: &PlayProps) -> Html {
+pub fn mission_controls(props: &PlayProps) -> Controls {
     let (context, config) = (&props.context, &props.context.session.config);
     let names = selected_names(context);
     let are_fixed = names.iter().all(|name| config.life(name).is_fixed());
@@ -41,17 +42,18 @@ pub fn mission_controls(props: &PlayProps) -> Html {
         true => format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours))),
         false => "[reliability](term:reliability) of the system".to_owned(),
     };
-    html! {
-        <>
-            { if config.depends_on_time() { time_fields(props) } else { placeholder() } }
-            { if are_fixed { availability_fields(context) } else { life_fields(context, names) } }
-            <section class="results" aria-label={strings::RESULT}>
-                <p class="headline"><b>{ dynamic_text(reliability) }</b>{ " " }<span>{ with_terms(&at) }</span></p>
-                <p class="working"><b>{ dynamic_text(mttf) }</b>{ " " }<span>{ with_terms(meaning) }</span></p>
-                { for target_verdict(config, mission.map(|mission| mission.reliability)) }
-            </section>
-        </>
+    let rating = if are_fixed { availability_fields(context) } else { life_fields(context, names) };
+    let mut controls = Controls::default().with("percent", rating);
+    if config.depends_on_time() {
+        controls = controls.with_first("t", time_fields(props));
     }
+    controls.with_result(html! {
+        <section class="results" aria-label={strings::RESULT}>
+            <p class="headline"><b>{ dynamic_text(reliability) }</b>{ " " }<span>{ with_terms(&at) }</span></p>
+            <p class="working"><b>{ dynamic_text(mttf) }</b>{ " " }<span>{ with_terms(meaning) }</span></p>
+            { for target_verdict(config, mission.map(|mission| mission.reliability)) }
+        </section>
+    })
 }
 
 /// Rounds a number of hours to `n` significant digits, within the range of durations.

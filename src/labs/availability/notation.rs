@@ -9,7 +9,7 @@ use super::context::EditorContext;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::typed_notation::{normalise, typed_position};
-use crate::lab_kit::layout::STAGE_ID;
+use crate::lab_kit::frame::STAGE_ID;
 use crate::platform::browser;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -1,4 +1,4 @@
-//! The bar above the picture in Play mode: with or without repair, and the Examples menu.
+//! What Play adds to the panel: with or without repair, the examples and the working.
 
 use faultline_model::block_diagram::{Name, Rating, Spec};
 use faultline_model::maths::mission::Mission;
@@ -7,14 +7,19 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::{EditorContext, PlayProps};
+use super::editor::play_text;
 use super::examples::{EXAMPLES, current_example};
 use super::mission_controls::rounded_time;
+use super::play_panels::play_panels;
 use super::settings::AvailabilityConfig;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::switch_field::switch_field;
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
 
-/// Renders the bar.
-pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
+/// Adds them to the controls, and returns those with the text that follows the lab's sentence.
+pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, Html) {
+    let context = &props.context;
     let config = &context.session.config;
     let current = usize::from(config.mission.is_some());
     let on_repair = {
@@ -30,10 +35,6 @@ pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
             }
         })
     };
-    let names = match context.is_narrow {
-        true => ["With repair", "Without repair"],
-        false => ["With repair: availability", "Without repair: reliability"],
-    };
     let on_example = {
         let (on_scene, panel) = (context.on_scene.clone(), config.panel);
         Callback::from(move |title: String| {
@@ -44,13 +45,19 @@ pub fn play_bar(PlayProps { context, .. }: &PlayProps) -> Html {
     };
     let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));
     let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
-    html! {
-        <>
-            <div data-key="t">{ switch_field("Repair", &names, Some(current), on_repair) }</div>
-            <div data-key="d">{ select("Examples", options, current_example(config).map_or("", |it| it.title), on_example) }</div>
-            { conversion_note(context).unwrap_or_else(placeholder) }
-        </>
-    }
+    let example = current_example(config);
+    let repair = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_repair);
+    let mut controls = controls.clone().with("repair", html! { <div class="play-bar" data-key="t">{ repair }</div> });
+    controls.settings = html! {
+        <div class="play-bar" data-key="d">
+            { select("Examples", options, example.map_or("", |it| it.title), on_example) }
+            <p hidden={example.is_none()}>{ with_terms(example.map_or("", |it| it.text)) }</p>
+        </div>
+    };
+    controls.working = Some(play_panels(props));
+    controls.opens_working = config.panel.is_some();
+    let note = conversion_note(context).or_else(|| example.is_none().then(|| play_text(context)));
+    (controls, note.unwrap_or_else(placeholder))
 }
 
 /// Says that a mission has turned percentages into lifetimes, if it has, and offers to keep them as they are.

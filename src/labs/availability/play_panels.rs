@@ -1,12 +1,10 @@
-//! The three panels of Play mode, of which one is open at a time: the working, the cut sets, and solving for a component.
+//! The three sections of the Working tab, of which one is open at a time: the working, the cut sets, and solving for a component.
 
 use faultline_model::block_diagram::Instance;
 use faultline_model::block_diagram::minimal_sets::ENUMERATED_MAX;
 use yew::prelude::*;
 
 use super::context::PlayProps;
-use super::editor::play_text;
-use super::examples::current_example;
 use super::full_working::full_working;
 use super::highlight::Highlight;
 use super::settings::Panel;
@@ -20,17 +18,16 @@ use crate::ui::widgets::{dynamic_text, hint};
 /// The most sets of one kind that the panel lists. The report has them all.
 const SETS_MAX: usize = 40;
 
-const PANELS: [(Panel, &str); 3] = [(Panel::Working, "Working"), (Panel::Cuts, "Cut sets"), (Panel::Solve, "Solve")];
+const PANELS: [(Panel, &str); 3] = [(Panel::Working, "Steps"), (Panel::Cuts, "Cut sets"), (Panel::Solve, "Solve")];
 
-/// Renders the panels' buttons, and the open panel or else the text of Play mode.
+/// Renders the panels' buttons, and the open panel .
 pub fn play_panels(props: &PlayProps) -> Html {
-    let session = &props.context.session;
-    let open = session.config.panel;
+    let open = props.context.panel();
     let opener = |(panel, name): (Panel, &'static str)| {
         let (context, is_open) = (props.context.clone(), open == Some(panel));
         let onclick = Callback::from(move |_| {
             context.on_select.emit(None);
-            context.session.update_view_state(move |config| config.panel = (!is_open).then_some(panel));
+            context.session.update_view_state(move |config| config.panel = Some(panel));
         });
         html! {
             <button type="button" aria-expanded={is_open.to_string()} {onclick}>
@@ -38,18 +35,17 @@ pub fn play_panels(props: &PlayProps) -> Html {
             </button>
         }
     };
-    let content = match (open, current_example(&session.config)) {
-        (Some(Panel::Working), _) => working(props),
-        (Some(Panel::Cuts), _) => minimal_sets(props),
-        (Some(Panel::Solve), _) => solve_panel(props),
-        (None, Some(example)) => html! { <p class="say example">{ with_terms(example.text) }</p> },
-        (None, None) => play_text(&props.context),
+    let content = match open {
+        Some(Panel::Working) => working(props),
+        Some(Panel::Cuts) => minimal_sets(props),
+        Some(Panel::Solve) => solve_panel(props),
+        None => Html::default(),
     };
     let name = PANELS.into_iter().find(|(panel, _)| open == Some(*panel)).map(|(_, name)| format!("Panel: {name}"));
     html! {
         <>
             <div class="play-panels openers">{ for PANELS.map(opener) }</div>
-            <div class={if open.is_some() { "play-panels opened" } else { "play-text" }} role={open.map(|_| "group")} aria-label={name}>
+            <div class="play-panels opened" role={open.map(|_| "group")} aria-label={name}>
                 { content }
             </div>
         </>

@@ -1,4 +1,4 @@
-//! The lab's picture: Ana, the block diagram with its term labels, the toolbar's row and the working.
+//! The lab's picture: Ana, the block diagram with its term labels and the working.
 
 use faultline_model::block_diagram::{Block, BlockKind, Diagram};
 use faultline_model::maths::probability::Probability;
@@ -82,13 +82,7 @@ impl Scene {
 
     /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown. While the year
     /// plays, the downtime `so_far` takes the place of the working.
-    pub fn view(
-        &self,
-        context: &EditorContext,
-        system: Option<Probability>,
-        so_far: Option<String>,
-        toolbar: Html,
-    ) -> Html {
+    pub fn view(&self, context: &EditorContext, system: Option<Probability>, so_far: Option<String>) -> Html {
         let (config, [left, top, width, height]) = (&context.session.config, self.view);
         let (steps, dependence) = (steps(config), dependence(config));
         let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
@@ -111,10 +105,6 @@ impl Scene {
             _ => (format!("{formula} = "), system.map_or_else(|| "?".to_owned(), digits(config))),
         };
         let reason = equation.map_or_else(|| with_terms(&reason), |equation| math(&equation.title));
-        let leader =
-            context.selection.as_ref().and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
-        let leader = leader.filter(|_| self.vm.direction == Direction::Across);
-        let leader = leader.map(|block| format!("M{} {}V{}", block.centre().0, block.y + block.height, top + height));
         // A diagram that would be illegible at the page's width scrolls instead.
         let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
         let is_up = survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0);
@@ -128,14 +118,12 @@ impl Scene {
                 <div class={classes!("picture", is_wide.then_some("wide"))}>
                     <div>
                         <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
-                            { path("leader", leader.unwrap_or_default()) }
                             { wires(&self.vm, &wired) }
                             { self.ana(is_up) }
                             { block_tree(&self.vm, context) }
                             <g>{ for beside }</g>
                             <g>{ for self.labels(config, system.is_some()) }</g>
                         </svg>
-                        <div class="toolbar-row">{ toolbar }</div>
                         <svg class="diagram bracket" width={drawn_width} viewBox={format!("{left} 0 {width} {}", if is_series { 30 } else { 1 })}>
                             { for is_series.then(|| self.bracket()) }
                         </svg>

@@ -14,6 +14,7 @@ use super::scene::{Scene, asks_about_crash};
 use super::strings;
 use super::year_playback::{PLAYS_YEAR, down_at, downtime_until};
 use super::year_strip::year_strip;
+use crate::lab_kit::frame::caption_of;
 use crate::platform::browser;
 use crate::ui::term::with_terms;
 
@@ -22,25 +23,27 @@ pub struct Sheet {
     pub context: EditorContext,
     pub run: Rc<AvailabilityRun>,
     pub scene: Scene,
-    pub toolbar: Html,
-    /// The fields behind the toolbar's "…".
-    pub fields: Html,
-    /// The bar above the picture, in Play mode.
-    pub bar: Option<Html>,
-    /// The reliability over time, on a mission.
-    pub curve: Option<Html>,
     /// The reason why the last edit was refused.
     pub refusal: Option<String>,
 }
 
 impl Sheet {
-    /// Renders the stage. `playing_at` is the time of year, while the year is being played.
-    pub fn view(&self, playing_at: Option<Tick>) -> Html {
-        let Sheet { context, run, scene, .. } = self;
-        let is_asking = context.session.mode().is_asking();
-        let playing = run.first_year.as_ref().ok().zip(playing_at).filter(|_| !is_asking);
+    /// Returns whether the year is what the open step shows, and so a part of its picture.
+    pub fn draws_year(&self) -> bool {
+        let mode = self.context.session.mode();
+        mode.has_view(PLAYS_YEAR) || mode.has_view("nines")
+    }
+
+    /// Returns the year with the time in it, while it is being played.
+    fn playing(&self, playing_at: Option<Tick>) -> Option<(&Simulation, Tick)> {
+        self.run.first_year.as_ref().ok().zip(playing_at).filter(|_| !self.context.session.mode().is_asking())
+    }
+
+    /// Returns the context with the crashes of that time, or of the highlighted step of the working.
+    fn drawn(&self, playing_at: Option<Tick>) -> EditorContext {
+        let context = &self.context;
         let mut drawn = context.clone();
-        if let Some((year, at)) = playing {
+        if let Some((year, at)) = self.playing(playing_at) {
             drawn.session.config.crashed = down_at(year, at);
         }
         if let Some(highlight) = context.highlights.current().filter(|highlight| highlight.equation.is_some()) {
@@ -48,9 +51,29 @@ impl Sheet {
             drawn.session.config.crashed =
                 failed.flat_map(|(name, _)| instance_ids(&context.session.config.diagram, name)).collect();
         }
+        drawn
+    }
+
+    /// Renders the picture. `playing_at` is the time of year, while the year is being played.
+    pub fn picture(&self, playing_at: Option<Tick>) -> Html {
+        let Sheet { context, run, scene, .. } = self;
+        let playing = self.playing(playing_at);
         // A question shows the change, and hides only its outcome.
-        let system = run.system().filter(|_| !is_asking && playing.is_none());
+        let system = run.system().filter(|_| !context.session.mode().is_asking() && playing.is_none());
         let so_far = playing.map(|(year, at)| strings::in_days(downtime_until(year, at)));
+        let class = classes!("diagram-sheet", playing.map(|_| "playing"), context.is_medium.then_some("small"));
+        html! {
+            <div {class} data-setting="d down" onkeydown={deselect_on_escape(context)}>
+                { scene.view(&self.drawn(playing_at), system, so_far) }
+                <div>{ for self.draws_year().then(|| year_strip(context, run, playing_at)) }</div>
+            </div>
+        }
+    }
+
+    /// Renders the caption, and the button that restarts what has crashed.
+    pub fn caption_view(&self, playing_at: Option<Tick>) -> Html {
+        let context = &self.context;
+        let is_playing = self.playing(playing_at).is_some();
         let on_restart = {
             let context = context.clone();
             Callback::from(move |_: MouseEvent| {
@@ -59,28 +82,12 @@ impl Sheet {
                 browser::focus(SELECTED_BLOCK);
             })
         };
-        let on_select = context.selection.as_ref().map(|_| context.on_select.clone());
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if let Some(on_select) = on_select.as_ref().filter(|_| event.key() == "Escape") {
-                browser::focus(SELECTED_BLOCK);
-                on_select.emit(None);
-            }
-        });
         let can_restart = !context.session.config.crashed.is_empty() && !context.session.mode().is_scripted();
         html! {
-            <div class={classes!("diagram-sheet", playing.map(|_| "playing"))} data-setting="d down" {onkeydown}>
-                <div class="play-bar" hidden={self.bar.is_none()}>{ self.bar.clone().unwrap_or_default() }</div>
-                { scene.view(&drawn, system, so_far, self.toolbar.clone()) }
-                { self.fields.clone() }
-                <div class="caption">
-                    // A screen reader could not keep up with the year.
-                    <p role="status" aria-live={if playing.is_some() { "off" } else { "polite" }}>
-                        { with_terms(&self.caption(&drawn, playing.is_some())) }
-                    </p>
-                    <button type="button" hidden={!can_restart} onclick={on_restart}>{ strings::RESTART_ALL }</button>
-                </div>
-                { self.curve.clone().unwrap_or_else(|| year_strip(context, run, playing_at)) }
-            </div>
+            <>
+                { caption_of(with_terms(&self.caption(&self.drawn(playing_at), is_playing)), !is_playing) }
+                <button type="button" hidden={!can_restart} onclick={on_restart}>{ strings::RESTART_ALL }</button>
+            </>
         }
     }
 
@@ -118,4 +125,16 @@ impl Sheet {
             }
         }
     }
+}
+
+/// Returns the key handler with which Escape ends the selection.
+pub fn deselect_on_escape(context: &EditorContext) -> Callback<KeyboardEvent> {
+    let on_select = context.selection.as_ref().map(|_| context.on_select.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        if let Some(on_select) = on_select.as_ref().filter(|_| event.key() == "Escape") {
+            event.stop_propagation();
+            browser::focus(SELECTED_BLOCK);
+            on_select.emit(None);
+        }
+    })
 }

@@ -37,7 +37,6 @@ pub const UNWRAP: &str = "Ungroup";
 pub const EARLIER: &str = "Move earlier";
 pub const LATER: &str = "Move later";
 pub const REMOVE: &str = "Remove";
-pub const RESET: &str = "Start again";
 
 pub const ADD_COLD_SPARE: &str = "Add a cold spare";
 pub const MAKE_BRIDGE: &str = "Make it a bridge";
@@ -284,7 +283,7 @@ pub const THE_SYSTEM: &str = "the system";
 pub const THE_SHOP: &str = "the shop";
 pub const DOWN_SO_FAR: &str = "Shop down so far: ";
 pub const YEAR_PAUSED: &str = "Paused on 1 January, until you answer.";
-pub const ANOTHER_YEAR: &str = "Another year";
+pub const ANOTHER_YEAR: &str = "Simulate another year";
 pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
 pub const PER_YEAR: &str = "mean system downtime a year";
 pub const PER_MONTH: &str = "system downtime in 30 days";
@@ -293,7 +292,7 @@ pub const PERCENT_LABELS: [[&str; 4]; 2] = [
     [
         "Availability of this component",
         "Availability of each in this group",
-        "Availability of every component",
+        "Component availability",
         "Availability in percent",
     ],
     [
@@ -305,11 +304,6 @@ pub const PERCENT_LABELS: [[&str; 4]; 2] = [
 ];
 pub const MIXED: &str = "different values";
 pub const PERCENT_EXPECTED: &str = "Enter a number from 0 to 100, such as 99.9.";
-pub const HOW_TO: [&str; 3] = [
-    "In series: the system needs all of them.",
-    "In parallel: any one of them is enough.",
-    "Crash a component to see whether Ana notices.",
-];
 
 /// Truncates text with an ellipsis.
 pub fn shorten(text: &str, chars_max: usize) -> String {

@@ -15,15 +15,13 @@ use super::strings;
 use super::tabs::AvailabilityTabProps;
 use super::toolbar::{add_in_parallel, apply};
 use super::working::{dependence, k_of_n, steps};
-use crate::content;
-use crate::lab_kit::page_state::scene;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::Tab;
 use crate::lab_kit::theory::{Chapter, bar, chapters, figure_width};
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::{self, join_words, pluralise};
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{button, dynamic_text, placeholder};
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// The number of improvements that are compared.
 const N_IMPROVEMENTS: usize = 4;
@@ -49,19 +47,12 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
     let (Ok(exact), true) = (&run.exact, layout.is_open(Tab::Theory)) else { return placeholder() };
     let (session, system) = (&context.session, exact.system);
     let stages = stages(&session.config);
-    let start = scene::parse(&session.mode().goal().unwrap_or(&content::exercises(super::LAB.id).play).scene.query);
-    let controls = html! {
-        <>
-            <span>{ "Your system: " }<b>{ dynamic_text(format::probability(system)) }</b></span>
-            { button(strings::RESET, opening(session, start)) }
-        </>
-    };
     let all = [
         nines(system, session.config.calendar, context.is_narrow),
         weakest(session, system, &stages),
         formula(&session.config, system, &stages),
     ];
-    chapters(controls, all)
+    chapters(all)
 }
 
 /// Returns a click handler that shows `config`. From a scripted scene, it opens Play.

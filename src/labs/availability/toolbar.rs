@@ -63,7 +63,6 @@ pub fn toolbar(context: &EditorContext) -> Html {
     let config = &context.session.config;
     let diagram = &config.diagram;
     let tool = |[name, text]: [&'static str; 2], shape, is_possible: bool, onclick: Callback<MouseEvent>| {
-        let text = if context.is_narrow { text } else { name };
         html! {
             <button type="button" aria-label={name} aria-disabled={(!is_possible).to_string()} {onclick}>
                 { icon(shape) }{ dynamic_text(text) }

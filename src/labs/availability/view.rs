@@ -1,8 +1,10 @@
 //! The availability lab's page: the picture with its caption and simulated year, the controls and the tabs.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use faultline_model::block_diagram::{BlockPath, Diagram, Edit, Edited};
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::{EditorContext, PlayProps};
@@ -12,24 +14,26 @@ use super::highlight::use_highlights;
 use super::run::AvailabilityRun;
 use super::scene::Scene;
 use super::settings::AvailabilityConfig;
-use super::sheet::Sheet;
+use super::sheet::{Sheet, deselect_on_escape};
 use super::tabs::{self, AvailabilityTabProps};
 use super::year_playback::{PLAYS_YEAR, use_year_playback};
-use super::{curve, editor, mission_controls, play_bar, play_panels, strings, toolbar};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use super::year_strip::{year_clock, year_strip};
+use super::{curve, editor, mission_controls, play_bar, strings, toolbar};
+use crate::lab_kit::frame::{Controls, PageSlots};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::use_session;
+use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::viz::playback::animated;
 
 lazy_view! { static LAZY_TABS: AvailabilityTabProps = availability_tabs::availability_tabs(tabs::render_tabs); }
 lazy_view! { static LAZY_TOOLBAR: EditorContext = availability_tabs::availability_toolbar(toolbar::toolbar); }
 lazy_view! { static LAZY_FIELDS: EditorContext = availability_tabs::availability_fields(editor::block_editor); }
-lazy_view! { static LAZY_PLAY: PlayProps = availability_tabs::availability_play(play_panels::play_panels); }
-lazy_view! { static LAZY_BAR: PlayProps = availability_tabs::availability_bar(play_bar::play_bar); }
+lazy_view! { static LAZY_PLAY: (PlayProps, Controls) => (Controls, Html) = availability_tabs::availability_play(play_bar::with_play_parts); }
 lazy_view! { static LAZY_CURVE: PlayProps = availability_tabs::availability_curve(curve::curve); }
 lazy_view! {
-    static LAZY_MISSION: PlayProps = availability_tabs::availability_mission(mission_controls::mission_controls);
+    static LAZY_MISSION: PlayProps => Controls = availability_tabs::availability_mission(mission_controls::mission_controls);
 }
 lazy_view! {
     static LAZY_APPLY: (Diagram, Edit) => Result<Edited, String> = availability_tabs::availability_apply(toolbar::apply);
@@ -44,9 +48,11 @@ pub fn AvailabilityLab() -> Html {
     // The reason why an edit was refused, with the scene that it was tried on.
     let refusal = use_state(|| None::<(AvailabilityConfig, String)>);
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
-    let (toolbar, fields, play) =
-        (use_lazy_idle(&LAZY_TOOLBAR), use_lazy_idle(&LAZY_FIELDS), use_lazy_idle(&LAZY_PLAY));
-    let (bar, curve, mission) = (use_lazy_idle(&LAZY_BAR), use_lazy_idle(&LAZY_CURVE), use_lazy_idle(&LAZY_MISSION));
+    let toolbar = use_lazy_idle(&LAZY_TOOLBAR);
+    let fields = use_lazy_idle(&LAZY_FIELDS);
+    let curve = use_lazy_idle(&LAZY_CURVE);
+    let with_play_parts = use_lazy_fn(&LAZY_PLAY, layout.mode == Mode::Play);
+    let mission_controls = use_lazy_fn(&LAZY_MISSION, session.config.mission.is_some());
     let apply = use_lazy_fn(&LAZY_APPLY, selection.is_some()).ok();
     let config = &session.config;
     // A step or challenge opens with nothing selected.
@@ -57,7 +63,10 @@ pub fn AvailabilityLab() -> Html {
         }
     });
     let run = use_memo(config.clone(), AvailabilityRun::new);
-    let (highlights, axis) = (use_highlights(config, layout.mode == Mode::Play), use_memo((), |()| Cell::new(0.0)));
+    let (highlights, axis) = (
+        use_highlights(config, layout.mode == Mode::Play && layout.is_open(Tab::Working)),
+        use_memo((), |()| Cell::new(0.0)),
+    );
     let had_focus = use_mut_ref(|| false);
     {
         let had_focus = had_focus.clone();
@@ -101,6 +110,7 @@ pub fn AvailabilityLab() -> Html {
         selection: (*selection).clone().filter(|path| config.diagram.block(path).is_some()),
         is_narrow: layout.viewport.is_narrow,
         is_medium: layout.viewport.is_medium,
+        shows_working: layout.is_open(Tab::Working),
         shows_fields,
         on_select,
         on_edit,
@@ -111,30 +121,55 @@ pub fn AvailabilityLab() -> Html {
     let (playback, playhead) = use_year_playback(&session, &run);
     let is_over = playback.time_of_year(playhead.at).is_none();
     let system = run.exact.as_ref().ok().filter(|_| is_over && !layout.is_asking()).map(|exact| exact.system);
-    let sheet = Sheet {
+    let sheet = Rc::new(Sheet {
         context: context.clone(),
         run: run.clone(),
         scene: Scene::new(&config.diagram, context.is_narrow, matches!(layout.mode, Mode::Play | Mode::ChallengeList)),
-        toolbar: toolbar.render(&context),
-        fields: fields.render(&context),
-        bar: context.is_play().then(|| bar.render(&props)),
-        curve: config.mission.map(|_| curve.render(&props)),
         refusal: (*refusal).clone().filter(|(scene, _)| scene == config).map(|(_, reason)| reason),
+    });
+    let part = |view: fn(&Sheet, Option<Tick>) -> Html| {
+        let sheet = sheet.clone();
+        let playback = playback.clone();
+        animated(&playhead, move |at| view(&sheet, playback.time_of_year(at)))
     };
-    let stage = animated(&playhead, move |at| sheet.view(playback.time_of_year(at)));
+    let strip = match config.mission {
+        Some(_) => config.depends_on_time().then(|| curve.render(&props)),
+        None if sheet.draws_year() || layout.mode.has_view("no-year") => None,
+        None => Some(year_strip(&context, &run, None)),
+    };
+    let controls = match config.mission {
+        Some(_) => mission_controls.map(|controls| controls(&props)).unwrap_or_default(),
+        None => controls(&context, system),
+    };
+    let (controls, play) = match with_play_parts {
+        Ok(extend) if context.is_play() => extend(&(props, controls)),
+        _ => (controls, Html::default()),
+    };
+    let tools = context.selection.as_ref().map(|_| {
+        html! {
+            <div onkeydown={deselect_on_escape(&context)}>
+                <div class="toolbar-row">{ toolbar.render(&context) }</div>
+                { fields.render(&context) }
+            </div>
+        }
+    });
     let page = PageSlots {
         class: "core availability",
         aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
         fingerprint: Some(&|| run.fingerprint()),
-        stage,
+        picture: part(Sheet::picture),
+        caption: part(Sheet::caption_view),
+        strip,
+        clock: (config.mission.is_none() && !layout.mode.is_scripted()).then(|| year_clock(&context, &run)),
         playhead: session.mode().has_view(PLAYS_YEAR).then_some(playhead),
-        play: if context.is_play() { play.render(&props) } else { Html::default() },
-        controls: if config.mission.is_some() { mission.render(&props) } else { controls(&context, system) },
-        below: tabs.render(&AvailabilityTabProps {
-            context: context.clone(),
-            run: run.clone(),
-            layout: layout.clone(),
-        }),
+        play,
+        controls: if layout.mode.has_view("results-only") || layout.viewport.is_medium && layout.mode.is_scripted() {
+            controls.with_n_main(0)
+        } else {
+            controls.with_n_main(3)
+        },
+        selection: tools,
+        tabs: tabs.render(&AvailabilityTabProps { context: context.clone(), run: run.clone(), layout: layout.clone() }),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -11,22 +11,21 @@ use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
 use super::year_playback::PLAYS_YEAR;
-use crate::lab_kit::controls::session_tools;
 use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{button, placeholder};
+use crate::ui::widgets::hint;
 use crate::viz::chart::heatmap::MONTHS;
 
 /// Further components appear only in the "This run" tab.
 const ROWS_MAX: usize = 8;
 const HEADER: i32 = 20;
 
-/// Renders the strip and the buttons below it. While the year is being played, it shows the part up to `playing_at`.
+/// Renders the strip . While the year is being played, it shows the part up to `playing_at`.
 pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
     let (session, mode) = (&context.session, context.session.mode());
     let hides_outcome = mode.is_asking();
-    let (chart, tally) = match &run.first_year {
-        _ if mode.has_view("nines") => (story_scale(run, context.is_narrow), String::new()),
+    let chart = match &run.first_year {
+        _ if mode.has_view("nines") => story_scale(run, context.is_narrow),
         Ok(year) => {
             let mut rows = rows(&session.config.diagram, year);
             let name = if mode.has_view(PLAYS_YEAR) { strings::THE_SHOP } else { strings::THE_SYSTEM };
@@ -34,14 +33,18 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
             let is_known = !hides_outcome && playing_at.is_none();
             let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
             let until = if hides_outcome { Some(Tick::ZERO) } else { playing_at };
-            let tally = strings::year_tally(is_known.then_some(&year.system))
-                + &Some(strings::repair_note(&context.session.config))
-                    .filter(|_| !context.is_narrow)
-                    .unwrap_or_default();
-            (chart(&rows, label, until, context.is_narrow), tally)
+            chart(&rows, label, until, context.is_narrow)
         }
-        Err(error) => (placeholder(), strings::refusal(&error.to_string())),
+        Err(error) => hint(strings::refusal(&error.to_string())),
     };
+    html! { <div class="year year-chart">{ chart }</div> }
+}
+
+/// Renders the button that simulates another year, and this year's outages.
+pub fn year_clock(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    let session = &context.session;
+    let tally = strings::year_tally(run.first_year.as_ref().ok().map(|year| &year.system))
+        + &strings::repair_note(&session.config);
     let on_next_year = {
         let session = session.clone();
         // The largest seed is followed by the smallest.
@@ -49,13 +52,10 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
         Callback::from(move |_| session.change(false, move |config| config.seed = next))
     };
     html! {
-        <>
-            <div class="year strip">{ chart }</div>
-            <div class="sheet-foot">
-                <div class="year" data-key="seed">{ button(strings::ANOTHER_YEAR, on_next_year) }<p>{ with_terms(&tally) }</p></div>
-                <div class="toolbar tools">{ session_tools(session, strings::RESET) }</div>
-            </div>
-        </>
+        <div class="year year-clock" data-key="seed">
+            <button type="button" class="quiet" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
+            <p class="if-roomy">{ with_terms(&tally) }</p>
+        </div>
     }
 }
 

@@ -4,23 +4,20 @@ use yew::prelude::*;
 
 use super::strings::{LIMITERS, limits_summary, max_admitted};
 use crate::lab_kit::theory::{NamedBar, named_bars};
-use crate::ui::widgets::dynamic_text;
 
 /// Renders the largest burst that each limiter admits within a second. An open question hides the results.
-pub fn stage(limit: u16, is_asking: bool) -> Html {
+pub fn picture(limit: u16, is_asking: bool) -> Html {
     let bursts = LIMITERS.map(|(name, limiter)| (name, max_admitted(limiter, limit)[0]));
     let bar = |(name, n): (&str, usize)| {
         let (length, value) = if is_asking { (0.0, "?".to_owned()) } else { (n as f64, n.to_string()) };
         NamedBar { name: name.to_owned(), length, value, class: "" }
     };
-    let caption = match is_asking {
+    html! { <div class="squared rate-limits">{ named_bars("Most requests admitted within one second", bursts.map(bar).into()) }</div> }
+}
+
+pub fn caption(limit: u16, is_asking: bool) -> String {
+    match is_asking {
         true => format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can."),
         false => limits_summary(limit),
-    };
-    html! {
-        <>
-            <div class="squared rate-limits">{ named_bars("Most requests admitted within one second", bursts.map(bar).into()) }</div>
-            <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
-        </>
     }
 }

@@ -17,7 +17,7 @@ pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
 pub const TIMEOUT: &str = "Mark requests older than";
-pub const BUSY: &str = "Utilisation: offered load, in % of capacity";
+pub const BUSY: &str = "Utilisation (%)";
 pub const STALENESS: &str = "Maximum age of load data";
 pub const FAULT: &str = "Server 1";
 pub const WORKERS: &str = "Concurrent requests per server";
@@ -25,7 +25,6 @@ pub const LIMIT: &str = "Limit: requests per client per minute";
 pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Servers and workload";
-pub const RESET: &str = "Start again";
 pub const ASKING: &str = "The requests stay hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";

@@ -30,7 +30,7 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
             props.guarantees(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)))
         }),
         section(Tab::Settings, "Workload", |props| {
-            props.settings(strings::SETTINGS, &["n", "workers", "work", "s", "timeout"], strings::RESET)
+            props.settings(strings::SETTINGS, &["n", "workers", "work", "s", "timeout"])
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),

@@ -16,7 +16,8 @@ use super::view_model::next_decision;
 use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
-use crate::viz::playback::player::Step;
+use crate::viz::playback::player::{Step, use_player};
+use crate::viz::queue::layout::window_length;
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -35,6 +36,12 @@ pub fn BalancingLab() -> Html {
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
     let job = use_job(config.workload(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+    // Each policy has a separate run, so it needs a separate identity.
+    let played = job
+        .output
+        .as_ref()
+        .map(|run| (Rc::as_ptr(run) as usize + rule as usize, window_length(&run.result(rule).setup)));
+    let clip = use_player(played, at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
@@ -46,23 +53,26 @@ pub fn BalancingLab() -> Html {
         let run = run.clone();
         Callback::from(move |at| next_decision(run.result(rule), at))
     };
-    let other_stage = page.layout.mode.has_view("rate-limits").then(|| rate_limits::stage(limit, is_asking));
+    let is_about_limits = page.layout.mode.has_view("rate-limits");
+    let caption = if is_about_limits {
+        rate_limits::caption(limit, is_asking)
+    } else if is_asking {
+        strings::ASKING.to_owned()
+    } else {
+        caption(result)
+    };
     page.view(QueuePageSpec {
         run: run.clone(),
-        setup: &result.setup,
-        // Each policy has a separate run, so it needs a separate identity.
-        run_id: Rc::as_ptr(&run) as usize + rule as usize,
-        view_key: format!("{timeout} {is_narrow}"),
-        at,
+        clip,
         draw,
         step: Some(Step { label: strings::NEXT_REQUEST, next }),
-        caption: if is_asking { strings::ASKING.to_owned() } else { caption(result) },
+        caption,
         fingerprint: &|| run.fingerprint(),
         is_settled: job.is_settled,
         progress_bar: bar,
-        sidebar_keys: &["rule", "busy", "news", "trouble"],
-        working: Html::default(),
-        other_stage,
-        under: Html::default(),
+        sidebar_keys: &["rule", "busy", "trouble", "news"],
+        working: None,
+        other_picture: is_about_limits.then(|| rate_limits::picture(limit, is_asking)),
+        figure: None,
     })
 }

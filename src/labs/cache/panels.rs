@@ -13,7 +13,7 @@ use super::settings::CacheConfig;
 use super::strings;
 use super::tabs::CacheTabProps;
 use super::view::JOB_STRINGS;
-use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::platform::jobs;
 use crate::ui::table::{Row, head, row, table};
@@ -151,9 +151,5 @@ pub fn more(session: &Session<CacheConfig>) -> Html {
         View::Steps => &[],
     };
     let fields = fields(session, "", keys);
-    panel(
-        "more",
-        strings::MORE,
-        vec![fields, html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> }],
-    )
+    panel("more", strings::MORE, vec![fields])
 }

@@ -26,7 +26,7 @@ pub const ACCESS_PATTERN: &str = "Access pattern";
 pub const CACHE_SIZE: &str = "Cache size, in photos";
 pub const CAPACITY: &str = "Database capacity, queries per second";
 pub const BUSY: &str = "Database utilisation with a warm cache, %";
-pub const TRAFFIC: &str = "Traffic: requests per second";
+pub const TRAFFIC: &str = "Traffic (requests/s)";
 pub const HOLD_TRAFFIC: &str = "Hold the traffic fixed";
 pub const LOAD: &str = "Requests per second";
 pub const HIT_RATIO: &str = "Hit ratio, %";
@@ -40,7 +40,6 @@ pub const READ_INTERVAL: &str = "Mean time between reads";
 pub const TTL: &str = "Time to live (TTL)";
 pub const SEED: &str = "Seed";
 pub const MORE: &str = "Workload";
-pub const RESET: &str = "Start again";
 
 // --- Page sections
 

@@ -3,7 +3,6 @@
 
 use faultline_model::caching::cold_start::ColdStartOutcome;
 use faultline_model::tick::Tick;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -13,20 +12,18 @@ use super::tabs::{self, CacheTabProps};
 use super::timeline::trace_index;
 use super::{cold_start, policies, steps, strings};
 use crate::lab_kit::autoplay::use_autoplay;
-use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
+use crate::lab_kit::frame::{self, Controls, PageSlots};
+use crate::lab_kit::layout::{pending_picture, use_layout, use_prerendered_view};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::embed;
 use crate::platform::jobs::{self, use_job, use_job_if};
-use crate::ui::format;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::term::with_terms;
-use crate::ui::widgets::{button, client_only, placeholder};
-use crate::viz::playback::{Playhead, use_playhead};
-use crate::viz::strings::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
+use crate::ui::widgets::{button, placeholder};
+use crate::viz::playback::transport::finite_transport;
+use crate::viz::playback::use_playhead;
 
 /// UI strings of the progress bar.
 pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -76,7 +73,11 @@ pub fn CacheLab() -> Html {
     let Some(finished) = output else {
         return layout.view(
             &session,
-            PageSlots { stage: pending_stage(prerendered, jobs::progress_bar(&job.progress, &JOB_STRINGS)), ..page },
+            PageSlots {
+                picture: pending_picture(prerendered),
+                progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
+                ..page
+            },
         );
     };
     // Render with the configuration of the available run, but highlight the currently selected policy.
@@ -98,22 +99,15 @@ pub fn CacheLab() -> Html {
         layout: layout.clone(),
         playhead: playhead.clone(),
     };
-    let stage = html! {
-        <>
-            <div class="squared">{ svg }</div>
-            { if config.view == View::ColdStart { timeline(&playhead) } else { placeholder() } }
-            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
-            { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
-        </>
-    };
-    let controls = client_only(|| main_controls(&session, &finished.run));
     let page = PageSlots {
         fingerprint: Some(&|| finished.run.fingerprint()),
         is_stale: !job.is_settled,
-        stage,
-        controls,
-        play: layout.play_tools(&session),
-        below: tabs.render(&props),
+        picture: frame::squared(svg),
+        caption: frame::caption(&caption),
+        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
+        clock: (config.view == View::ColdStart).then(|| finite_transport(&playhead, &*indexes)),
+        controls: main_controls(&session, &finished.run),
+        tabs: tabs.render(&props),
         ..page
     };
     layout.view(&session, page)
@@ -138,50 +132,17 @@ pub fn render(
     }
 }
 
-/// Renders the play button and the time slider.
-fn timeline(playhead: &Playhead) -> Html {
-    let on_toggle = {
-        let playhead = playhead.clone();
-        Callback::from(move |_| playhead.toggle())
-    };
-    let oninput = {
-        let playhead = playhead.clone();
-        Callback::from(move |event: InputEvent| {
-            let slider: HtmlInputElement = event.target_unchecked_into();
-            if let Ok(second) = slider.value().parse::<u64>() {
-                playhead.scrub(Tick(second * Tick::SECOND.0));
-            }
-        })
-    };
-    let second = |at: Tick| (at.0 / Tick::SECOND.0).to_string();
-    let name = if playhead.is_playing { PAUSE } else { PLAY };
-    html! {
-        <div class="timeline" role="group" aria-label={TIMELINE}>
-            { button(name, on_toggle) }
-            <input type="range" min="0" max={second(playhead.end)} value={second(playhead.at)} {oninput}
-                aria-label={PLAYHEAD} aria-valuetext={format::whole_seconds(playhead.at)} />
-            <output>{ format::whole_seconds(playhead.at) }</output>
-        </div>
-    }
-}
-
-/// Renders the main controls of the current view.
-fn main_controls(session: &CacheSession, run: &CacheRun) -> Html {
+/// Returns the controls of the current view.
+fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
     let keys: &[&str] = match session.config.view {
-        View::ColdStart if session.config.traffic.is_some() => &["show", "room", "traffic", "queue", "each", "late"],
-        View::ColdStart => &["show", "room", "queue", "each", "late"],
-        View::Policies => &["show", "room", "asks", "rule"],
-        View::Steps => &["show", "rule", "places", "typed"],
+        View::ColdStart if session.config.traffic.is_some() => &["room", "traffic", "queue", "show", "each", "late"],
+        View::ColdStart => &["room", "queue", "show", "each", "late"],
+        View::Policies => return Controls::default().fields(session, &["room", "rule", "show", "asks"]),
+        View::Steps => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
     };
-    match session.config.view {
-        View::ColdStart => {
-            html! { <>{ service_inputs::sidebar_controls(session, keys) }{ derived_traffic(session, run) }</> }
-        }
-        _ => {
-            let needed = keys.iter().filter(|key| !session.state.story_omits(key));
-            html! { <div class="fields">{ for needed.map(|key| field(session, key)) }</div> }
-        }
-    }
+    let mut controls = service_inputs::service_controls(session, keys);
+    controls.settings = derived_traffic(session, run);
+    controls
 }
 
 /// Points out a traffic that depends on the cache size, and offers to hold it at that of `run`.

@@ -5,14 +5,15 @@ use yew::prelude::*;
 
 use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use super::verdict::{connected_groups, has_cut_link, is_partitioned};
-use crate::lab_kit::controls::{basic_fields, wrapper_classes};
+use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::session::Session;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::view_model::NEVER;
 
 /// Renders the controls.
-pub fn controls(session: &Session<CapConfig>) -> Html {
+pub fn controls(session: &Session<CapConfig>) -> Controls {
     let (config, actions) = (&session.config, session.actions_so_far());
     let is_live = config.scenario.live.until.is_some();
     let n_servers = if is_live { LIVE_NODES } else { config.nodes };
@@ -35,24 +36,23 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     let systems = vec![
         system("CP", "cp", Show::Only(Side::Cp)),
         system("AP", "ap", Show::Only(Side::Ap)),
-        system("Side by side", "both", Show::Both),
+        system("Both", "both", Show::Both),
     ];
     let networks = vec![
         network("Connected", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
         network("Partitioned", is_split, Action::Partition(partition)),
     ];
-    let amount = (is_live && config.workload == Workload::Bank).then(|| basic_fields(session, "", &["each"]));
-    html! {
-        <>
-            <div class={classes!(wrapper_classes(session, "side"), is_live.then_some("live"))} data-setting="side" data-key="side">{ switch("System", systems) }</div>
-            <div class="setting" data-key="do">{ switch("Network", networks) }</div>
-            <div>{ for amount }</div>
-        </>
-    }
+    let class = classes!(wrapper_classes(session, "side"), is_live.then_some("live"));
+    let has_amount = is_live && config.workload == Workload::Bank;
+    Controls::default()
+        .with("side", html! { <div {class} data-setting="side" data-key="side">{ switch("System", systems) }</div> })
+        .with("network", html! { <div class="setting" data-key="do">{ switch("Network", networks) }</div> })
+        .basic_fields(session, if has_amount { &["each"] } else { &[] })
+        .with_n_main(if session.mode().has_view("system-only") { 1 } else { 3 })
 }
 
 /// Renders a row of radio buttons. Each option has a name, whether it is chosen, and its handler.
-pub fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
+fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
     let option = |(name, checked, onchange): (&'static str, bool, Callback<Event>)| {
         html! { <label><input type="radio" name={label} {checked} {onchange} /><span>{ name }</span></label> }
     };

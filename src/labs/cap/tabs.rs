@@ -90,7 +90,7 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Theory, "Definitions, proof, PACELC", |props| theory(&props.page)),
         section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
-        section(Tab::RealSystem, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
+        section(Tab::Theory, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Bank or cart · Network", settings),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],

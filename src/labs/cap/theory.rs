@@ -4,19 +4,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::switch;
 use super::settings::{CapConfig, Show, Side};
 use super::triangle::disc;
 use crate::lab_kit::live::{
     Bubble, ClientSlot, ClusterLayout, Expression, Participant, Rect, ServerView, Speech, ValueCard, ValueStyle,
 };
-use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::Tab;
 use crate::lab_kit::theory::{Chapter, chapters, drawing};
 use crate::ui::term::with_emphasis;
-use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw;
 use crate::viz::cluster::instant::UNKNOWN;
@@ -41,20 +37,7 @@ pub fn theory(page: &SimPage<CapConfig>) -> Html {
         return placeholder();
     }
     let is_ap = page.config().show == Show::Only(Side::Ap);
-    let option = |name, value: &'static str, side| {
-        let session = page.session.clone();
-        (name, is_ap == (side == Side::Ap), Callback::from(move |_| choose(&session, value, side)))
-    };
-    let options = vec![option("CP: refuses", "cp", Side::Cp), option("AP: answers", "ap", Side::Ap)];
-    chapters(switch("Your system", options), [meanings(is_ap), proof(is_ap), classes(is_ap)])
-}
-
-/// Shows one system in the picture. From a scripted scene, it opens Play.
-fn choose(session: &Session<CapConfig>, value: &str, side: Side) {
-    match session.mode().invites_edits() {
-        true => session.set("side", InputValue { text: value.to_owned(), is_gesture: false }),
-        false => session.play(CapConfig { show: Show::Only(side), ..initial_config() }),
-    }
+    chapters([meanings(is_ap), proof(is_ap), classes(is_ap)])
 }
 
 fn meanings(is_ap: bool) -> Chapter {

@@ -1,4 +1,4 @@
-//! The rows around the picture: the switches above it, and the results and the buttons below it.
+//! The lab's switches and buttons, and the results below its diagram.
 
 use faultline_model::logical_time::{BroadcastRun, Relation, SKEW_MAX_MS, lamport_order};
 use web_sys::HtmlInputElement;
@@ -8,14 +8,15 @@ use super::edit::{self, Edited};
 use super::settings::{ClocksConfig, ORDERS, STAMPS, Stamp, VIEWS, View};
 use super::strings;
 use super::view_model::Scene;
-use crate::lab_kit::editor_controls::{action_button, labelled_button, sign, switch};
-use crate::lab_kit::page_state::Move;
+use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
+use crate::lab_kit::switch_field::switch_field;
 use crate::platform::embed;
 use crate::ui::widgets::{dynamic_text, select};
 
 /// Renders the switch for the view, and the one for its timestamps or its delivery order.
-pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_asking: bool) -> Html {
+pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_asking: bool) -> Controls {
     let choose = |key: &str, set: fn(&mut ClocksConfig, usize)| {
         let session = session.clone();
         (!is_asking && !embed::locks(key))
@@ -40,12 +41,13 @@ pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_askin
             choose("stamp", |config, nth| config.stamp = STAMPS[nth].1),
         )
     };
-    html! {
-        <div class="sheet-row view-switches">
-            { switch(strings::VIEW_LABEL, &views, Some(config.view as usize), on_view) }
-            <span class="sheet-group"><span aria-hidden="true">{ dynamic_text(label) }</span>{ switch(label, &names, Some(current), on_choose) }</span>
-        </div>
-    }
+    let field = |keys: &'static str, label, names: &[&str], current, on_choose: Option<Callback<usize>>| {
+        let disabled = on_choose.is_none();
+        html! { <fieldset data-setting={keys} {disabled}>{ switch_field(label, names, Some(current), on_choose.unwrap_or_default()) }</fieldset> }
+    };
+    Controls::default()
+        .with("view", field("view", strings::VIEW_LABEL, &views, config.view as usize, on_view))
+        .with("stamp order", field("stamp order", label, &names, current, on_choose))
 }
 
 /// Renders the row below the caption, whose content depends on the view.
@@ -164,12 +166,8 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     };
     let add_event = action(edit::appended(diagram, from, |slot| edit::with_event(diagram, slot, is_broadcast)));
     let add_message = action(edit::appended(diagram, from, |slot| edit::with_message(diagram, slot, (to, slot.1 + 1))));
-    let undo = {
-        let session = session.clone();
-        (session.can_undo && on_edit.is_some()).then(|| Callback::from(move |()| session.go(Move::Undo)))
-    };
     html! {
-        <div class="sheet-row sheet-tools" hidden={session.config.exam > 0}>
+        <div class="sheet-row sheet-tools whole-row" hidden={session.config.exam > 0}>
             { menu(0, "Process") }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
             <span class="sheet-group" hidden={is_broadcast}>{ menu(1, "Receiver") }{ action_button("", "+ Message", add_message) }</span>
@@ -178,7 +176,6 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
                 { nudge("→", "Move the selected event later", [0, 1]) }
                 { action_button("", "Delete", action(selected.and_then(|event| edit::removed(diagram, event)))) }
             </span>
-            { action_button("plain push-right", "Undo edit", undo) }
         </div>
     }
 }

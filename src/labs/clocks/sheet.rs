@@ -13,11 +13,12 @@ use super::strings;
 use super::svg::{self, EVENT, HANDLE, Interaction, LINE};
 use super::view_model::{Geometry, Scene};
 use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
 use crate::ui::widgets::dynamic_text;
 
-#[derive(Properties, Clone, PartialEq)]
+/// What the stage is drawn from.
 pub struct SheetProps {
     pub session: Session<ClocksConfig>,
     /// The session's configuration, or that of an open exam question.
@@ -55,8 +56,10 @@ struct Editor {
     surface: DragSurface,
 }
 
-#[component]
-pub fn Sheet(SheetProps { session, config, is_asking, marked, is_narrow }: &SheetProps) -> Html {
+/// Returns the picture, its caption and its controls.
+#[hook]
+pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
+    let SheetProps { session, config, is_asking, marked, is_narrow } = props;
     let (drag, surface) = (use_mut_ref(|| None), use_drag_surface());
     let scene = Scene::new(config, config.shows_results && !is_asking);
     let geometry = Geometry::new(&scene, *is_narrow);
@@ -92,21 +95,22 @@ pub fn Sheet(SheetProps { session, config, is_asking, marked, is_narrow }: &Shee
         why.clone_into(&mut caption.reason);
     }
     let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, false)));
-    html! {
-        <div class="sheet-frame">
-            <div class="editor-sheet clocks-sheet" data-setting="d b cut view stamp order">
-                { switches(session, config, *is_asking) }
-                { picture }
-                <p class="stage-caption" role="status">
-                    <b class={if caption.is_violation { "forbids" } else { "allows" }}>{ dynamic_text(caption.verdict) }</b>
-                    { dynamic_text(format!(" {}", caption.reason)) }
-                </p>
-                { results(session, &scene, can_edit) }
-            </div>
+    let picture = html! {
+        <div class="editor-sheet clocks-sheet" data-setting="d b cut">
+            { picture }
+            { results(session, &scene, can_edit) }
             <p id="clocks-keys" hidden=true>{ strings::KEYS }</p>
-            <Tools session={session.clone()} {on_edit} />
         </div>
-    }
+    };
+    let caption = html! {
+        <>
+            <b class={if caption.is_violation { "forbids" } else { "allows" }}>{ dynamic_text(caption.verdict) }</b>
+            { dynamic_text(format!(" {}", caption.reason)) }
+        </>
+    };
+    let mut controls =
+        switches(session, config, *is_asking).with("tools", html! { <Tools session={session.clone()} {on_edit} /> });
+    PageSlots { picture, caption: caption_of(caption, true), controls, ..PageSlots::default() }
 }
 
 impl Editor {

@@ -11,7 +11,6 @@ pub const CONTROLS: &str = "The diagram as text, and the definition";
 pub const DEFINITIONS: &str = "Definitions";
 pub const EVENTS: &str = "Events and their timestamps";
 pub const SETTINGS: &str = "More settings";
-pub const RESET: &str = "Start again";
 pub const VIEW_LABEL: &str = "View";
 pub const STAMP_LABEL: &str = "Timestamps";
 pub const CUT_PROMPT: &str = "Move the cut, and see which messages cross it in each direction.";

@@ -10,7 +10,7 @@ use super::theory::theory;
 use super::view_model::Scene;
 use super::{fingerprint, report, strings};
 use crate::lab_kit::advanced::{ADVANCED, advanced, has_advanced};
-use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::layout::LabLayout;
@@ -46,12 +46,7 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             panel("timestamps", strings::EVENTS, vec![events(&props.session.config)])
         }),
         section(Tab::Settings, strings::SETTINGS, |props| {
-            let tools = html! { <p class="tools">{ session_tools(&props.session, strings::RESET) }</p> };
-            panel(
-                "more-settings",
-                strings::SETTINGS,
-                vec![fields(&props.session, "many", &["markers", "results"]), tools],
-            )
+            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["markers", "results"])])
         }),
         optional_section(
             Tab::Settings,
@@ -96,10 +91,9 @@ pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     });
     let clear = replace(|config| config.diagram().with_events(Vec::new()).ok());
     html! {
-        <>
-            <div class="moves">{ action_button("primary", "Draw a random diagram", random) }{ exam_button(session) }</div>
-            <p class="sheet-row">{ action_button("plain", "Clear", clear) }</p>
-        </>
+        <div class="moves">
+            { action_button("primary", "Draw a random diagram", random) }{ exam_button(session) }{ action_button("plain", "Clear", clear) }
+        </div>
     }
 }
 

@@ -3,12 +3,13 @@
 use yew::prelude::*;
 
 use super::settings::{ClocksConfig, View};
-use super::sheet::Sheet;
+use super::sheet::{SheetProps, use_sheet};
 use super::tabs::{self, ClocksTabProps};
 use super::{exam, fingerprint, strings};
 use crate::lab_kit::editor_controls::definition;
 use crate::lab_kit::exam_question::{Question, use_exam};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::use_session;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 
@@ -29,27 +30,29 @@ pub fn ClocksLab() -> Html {
     let marked = exam.open.as_ref().map_or(Some(Vec::new()), |question| question.marked.clone());
     let props = ClocksTabProps { session: session.clone(), layout: layout.clone() };
     let [term, meaning, source] = strings::definition(config);
+    let is_narrow = layout.viewport.is_narrow;
+    let mut sheet =
+        use_sheet(&SheetProps { session: session.clone(), config: config.clone(), is_asking, marked, is_narrow });
+    if !is_asking {
+        sheet.controls.settings = notation.render(&props);
+        sheet.controls.working = Some(definition(term, meaning, source));
+    }
+    if exam.panel.is_some() {
+        sheet.controls = sheet.controls.with_n_main(0);
+    }
     let page = PageSlots {
         class: "clocks editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
-        stage: html! {
-            <Sheet session={session.clone()} config={config.clone()} {is_asking} {marked} is_narrow={layout.viewport.is_narrow} />
-        },
         play_prompt: match config.view {
+            _ if exam.panel.is_some() => Some(""),
             View::Causality => None,
             View::Cut => Some(strings::CUT_PROMPT),
             View::Broadcast => Some(strings::BROADCAST_PROMPT),
         },
         play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),
-        controls: html! {
-            <>
-                <div hidden={is_asking}>{ notation.render(&props) }</div>
-                <div hidden={is_asking}>{ definition(term, meaning, source, &layout.mode) }</div>
-            </>
-        },
-        below: tabs.render(&props),
-        ..PageSlots::default()
+        tabs: tabs.render(&props),
+        ..sheet
     };
     layout.view(&session, page)
 }

@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use super::caption::caption;
 use super::settings::{CRASH_POINTS, CommitConfig};
-use super::svg::{self, Controls};
+use super::svg;
 use super::tabs::{self, CommitTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
-use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::crash_drag::use_crash_drag;
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::switch_field::switch_field;
 use crate::platform::embed;
@@ -38,10 +38,10 @@ pub fn CommitLab() -> Html {
         class: "commit simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&runs(&session.config))),
-        stage: html! { <>{ picture }<p class="stage-caption" role="status">{ with_emphasis(&caption(&vm)) }</p></> },
+        picture,
+        caption: caption_of(with_emphasis(&caption(&vm)), true),
         controls: controls(&session),
-        play: layout.play_tools(&session),
-        below: tabs.render(&props),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)
@@ -58,14 +58,14 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
     };
     let toggle_vote = move |()| for_vote.change(false, |config| config.plan.has_refusal ^= true);
     let on_move = is_movable.then(|| Callback::from(move_crash));
-    let controls = is_open.then(|| Controls {
+    let controls = is_open.then(|| svg::Controls {
         on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false))),
         on_vote: (!embed::locks("refuse")).then(|| Callback::from(toggle_vote)),
     });
     use_crash_drag(svg::render(vm, is_narrow, controls.as_ref()), &svg::crash_points(vm, is_narrow), on_move)
 }
 
-fn controls(session: &CommitSession) -> Html {
+fn controls(session: &CommitSession) -> Controls {
     let labelled = |label: &'static str, name: fn(bool) -> &'static str, value: bool, on_choose: Callback<bool>| {
         let on_choose = on_choose.reform(|index: usize| index == 1);
         switch_field(label, &[name(false), name(true)], Some(value.into()), on_choose)
@@ -73,11 +73,8 @@ fn controls(session: &CommitSession) -> Html {
     let (config, for_vote, for_view) = (&session.config, session.clone(), session.clone());
     let on_vote = Callback::from(move |is_no| for_vote.change(false, move |config| config.plan.has_refusal = is_no));
     let on_view = Callback::from(move |is_b| for_view.update_view_state(move |config| config.is_view_of_b = is_b));
-    html! {
-        <div class="commit-controls">
-            { basic_fields(session, "", &["silence", "keeper"]) }
-            { labelled(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote) }
-            { labelled(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view) }
-        </div>
-    }
+    Controls::default()
+        .basic_fields(session, &["silence", "keeper"])
+        .with("refuse", labelled(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
+        .with("view", labelled(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))
 }

@@ -18,7 +18,6 @@ use crate::ui::format::{fixed, pluralise};
 pub const VISUALISATION: &str = "The three designs";
 pub const CONTROLS: &str = "Guide and controls";
 pub const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
-pub const RESET: &str = "Start again";
 pub const MORE_FAULTS: &str = "More faults";
 pub const CUT_OFF: &str = "Cut A off";
 pub const HEAL: &str = "Heal the partition";
@@ -43,7 +42,7 @@ pub const ACKS: &str = "Single-leader: synchronous followers";
 pub const FAILOVER: &str = "Single-leader: failover";
 pub const READ_QUORUM: &str = "Leaderless: read quorum (R)";
 pub const WRITE_QUORUM: &str = "Leaderless: write quorum (W)";
-pub const CONFLICTS: &str = "Multi-leader and leaderless: conflict resolution";
+pub const CONFLICTS: &str = "Conflict resolution";
 pub const CLIENTS: &str = "Clients of the live run";
 
 pub const REASONS: &str = "Why replicate at all?";

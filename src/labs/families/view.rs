@@ -19,8 +19,8 @@ use super::tabs::{self, FamiliesTabProps};
 use super::view_model::Frame;
 use super::{strings, words};
 use crate::content::Exercise;
-use crate::lab_kit::controls::{basic_fields, session_tools};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::sim::live_params::config_at;
@@ -29,9 +29,9 @@ use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{button, placeholder, select};
+use crate::ui::widgets::{button, select};
 use crate::viz::fault_menu::{ControlsState, Selection};
-use crate::viz::playback::controls::playback_controls;
+use crate::viz::playback::transport::{Progress, finite_transport, transport};
 use crate::viz::playback::{Playhead, animated};
 
 lazy_view! { static TABS: FamiliesTabProps = families_tabs::load_tabs(tabs::render_tabs); }
@@ -67,7 +67,7 @@ pub fn FamiliesLab() -> Html {
     };
     let can_act = can_change_steps(&session) && !embed::hides("act");
     let has_scorecard = !comparison.has_third_client();
-    let case_list = (!has_scorecard).then(|| case_list(&scorecard)).flatten();
+    let case_list = case_list(&scorecard);
     let picture = Picture {
         is_narrow: layout.viewport.is_narrow,
         panel: if has_scorecard { Panel::Scorecard(Box::new(scorecard)) } else { Panel::ThirdClient },
@@ -75,25 +75,18 @@ pub fn FamiliesLab() -> Html {
         on_toggle: can_act.then(|| actions.handler(Actions::toggle_server)),
     };
     let fault_button = can_act.then(|| fault_button(&comparison, &actions, &props.selection));
-    let stage = html! {
-        <>
-            { sheet(comparison, picture, &playhead, layout.is_asking()) }
-            <div class="under-picture">
-                { playback_controls(&playhead, &[]) }
-                <p class="tools"><span class="act">{ for fault_button }</span>{ session_tools(&session, strings::RESET) }</p>
-            </div>
-            <div>{ if can_act { action_menu.render(&props) } else { placeholder() } }</div>
-        </>
-    };
     let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
     let page = PageSlots {
         class: "simulated families side-by-side",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
-        stage,
+        picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
+        caption: caption_view(comparison, &playhead, layout.is_asking()),
+        clock: Some(clock(&playhead)),
+        selection: (can_act && props.selection.is_open()).then(|| action_menu.render(&props)),
         playhead: Some(playhead),
-        controls: controls(&current, case_list),
-        below: tabs.render(&props),
+        controls: controls(&current, case_list, fault_button),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)
@@ -135,25 +128,28 @@ fn story_cases(story: &[Exercise]) -> Vec<Option<Case>> {
     story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
 }
 
-/// Renders the picture and its caption, both from the same frame.
-fn sheet(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
-    let (onkeydown, is_playing) = ((!is_asking).then(|| playhead.on_key()), playhead.is_playing);
-    animated(playhead, move |at| {
-        let frame = Frame::at(&comparison, at, is_asking);
-        let text = if is_asking { ASKING.to_owned() } else { caption(&frame) };
-        html! {
-            <>
-                <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do"
-                    onkeydown={onkeydown.clone()}>
-                    { picture.view(&frame) }
-                </div>
-                // A screen reader could not keep up with a playing run.
-                <p class="stage-caption" aria-live={if is_playing { "off" } else { "polite" }}>
-                    { memo(text, |text| with_terms(text)) }
-                </p>
-            </>
-        }
-    })
+fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
+    let onkeydown = (!is_asking).then(|| playhead.on_key());
+    html! {
+        <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do" {onkeydown}>
+            { animated(playhead, move |at| picture.view(&Frame::at(&comparison, at, is_asking))) }
+        </div>
+    }
+}
+
+fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
+    let text = animated(playhead, move |at| {
+        let text = if is_asking { ASKING.to_owned() } else { caption(&Frame::at(&comparison, at, false)) };
+        memo(text, |text| with_terms(text))
+    });
+    caption_of(text, !playhead.is_playing)
+}
+
+fn clock(playhead: &Playhead) -> Html {
+    match playhead.is_open_ended() {
+        true => transport(playhead, Progress::Tally(Html::default()), Callback::noop()),
+        false => finite_transport(playhead, &[]),
+    }
 }
 
 /// Renders the button for the faults that the picture does not offer.
@@ -168,27 +164,30 @@ fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseState
     html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
 }
 
-/// Renders the cases as a list, for a picture that has no room for the scorecard.
+/// Renders the cases as a list.
 fn case_list(scorecard: &Scorecard) -> Option<Html> {
     let name = |case: Case| words::case(case).replace('\n', " ");
-    let options = [strings::OWN_STEPS.to_owned()].into_iter().chain(CASES.map(name)).map(|name| (name.clone(), name));
+    let own = scorecard.current.is_none().then(|| strings::OWN_STEPS.to_owned());
+    let selected = scorecard.current.map_or(strings::OWN_STEPS.to_owned(), name);
+    let options = own.into_iter().chain(CASES.map(name)).map(|name| (name.clone(), name));
     let on_select =
         scorecard.on_run.as_ref()?.filter_reform(move |chosen| CASES.into_iter().find(|it| name(*it) == chosen));
     let on_select = Callback::from(move |chosen| on_select.emit(chosen).unwrap_or_default());
-    Some(select(strings::CASE, options.collect(), strings::OWN_STEPS, on_select))
+    Some(select(strings::CASE, options.collect(), &selected, on_select))
 }
 
-fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>) -> Html {
-    let mode = session.mode();
-    match () {
-        () if mode.is_asking() => Html::default(),
-        () if mode.is_scripted() => basic_fields(session, "", &["conflicts"]),
-        () => html! {
-            <>
-                <div hidden={case_list.is_none()}>{ for case_list }</div>
-                { basic_fields(session, "", &["conflicts", "acks", "w", "r"]) }
-                <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p>
-            </>
-        },
+fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>, fault_button: Option<Html>) -> Controls {
+    let mut controls = Controls::default();
+    if session.mode().is_scripted() {
+        return controls.basic_fields(session, &["conflicts", "acks", "w", "r"]);
     }
+    if let Some(list) = case_list {
+        controls = controls.with("run", list);
+    }
+    controls = controls.basic_fields(session, &["conflicts"]);
+    if let Some(button) = fault_button {
+        controls = controls.with("do", html! { <span class="act">{ button }</span> });
+    }
+    let result = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
+    controls.basic_fields(session, &["acks", "w", "r"]).with_result(result)
 }

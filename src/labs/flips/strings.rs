@@ -38,7 +38,7 @@ pub const GUARANTEES: &str = "Each code’s verdict";
 pub const MESSAGE_LABEL: &str = "Message";
 pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters, padded with spaces.";
 pub const FLIPS_LABEL: &str = "Flipped bits";
-pub const LOST_LABEL: &str = "Erasures: characters lost at the end";
+pub const LOST_LABEL: &str = "Erasures at the end";
 pub const LENGTH_LABEL: &str = "Message length in bits";
 
 /// Returns the display name of a code.

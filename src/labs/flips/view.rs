@@ -11,8 +11,8 @@ use super::settings::FlipsConfig;
 use super::svg::render;
 use super::tabs::{self, FlipsTabProps};
 use super::{crc_view, strings};
-use crate::lab_kit::controls::{field, fields};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{self, Controls, PageSlots};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -40,30 +40,19 @@ pub fn FlipsLab() -> Html {
             </div>
         }
     };
-    let stage = html! {
-        <>
-            <div class="squared">{ svg }</div>
-            <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
-        </>
-    };
     let controls = match config.is_long() {
-        true => html! { <>{ field(&session, "length") }{ back_button(&session) }</> },
-        false => html! {
-            <>
-                <div hidden={session.mode().is_scripted()}>{ fields(&session, "", &["message", "lost"]) }</div>
-                { restore_button(&session) }
-            </>
-        },
+        true => Controls::default().fields(&session, &["length"]).with("codes", back_button(&session)),
+        false => Controls::default().fields(&session, &["message", "lost"]).with("flips", restore_button(&session)),
     };
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(config)),
-        stage,
+        picture: frame::squared(svg),
+        caption: frame::caption_of(dynamic_text(caption), true),
         play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
         controls,
-        play: layout.play_tools(&session),
-        below: tabs.render(&props),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -11,10 +11,11 @@ use super::run::{outcome, trace_index};
 use super::settings::{AT, HealingConfig};
 use super::svg::HealingRenderer;
 use super::tabs::{self, HealingRun, HealingTabProps};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::viewport::Viewport;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
@@ -32,8 +33,9 @@ struct PreparedRun {
 /// The lab's root component.
 #[component]
 pub fn HealingLab() -> Html {
-    let (session, viewport) = (use_session::<HealingConfig>(), use_viewport());
-    let prepared = use_memo((session.config.run, viewport.is_narrow), |(run, is_narrow)| {
+    let session = use_session::<HealingConfig>();
+    let layout = use_layout(&session);
+    let prepared = use_memo((session.config.run, layout.viewport.is_narrow), |(run, is_narrow)| {
         let outcome = outcome(run);
         PreparedRun {
             trace_index: trace_index(run, &outcome),
@@ -42,7 +44,7 @@ pub fn HealingLab() -> Html {
         }
     });
     let tabs = use_lazy_idle(&LAZY_TABS);
-    let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
+    let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
     let outcome = prepared.outcome.clone();
     let caption = caption(&session.config.run, &outcome, page.playhead.at);
     let working = working(&session.config.run, &outcome);

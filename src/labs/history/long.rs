@@ -1,10 +1,11 @@
-//! Lazily loaded chunk for long histories: checks linearizability as a job, and shows the sheet meanwhile.
+//! Lazily loaded chunk for long histories: checks linearizability as a job.
+
+use std::rc::Rc;
 
 use faultline_jobs::tasks::LinearizabilityTask;
-use faultline_model::consistency::LongCheck;
+use faultline_model::consistency::{Assessment, History, LongCheck};
 use yew::prelude::*;
 
-use super::sheet::{Sheet, SheetProps};
 use crate::platform::jobs::{ProgressStrings, progress_bar, use_job};
 
 const PROGRESS: ProgressStrings = ProgressStrings {
@@ -14,19 +15,26 @@ const PROGRESS: ProgressStrings = ProgressStrings {
     resume: "Resume the search",
 };
 
-pub fn render(props: &SheetProps) -> Html {
-    html! { <LongSheet ..props.clone() /> }
+/// A history with its verdict.
+pub type Checked = (Rc<History>, Rc<Assessment>);
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct SearchProps {
+    pub history: Rc<History>,
+    pub checked: UseStateSetter<Option<Checked>>,
+}
+
+/// Runs the search, and renders its progress.
+pub fn render(props: &SearchProps) -> Html {
+    html! { <Search ..props.clone() /> }
 }
 
 #[component]
-fn LongSheet(props: &SheetProps) -> Html {
-    let job = use_job(props.judged.clone(), || Some(LongCheck::new(props.judged.clone())));
-    job.offload.single(LinearizabilityTask(props.judged.clone()));
-    let is_shown = props.session.config.shows_verdicts && !props.is_asking;
-    let sheet = SheetProps {
-        assessment: job.output.filter(|_| job.is_settled && is_shown),
-        status: if is_shown { "The verdict appears when the search has finished." } else { props.status },
-        ..props.clone()
-    };
-    html! { <><Sheet ..sheet />{ progress_bar(&job.progress, &PROGRESS) }</> }
+fn Search(SearchProps { history, checked }: &SearchProps) -> Html {
+    let job = use_job(history.clone(), || Some(LongCheck::new(history.clone())));
+    job.offload.single(LinearizabilityTask(history.clone()));
+    let result = if job.is_settled { job.output.map(|assessment| (history.clone(), assessment)) } else { None };
+    let checked = checked.clone();
+    use_effect_with(result, move |result| checked.set(result.clone()));
+    progress_bar(&job.progress, &PROGRESS)
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::strings;
 use super::view_model::{SPAN_RANGE, Window, last_tick};
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
+use crate::lab_kit::frame::caption_of;
 use crate::ui::format::{join_words, pluralise, pluralise_large};
 use crate::ui::widgets::{dynamic_text, hint};
 
@@ -46,7 +47,10 @@ pub fn caption(history: &History, assessment: Option<&Assessment>, model: Model,
     let (verdict, reason) = assessment.map_or(("", otherwise.to_owned()), |it| strings::caption(history, it, model));
     let is_allowed = assessment.and_then(|assessment| assessment.verdict(model).is_allowed());
     let class = is_allowed.map(|is_allowed| if is_allowed { "allows" } else { "forbids" });
-    html! { <p class="stage-caption" role="status"><b class={classes!(class)}>{ dynamic_text(verdict) }</b>{ " " }{ dynamic_text(reason) }</p> }
+    caption_of(
+        html! { <><b class={classes!(class)}>{ dynamic_text(verdict) }</b>{ " " }{ dynamic_text(reason) }</> },
+        true,
+    )
 }
 
 fn chip(class: &'static str, text: String) -> Html {

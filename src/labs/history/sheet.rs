@@ -13,13 +13,12 @@ use super::svg::{self, GRIP, Interaction, OP};
 use super::view_model::{Geometry, Scene, Window, last_tick};
 use super::{results, strings};
 use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
-use crate::lab_kit::editor_controls::action_button;
-use crate::lab_kit::page_state::Move;
+use crate::lab_kit::frame::{Controls, PageSlots};
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
 use crate::ui::widgets::placeholder;
 
-#[derive(Properties, Clone, PartialEq)]
+/// What the stage is drawn from.
 pub struct SheetProps {
     pub session: Session<HistoryConfig>,
     /// The history as it is drawn.
@@ -71,8 +70,9 @@ struct Editor {
     surface: DragSurface,
 }
 
-#[component]
-pub fn Sheet(props: &SheetProps) -> Html {
+/// Returns the picture, its caption and its controls.
+#[hook]
+pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let SheetProps { session, history, is_asking, is_narrow, .. } = props;
     let (state, drag, surface) = (use_state(ViewState::default), use_mut_ref(|| None), use_drag_surface());
     let is_current = state.of.as_ref() == Some(&session.config.history) && !is_asking;
@@ -108,28 +108,26 @@ pub fn Sheet(props: &SheetProps) -> Html {
         }
         false => placeholder(),
     };
-    let undo = (session.can_undo && !is_asking).then(|| editor.callback(|editor, ()| editor.session.go(Move::Undo)));
-    html! {
-        <div class="sheet-frame">
-            <div class="editor-sheet history-sheet" data-setting="h model">
-                { picture }
-                <div class="history-details">
-                    { overview }
-                    { if history.is_long() { placeholder() } else { results::witness(history, assessment) } }
-                </div>
-                { results::caption(&props.judged, assessment, session.config.model, props.status) }
-                { results::hierarchy(assessment, session.config.model, (!is_asking).then_some(on_model)) }
-                { inspector(history, selected, on_edit.as_ref()) }
-            </div>
+    let picture = html! {
+        <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">
+            { picture }
+            <div class="history-details">{ overview }</div>
+            { results::hierarchy(assessment, session.config.model, (!is_asking).then_some(on_model)) }
             <p id="history-keys" hidden=true>{ strings::KEYS }</p>
-            <div class="sheet-row sheet-tools">
-                { add_buttons(history, selected, on_edit.as_ref()) }
-                <span class="push-right"></span>
-                { props.open_button.clone() }
-                { action_button("plain", "Undo edit", undo) }
-            </div>
         </div>
+    };
+    let tools = html! {
+        <div class="sheet-row sheet-tools whole-row">{ add_buttons(history, selected, on_edit.as_ref()) }{ props.open_button.clone() }</div>
+    };
+    let mut controls = Controls::default().with("tools", tools);
+    controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));
+    let inspector = inspector(history, selected, on_edit.as_ref());
+    let selection = selected.map(|_| inspector.clone());
+    if selected.is_none() {
+        controls.working = Some(inspector);
     }
+    let caption = results::caption(&props.judged, assessment, session.config.model, props.status);
+    PageSlots { picture, caption, controls, selection, ..PageSlots::default() }
 }
 
 impl Editor {

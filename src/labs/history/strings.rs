@@ -10,7 +10,6 @@ pub const WITNESS: &str = "Witness or conflict";
 pub const DEFINITIONS: &str = "The six models";
 pub const OPERATIONS: &str = "Operations";
 pub const SETTINGS: &str = "Show or hide verdicts";
-pub const RESET: &str = "Start again";
 
 pub const HISTORY_LABEL: &str = "History as text";
 pub const HISTORY_HINT: &str = "Write W(x)1, R(x)0 or CAS(x)0>1. Add “!” if it failed, “?” if it timed out, and “@2..5” for its times. “init 5” sets the initial value.";

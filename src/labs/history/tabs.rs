@@ -13,7 +13,7 @@ use super::theory::theory;
 use super::{edit, fingerprint, report, strings, view_model};
 use crate::content;
 use crate::lab_kit::advanced::{ADVANCED, advanced, has_advanced};
-use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::history_link::LINK_OPS_MAX;
@@ -48,8 +48,7 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
         section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
-            let tools = html! { <p class="tools">{ session_tools(&props.session, strings::RESET) }</p> };
-            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"]), tools])
+            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"])])
         }),
         optional_section(
             Tab::Settings,
@@ -113,9 +112,6 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
         let change = move |config: &mut HistoryConfig| config.set_history(make(&config.history).into());
         (!embed::locks("h")).then(|| Callback::from(move |()| session.change(false, change)))
     };
-    let toggle_times =
-        replace(|history| History { is_timed: !history.is_timed, ..History::clone(&view_model::drawn(history)) });
-    let times = if config.history.is_timed { "Remove the times" } else { "Use the times as drawn" };
     let clear = replace(|_| History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) });
     let origin = match (&config.origin, content::lab(&config.from)) {
         (Some(origin), _) => hint(*origin),
@@ -134,11 +130,8 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
             <div class="moves">
                 { action_button("primary", "Draw a random history", replace(|_| random_history())) }
                 { exam_button(session) }
-            </div>
-            <p class="sheet-row">
                 { action_button("plain", "Clear", clear) }
-                { action_button("plain", times, toggle_times.filter(|_| edit::is_editable(&config.history))) }
-            </p>
+            </div>
         </>
     }
 }
@@ -146,6 +139,17 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
 /// Renders the history as editable text.
 pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Html {
     let Some(text) = notation(&session.config.history, "\n") else { return hint(strings::NO_NOTATION) };
+    let history = &session.config.history;
+    let editor = session.clone();
+    let toggle_times = Callback::from(move |()| {
+        editor.change(false, |config| {
+            let drawn = History::clone(&view_model::drawn(&config.history));
+            config.set_history(History { is_timed: !config.history.is_timed, ..drawn }.into());
+        });
+    });
+    let name = if history.is_timed { "Remove the times" } else { "Use the times as drawn" };
+    let times =
+        action_button("plain", name, (edit::is_editable(history) && !embed::locks("h")).then_some(toggle_times));
     let session = session.clone();
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
         // One line, so that the operations get no line numbers.
@@ -154,5 +158,5 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
         }
     });
     let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
-    notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input)
+    html! { <>{ notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input) }{ times }</> }
 }

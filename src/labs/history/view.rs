@@ -7,22 +7,23 @@ use yew::prelude::*;
 use super::file_panel::{self, FilePanelProps};
 use super::opener::{self, OpenerProps};
 use super::settings::HistoryConfig;
-use super::sheet::{Sheet, SheetProps};
+use super::sheet::{SheetProps, use_sheet};
 use super::tabs::{self, HistoryTabProps};
 use super::{exam, fingerprint, long, strings, view_model};
 use crate::lab_kit::editor_controls::{action_button, definition};
 use crate::lab_kit::exam_question::{Question, use_exam};
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::use_session;
 use crate::platform::navigation::{NavigationKind, use_site};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::{hint, placeholder};
 
 lazy_view! { static LAZY_TABS: HistoryTabProps = history_tabs::history_tabs(tabs::render_tabs); }
 lazy_view! { static LAZY_PLAY: HistoryTabProps = history_tabs::history_play(tabs::render_play); }
 lazy_view! { static LAZY_NOTATION: HistoryTabProps = history_tabs::history_notation(tabs::render_notation); }
-lazy_view! { static LAZY_LONG: SheetProps = history_long::history_long(long::render); }
+lazy_view! { static LAZY_LONG: long::SearchProps = history_long::history_long(long::render); }
 lazy_view! { static LAZY_OPENER: OpenerProps = history_files::history_files(opener::render); }
 lazy_view! { static LAZY_FILE: FilePanelProps = history_files::history_file_panel(file_panel::render); }
 lazy_view! { static LAZY_EXAM: u32 => Question<HistoryConfig> = history_exam::history_exam(exam::question); }
@@ -64,10 +65,18 @@ pub fn HistoryLab() -> Html {
             }
         })
     };
-    let sheet = SheetProps {
+    let checked = use_state(|| None::<long::Checked>);
+    let is_searched = history.is_long() && config.shows_verdicts && !is_asking;
+    let found = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
+    let search = history
+        .is_long()
+        .then(|| long.render(&long::SearchProps { history: judged.clone(), checked: checked.setter() }));
+    let mut sheet = use_sheet(&SheetProps {
         session: session.clone(),
-        assessment: (*assessment).clone(),
-        status: if is_asking {
+        assessment: (*assessment).clone().or(found.map(|(_, assessment)| assessment)),
+        status: if is_searched {
+            "The verdict appears when the search has finished."
+        } else if is_asking {
             "The verdicts appear when you have answered."
         } else {
             "The verdicts are hidden. Settings can show them."
@@ -82,28 +91,31 @@ pub fn HistoryLab() -> Html {
         ),
         history,
         judged,
-    };
+    });
     let ondrop = Callback::from(move |event: DragEvent| {
         event.prevent_default();
         let file = event.data_transfer().and_then(|transfer| transfer.files()?.get(0));
         file.zip(on_open.as_ref()).into_iter().for_each(|(file, on_open)| on_open.emit(Some(file)));
     });
-    let stage = html! {
-        <div {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+    let picture = html! {
+        <div class="history-drop" {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
             <div>{ (*opening).clone().map_or_else(placeholder, |dropped| opener.render(&OpenerProps { dropped, on_close })) }</div>
-            <div>{ if sheet.history.is_long() { long.render(&sheet) } else { html! { <Sheet ..sheet /> } } }</div>
+            { sheet.picture }
         </div>
     };
     let can_go_back = *arrival == Some(site.navigation_id);
     let props = HistoryTabProps { session: session.clone(), layout: layout.clone(), can_go_back };
     let text = strings::model_text(config.model);
-    let controls = html! {
-        <>
-            <div hidden={is_asking}>{ notation.render(&props) }</div>
-            <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source, &layout.mode) }</div>
-            <p class="hint" hidden={is_asking || layout.mode.is_story()}>{ dynamic_text(strings::in_partition(config.model)) }</p>
-        </>
-    };
+    if !is_asking {
+        sheet.controls.settings = notation.render(&props);
+        let definition = definition(config.model.name(), text.definition, text.source);
+        let help = sheet.controls.working.take();
+        sheet.controls.working =
+            Some(html! { <>{ definition }{ hint(strings::in_partition(config.model)) }{ for help }</> });
+    }
+    if exam.panel.is_some() {
+        sheet.controls = sheet.controls.with_n_main(0);
+    }
     let file = config.file.clone().filter(|_| !is_asking);
     let file =
         file.map_or_else(placeholder, |file| file_panel.render(&FilePanelProps { session: session.clone(), file }));
@@ -111,11 +123,12 @@ pub fn HistoryLab() -> Html {
         class: "history editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
-        stage,
+        picture,
+        progress: search.unwrap_or_default(),
+        play_prompt: exam.panel.is_some().then_some(""),
         play: exam.panel.clone().unwrap_or_else(|| html! { <><div>{ file }</div>{ play.render(&props) }</> }),
-        controls,
-        below: tabs.render(&props),
-        ..PageSlots::default()
+        tabs: tabs.render(&props),
+        ..sheet
     };
     layout.view(&session, page)
 }

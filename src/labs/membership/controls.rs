@@ -6,7 +6,8 @@ use yew::prelude::*;
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
-use crate::lab_kit::controls::{fields, wrapper_classes};
+use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
@@ -22,13 +23,16 @@ const N_STOPS: u32 = 5;
 /// The view option of the story steps that come before the first false positive.
 const NO_TRADE_OFF: &str = "no-trade-off";
 
-/// Renders the controls.
-pub fn controls(session: &Session<MembershipConfig>) -> Html {
-    let examples = (*session.mode() == Mode::Play).then(|| examples(session));
-    html! { <><div class="detector" hidden={examples.is_none()}>{ for examples }</div>{ detector_controls(session) }</> }
+/// Returns the controls.
+pub fn controls(session: &Session<MembershipConfig>) -> Controls {
+    let controls = detector_controls(session);
+    match session.mode() {
+        Mode::Play => controls.with_first("detector", html! { <div class="detector">{ examples(session) }</div> }),
+        _ => controls,
+    }
 }
 
-fn detector_controls(session: &Session<MembershipConfig>) -> Html {
+fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
@@ -37,7 +41,7 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Html {
         DetectorKind::Timeout => &["servers", "silence"],
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
-    fields(session, "", keys)
+    Controls::default().fields(session, keys)
 }
 
 /// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.
@@ -62,7 +66,7 @@ fn explain_share(loss: f64, n_losses: u32) -> String {
     }
 }
 
-fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
+fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
     let (interval, timeout, loss) = (config.interval, config.heartbeat_timeout, config.loss_probability());
     let n_losses = (timeout.0 / interval.0) as u32;
@@ -91,24 +95,28 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
         _ => "< 0.1".to_owned(),
     };
     let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
-    let hidden = matches!(session.mode(), Mode::Story { step, .. } if step.has_view(NO_TRADE_OFF));
     let power = html! { <span hidden={n_losses < 2 || loss == 0.0}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };
-    html! {
-        <>
-            <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider(field, &session.drag, on_slide) }</div>
-            <table class="trade-off" {hidden}>
-                <caption>{ "Expected from random loss alone" }</caption>
-                <tbody>
-                    { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
-                    { row("False positives per server per hour", &rate) }
-                </tbody>
-            </table>
-            <p class="working" {hidden}>
-                <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
-                <span>{ explain_share(loss, n_losses) }</span>
-            </p>
-        </>
+    let slider = slider(field, &session.drag, on_slide);
+    let slider = html! { <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider }</div> };
+    let mut controls = Controls::default().with("silence", slider);
+    if matches!(session.mode(), Mode::Story { step, .. } if step.has_view(NO_TRADE_OFF)) {
+        return controls;
     }
+    controls.figure = Some(html! {
+        <table class="trade-off">
+            <caption>{ "Expected from random loss alone" }</caption>
+            <tbody>
+                { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
+                { row("False positives per server per hour", &rate) }
+            </tbody>
+        </table>
+    });
+    controls.with_result(html! {
+        <p class="working">
+            <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
+            <span>{ explain_share(loss, n_losses) }</span>
+        </p>
+    })
 }
 
 /// Renders the choice between the monitor, all-to-all heartbeats and gossip. Each opens its own example.

@@ -6,6 +6,7 @@ use super::settings::MultiConfig;
 use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::ui::widgets::{button, hint, panel};
@@ -14,10 +15,10 @@ type MultiLeaderSession = Session<MultiConfig>;
 
 /// Renders the main controls: the timing of a live run's writes or a finite scenario's data centres, and conflict
 /// resolution.
-pub fn main_controls(session: &MultiLeaderSession) -> Html {
+pub fn main_controls(session: &MultiLeaderSession) -> Controls {
     match session.config.scenario().live.until {
         Some(_) => timed_controls(session),
-        None => fields(session, "sizes", &["sites", "between", "conflicts"]),
+        None => Controls::default().fields(session, &["sites", "between", "conflicts"]),
     }
 }
 

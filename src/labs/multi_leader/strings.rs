@@ -14,7 +14,7 @@ use crate::lab_kit::sim::client_stats::{ClientStats, Latencies};
 use crate::lab_kit::sim::conflicts::Conflict;
 use crate::lab_kit::sim::strings::{self, duration};
 
-pub const GAP: &str = "Time between Ana’s write and Cleo’s";
+pub const GAP: &str = "Time between writes";
 
 pub const MAIN_CONTROLS: &str = "Data centres and leaders";
 pub const SITES: &str = "Data centres, each with a leader";

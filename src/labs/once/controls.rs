@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use super::settings::OnceConfig;
 use super::strings;
-use crate::lab_kit::controls::{field, wrapper_classes};
+use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
 use crate::ui::widgets::dynamic_text;
@@ -13,7 +14,7 @@ use crate::ui::widgets::dynamic_text;
 type OnceSession = Session<OnceConfig>;
 
 /// Renders the controls for the order of the steps and for which of them form a transaction.
-pub fn steps(session: &OnceSession) -> Html {
+pub fn steps(session: &OnceSession) -> Controls {
     let units = session.config.plan.units();
     let unit = |(at, steps): (usize, &Vec<Step>)| {
         html! {
@@ -23,16 +24,12 @@ pub fn steps(session: &OnceSession) -> Html {
             </>
         }
     };
-    html! {
-        <>
-            <div class={wrapper_classes(session, "order")} data-setting="order">
-                <div class="step-order" role="group" aria-label={strings::ORDER_LABEL}>
-                    { for units.iter().enumerate().map(unit) }
-                </div>
-            </div>
-            <div class="fields">{ field(session, "tie") }{ field(session, "crashes") }</div>
-        </>
-    }
+    let order = html! {
+        <div class={wrapper_classes(session, "order")} data-setting="order">
+            <div class="step-order whole-row" role="group" aria-label={strings::ORDER_LABEL}>{ for units.iter().enumerate().map(unit) }</div>
+        </div>
+    };
+    Controls::default().with("order", order).fields(session, &["tie", "crashes"])
 }
 
 /// Renders a group of steps that run atomically as one card.

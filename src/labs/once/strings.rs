@@ -15,7 +15,6 @@ pub const REDELIVERY: &str = "Redelivery rate";
 pub const DELIVERIES: &str = "Mean deliveries per message";
 pub const SETTINGS: &str = "Keys and timeouts";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start again";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
 pub const TRANSACTION_LABEL: &str = "In one transaction";
@@ -27,7 +26,7 @@ pub const WORK_LABEL: &str = "Time per charge";
 pub const RETENTION_LABEL: &str = "Keys expire after";
 pub const RETENTION_HINT: &str = "A duration, or “forever”. Stripe keeps idempotency keys for at least 24 h.";
 pub const TRIES_LABEL: &str = "Deliveries before dead-lettering";
-pub const CRASHES_LABEL: &str = "Consumers that crash at the same point";
+pub const CRASHES_LABEL: &str = "Consumers that crash";
 pub const ROW_LABEL: &str = "Crash before step number (0: no crash)";
 pub const LOSS_LABEL: &str = "Message loss (%)";
 

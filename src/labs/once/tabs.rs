@@ -12,7 +12,7 @@ use super::settings::{OnceConfig, TRANSACTIONS};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, report, strings, svg};
 use crate::lab_kit::advanced::{ADVANCED, advanced_with, has_advanced};
-use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
@@ -128,8 +128,7 @@ fn orders_tab(plan: &Plan) -> Html {
 
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
     let keys = ["number", "error", "wait", "work", "keep", "tries"];
-    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys), tools])
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys)])
 }
 
 /// Renders the effect of a link's message loss, which the picture does not show.

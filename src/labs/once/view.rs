@@ -11,11 +11,11 @@ use super::tabs::{self, OnceTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, strings, svg};
 use crate::lab_kit::crash_drag::use_crash_drag;
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{self, PageSlots};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::use_session;
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
 
 lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }
 
@@ -44,16 +44,15 @@ pub fn OnceLab() -> Html {
     let picture = svg::render(&vm, is_narrow, on_point.as_ref());
     let picture = use_crash_drag(picture, &svg::crash_points(&vm, is_narrow), on_move);
     let props = OnceTabProps { session: session.clone(), runs: runs.clone(), layout: layout.clone() };
-    let stage = html! { <>{ picture }<p class="stage-caption" role="status">{ with_terms(&caption) }</p></> };
     let controls = steps(&session);
     let page = PageSlots {
         class: "once simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&runs)),
-        stage,
+        picture,
+        caption: frame::caption(&caption),
         controls,
-        play: layout.play_tools(&session),
-        below: tabs.render(&props),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -6,7 +6,8 @@ use super::example;
 use super::run::Measure;
 use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf};
 use super::strings;
-use crate::lab_kit::controls::{field, fields, session_tools};
+use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::ui::format::with_percent_sign;
 use crate::ui::slider::{Slider, slider};
@@ -17,23 +18,14 @@ type PlacementSession = Session<PlacementConfig>;
 /// Step of the Zipf exponent slider, in hundredths.
 const ZIPF_STEP: u16 = 5;
 
-/// Renders the controls beside the visualisation. A goal that brings its own controls needs no others.
-pub fn settings(session: &PlacementSession) -> Html {
-    if !session.mode().brought_controls().is_empty() {
-        return Html::default();
-    }
+/// Returns the controls of the example, or of a large run that shows `measure`.
+pub fn settings(session: &PlacementSession, measure: Measure) -> Controls {
     if session.config.example.is_shown {
         return example::controls::controls(session);
     }
-    html! {
-        <div class="fields">
-            { field(session, "show") }
-            { field(session, "data") }
-            { field(session, "access") }
-            { field(session, "nodes") }
-            { field(session, "hot") }
-        </div>
-    }
+    Controls::default()
+        .with("measure", measure_choice(strings::MEASURES, session, measure))
+        .fields(session, &["show", "data", "access", "nodes", "hot"])
 }
 
 /// Renders the slider for the access pattern's skew. It is custom because it formats its value differently from the
@@ -63,8 +55,7 @@ fn skew_slider(session: &PlacementSession) -> Html {
 
 /// Renders the choice between the example and a large run.
 pub fn size(session: &PlacementSession) -> Html {
-    let tools = html! { <div class="tools">{ session_tools(session, strings::RESET) }</div> };
-    let parts = vec![fields(session, "", &["example"]), hint(example::strings::SIZE_HINT), tools];
+    let parts = vec![fields(session, "", &["example"]), hint(example::strings::SIZE_HINT)];
     panel("more", example::strings::SIZE, parts)
 }
 

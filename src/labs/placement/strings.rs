@@ -45,7 +45,6 @@ pub const MORE: &str = "Keys and shards";
 pub const WEIGHTS: &str = "Server weights";
 pub const WEIGHTS_HINT: &str =
     "One number per server, such as 4 2 1. The default weight is 1. “This run” shows the effect.";
-pub const RESET: &str = "Start again";
 
 pub const DETAILS: &str = "Load per server";
 pub const STRATEGY: &str = "Partitioning strategy";

@@ -5,20 +5,20 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::caption::caption;
-use super::controls::{measure_choice, settings};
-use super::example::stage::ExampleStage;
+use super::controls::settings;
+use super::example::stage::use_example;
 use super::key_import::{is_missing, missing_notice};
 use super::run::{self, Measure, PlacementResult, PlacementRun, StrategyOutcome};
 use super::server_load::render_servers;
 use super::settings::PlacementConfig;
 use super::strings;
 use super::tabs::{self, PlacementTabProps};
-use crate::lab_kit::layout::{LabLayout, PageSlots, use_layout};
+use crate::lab_kit::frame::{self, PageSlots};
+use crate::lab_kit::layout::{LabLayout, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
-use crate::ui::widgets::{client_only, placeholder};
+use crate::ui::widgets::placeholder;
 
 const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -75,42 +75,33 @@ pub fn PlacementLab() -> Html {
         })
     };
     let is_large = !session.config.example.is_shown;
-    let stage = match is_large {
-        true => {
-            let picture = state.as_ref().map_or_else(placeholder, |state| large_run(state, active_measure, &layout));
-            html! { <>{ picture }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> }
-        }
-        false => html! { <ExampleStage session={session.clone()} is_narrow={layout.viewport.is_narrow} /> },
+    let example = use_example(&session, layout.viewport.is_narrow);
+    let (picture, caption) = match is_large {
+        true => state.as_ref().map(|state| large_run(state, active_measure, &layout)).unwrap_or_default(),
+        false => example,
     };
-    let controls = client_only(|| settings(&session));
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
         is_stale: state.is_none() || is_large && (!job.is_settled || is_missing(&session.config)),
         notice: state.as_ref().filter(|_| is_large).map_or_else(placeholder, missing_notice),
-        stage,
-        controls,
-        play: layout.play_tools(&session),
-        below: state.clone().map_or_else(placeholder, render_tabs),
+        picture,
+        caption: frame::caption(&caption),
+        progress: if is_large { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
+        controls: settings(&session, active_measure),
+        tabs: state.clone().map_or_else(placeholder, render_tabs),
         ..PageSlots::default()
     };
     layout.view(&session, page)
 }
 
-/// Renders the picture of a large run, with the choice of measure and the caption.
-fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> Html {
+/// Returns the picture of a large run, and its caption.
+fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> (Html, String) {
     let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, measure) };
-    html! {
-        <>
-            <div class="squared large-run">
-                { render_servers(config, run, measure, layout.viewport.is_narrow, is_asking) }
-                { measure_choice(strings::MEASURES, &state.session, measure) }
-            </div>
-            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
-        </>
-    }
+    let servers = render_servers(config, run, measure, layout.viewport.is_narrow, is_asking);
+    (html! { <div class="squared large-run">{ servers }</div> }, caption)
 }
 
 /// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which

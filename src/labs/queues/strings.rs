@@ -16,7 +16,7 @@ use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
-pub const BUSY: &str = "Utilisation: offered load, in % of capacity";
+pub const BUSY: &str = "Utilisation (%)";
 pub const SERVERS: &str = "Servers";
 pub const QUEUEING: &str = "Queues";
 pub const SLOWNESS: &str = "Slowdown of one server (×)";
@@ -27,7 +27,6 @@ pub const COHERENCY: &str = "Coordination cost per pair of servers, %";
 pub const REQUESTS: &str = "Requests to simulate";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Workload";
-pub const RESET: &str = "Start again";
 pub const ASKING: &str = "The response time stays hidden until you have made your prediction.";
 pub const ASKING_ALONE: &str = "The queue’s contents stay hidden until you have made your prediction.";
 

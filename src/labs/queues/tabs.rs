@@ -25,7 +25,7 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
         section(Tab::Run, "Percentiles", latency_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),
         section(Tab::Settings, strings::SETTINGS, |props| {
-            props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"], strings::RESET)
+            props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"])
         }),
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
         section(Tab::Settings, ADVANCED, |props| {

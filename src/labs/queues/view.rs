@@ -18,9 +18,9 @@ use crate::platform::browser::IS_BROWSER;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::placeholder;
 use crate::viz::avatar::Expression;
-use crate::viz::queue::layout::QueueGeometry;
+use crate::viz::playback::player::use_player;
+use crate::viz::queue::layout::{QueueGeometry, window_length};
 use crate::viz::queue::{QueueView, queue};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -42,6 +42,8 @@ pub fn QueuesLab() -> Html {
     let setup = workload.setup;
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+    let played = job.output.as_ref().map(|run| (Rc::as_ptr(run) as usize, window_length(&run.setup)));
+    let clip = use_player(played, at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     // A story's question builds on the run so far, so it keeps the requests.
     let (is_asking, hides_requests) = (page.layout.is_asking(), page.layout.mode.is_asking_alone());
@@ -54,10 +56,7 @@ pub fn QueuesLab() -> Html {
     };
     page.view(QueuePageSpec {
         run: run.clone(),
-        setup: &run.setup,
-        run_id: Rc::as_ptr(&run) as usize,
-        view_key: format!("{slo} {is_narrow} {hides_requests}"),
-        at,
+        clip,
         draw,
         step: None,
         caption: if hides_requests {
@@ -71,21 +70,15 @@ pub fn QueuesLab() -> Html {
         is_settled: job.is_settled,
         progress_bar: bar,
         sidebar_keys: &["busy", "n", "line"],
-        working: if is_asking { placeholder() } else { working_box(&working(&run)) },
-        other_stage: None,
-        under: if hides_curve {
-            placeholder()
-        } else {
-            by_load(&run, curve.output.as_deref().filter(|_| curve.is_settled), is_narrow)
-        },
+        working: working_box(&working(&run)),
+        other_picture: None,
+        figure: (!hides_curve).then(|| by_load(&run, curve.output.as_deref().filter(|_| curve.is_settled), true)),
     })
 }
 
-fn working_box(lines: &[String]) -> Html {
-    if lines.is_empty() {
-        return placeholder();
-    }
-    html! { <p class="working">{ for lines.iter().map(|line| html! { <span>{ with_terms(line) }</span> }) }</p> }
+fn working_box(lines: &[String]) -> Option<Html> {
+    let line = |line: &String| html! { <span>{ with_terms(line) }</span> };
+    (!lines.is_empty()).then(|| html! { <p class="working">{ for lines.iter().map(line) }</p> })
 }
 
 /// Describes the picture of the queues at time `at`.

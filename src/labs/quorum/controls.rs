@@ -2,15 +2,18 @@
 
 use yew::prelude::*;
 
+use super::counting::Counting;
 use super::overlap::overlap;
-use super::settings::QuorumConfig;
+use super::play::{Part, PlayPartProps};
+use super::settings::{OpenPanel, QuorumConfig};
 use super::{play, strings};
-use crate::lab_kit::controls::{basic_fields, fields};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::{Mode, Phase};
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::ui::lazy::{lazy_view, use_lazy_fn};
+use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
@@ -20,60 +23,48 @@ type QuorumSession = Session<QuorumConfig>;
 /// The view option of the story steps that come before R + W > N.
 const NO_RULE: &str = "no-rule";
 
-lazy_view! { static PLAY: QuorumSession => [Html; 2] = quorum_tabs::quorum_play(play::around_sizes); }
+lazy_view! { static PLAY: PlayPartProps = quorum_tabs::quorum_play(play::render); }
 
-/// Renders the controls beside the picture.
-pub fn sizes(session: &QuorumSession) -> Html {
-    html! { <Sizes session={session.clone()} /> }
-}
-
-#[derive(Properties)]
-struct SizesProps {
-    session: QuorumSession,
-}
-
-/// Never equal, because the page memoises its controls.
-impl PartialEq for SizesProps {
-    fn eq(&self, _: &Self) -> bool {
-        false
+/// Returns the N, W and R sliders with their rule. Play adds votes, sets and their analysis.
+pub fn sizes(session: &QuorumSession) -> Controls {
+    let config = &session.config;
+    let is_play = *session.mode() == Mode::Play;
+    let lazy = |part: Part| html! { <PlayPart session={session.clone()} {part} /> };
+    let mut controls = match config.counting {
+        Counting::Replicas => Controls::default().basic_fields(session, &["n", "w", "r"]),
+        Counting::Votes(_) => {
+            Controls::default().with("votes", lazy(Part::Notation)).basic_fields(&rerunning(session), &["w", "r"])
+        }
+        Counting::Sets(_) => Controls::default().with("writes reads", lazy(Part::Notation)),
     }
-}
-
-/// The N, W and R sliders, the overlap diagram and the rule. Play adds its panels above them, and has its own rules.
-#[component]
-fn Sizes(SizesProps { session }: &SizesProps) -> Html {
-    let (config, is_play) = (&session.config, *session.mode() == Mode::Play);
+    .with_n_main(3);
     // The story lets the student find the rule first, even one who has taken over.
     let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
         if step.has_view(NO_RULE) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(NO_RULE)));
-    let hides_rule = is_early || session.mode().has_view(NO_RULE) || !config.counts_replicas();
-    let [above, below] = match use_lazy_fn(&PLAY, is_play) {
-        Ok(render) if is_play => render(session),
-        _ => [Html::default(), rule(config, hides_rule)],
-    };
-    let sliders = match config.counts_replicas() {
-        true => basic_fields(session, "sizes", &["n", "w", "r"]),
-        false => basic_fields(&rerunning(session), "sizes", &["n", "w", "r"]),
-    };
-    html! {
-        <>
-            <div class="quorum-extras">{ for [above] }</div>
-            // A move would let the paused read finish, and so answer the story's question.
-            <fieldset class={classes!("quorum-sizes", hides_rule.then_some("alone"))}
-                disabled={session.mode().is_story() && session.mode().is_asking()}>
-                { sliders }{ if config.counts_replicas() { overlap(config) } else { placeholder() } }
-            </fieldset>
-            <div class="quorum-extras">{ for [below] }</div>
-        </>
+    if config.counts_replicas() && !is_early && !session.mode().has_view(NO_RULE) {
+        controls.figure = Some(overlap(config));
+        controls.result = Some(rule(config));
     }
+    if is_play {
+        controls.result = Some(lazy(Part::Rules));
+        controls.settings = lazy(Part::Systems);
+        controls.working = Some(lazy(Part::Analysis));
+        controls.opens_working = config.open_panel != OpenPanel::None;
+    }
+    controls
+}
+
+#[component]
+fn PlayPart(props: &PlayPartProps) -> Html {
+    use_lazy(&PLAY).render(props)
 }
 
 /// Renders R + W > N with the values filled in.
-fn rule(config: &QuorumConfig, hidden: bool) -> Html {
+fn rule(config: &QuorumConfig) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let sign = if r + w > n { ">" } else { "≤" };
     html! {
-        <p class={classes!("working", (r + w > n && !config.is_sloppy()).then_some("lit"))} {hidden}>
+        <p class={classes!("working", (r + w > n && !config.is_sloppy()).then_some("lit"))} >
             <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
             <span>{ with_terms(&config.explain_settings()) }</span>
         </p>

@@ -54,7 +54,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
             true => folded(strings::DETAILS, metrics_tab(props)),
             false => placeholder(),
         }),
-        section(Tab::RealSystem, "Riak", |props| real_system_section(&props.page.layout)),
+        section(Tab::Theory, "Riak", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
@@ -95,7 +95,7 @@ struct QuorumTabProps {
 /// settings never appear together.
 #[component]
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
-    let demand = match (*page.layout.open_tab, page.layout.mode.goal()) {
+    let demand = match (page.layout.room.tab(), page.layout.mode.goal()) {
         (Some(Tab::Theory), _) | (_, Some(_)) => Demand::Ahead,
         (None, None) if !page.layout.is_editing() => Demand::Idle,
         _ => Demand::Now,

@@ -4,18 +4,14 @@ use faultline_model::maths::latency::Latency;
 use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
-use super::settings::{N_MAX, QuorumConfig};
+use super::settings::QuorumConfig;
 use super::{run, strings};
 use crate::lab_kit::last_result::LastResult;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::Tab;
 use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
 use crate::ui::format::{format_thousands, latency, percent, pluralise};
 use crate::ui::term::with_terms;
-use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw::{card, coord};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
@@ -97,7 +93,7 @@ pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
         staleness(config, &own, &trials.equal_quorums[0], is_narrow),
         cost(config, &trials.equal_quorums),
     ];
-    chapters(steppers(&page.session), all)
+    chapters(all)
 }
 
 /// Renders the one chapter for votes and sets, to which the estimates of the others do not apply.
@@ -115,41 +111,6 @@ pub fn voting_rules(figure: Html) -> Html {
         figure,
         note: dynamic_text("Gifford, 1979. Staleness and latency are estimated only for quorums that count replicas."),
     })
-}
-
-/// Renders a minus and a plus button for each of N, W and R. From a scripted scene, they open Play.
-fn steppers(session: &Session<QuorumConfig>) -> Html {
-    let QuorumConfig { n, w, r, .. } = session.config;
-    let stepper = |(key, value, max): (&'static str, u8, u8)| {
-        let name = key.to_uppercase();
-        let button = |sign: &'static str, verb: &str, next: u8| {
-            let (session, is_possible) = (session.clone(), (1..=max).contains(&next) && !session.mode().locks(key));
-            let onclick = is_possible.then(|| Callback::from(move |_| set_size(&session, key, next)));
-            html! {
-                <button type="button" aria-label={format!("{verb} {name}")} aria-disabled={(!is_possible).to_string()} {onclick}>
-                    { sign }
-                </button>
-            }
-        };
-        html! {
-            <span class="size">
-                { button("−", "Lower", value - 1) }<b>{ dynamic_text(format!("{name} = {value}")) }</b>{ button("+", "Raise", value + 1) }
-            </span>
-        }
-    };
-    html! { <><span class="wide-only">{ "Your settings" }</span>{ for [("n", n, N_MAX), ("w", w, n), ("r", r, n)].map(stepper) }</> }
-}
-
-fn set_size(session: &Session<QuorumConfig>, key: &'static str, size: u8) {
-    let text = size.to_string();
-    if session.mode().invites_edits() {
-        return session.set(key, InputValue { text, is_gesture: false });
-    }
-    let QuorumConfig { n, w, r, .. } = session.config;
-    let mut scene = QuorumConfig { n, w, r, ..initial_config() };
-    if QuorumConfig::SETTINGS.iter().any(|row| row.key == key && row.value.read(&mut scene, &text).is_ok()) {
-        session.play(scene);
-    }
 }
 
 fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {

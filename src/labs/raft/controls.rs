@@ -6,11 +6,17 @@ use yew::prelude::*;
 use super::settings::{EXAMPLES, RULES, RaftConfig};
 use super::{log_editor, strings};
 use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
 use crate::platform::embed;
 use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::button;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{button, select};
+
+/// [`RULES`], as the keys of one control.
+const RULE_KEYS: &str = "majority newest own first match log vote";
 
 lazy_view! { static LOG_EDITOR: Session<RaftConfig> = raft_tabs::raft_log_editor(log_editor::render); }
 
@@ -24,21 +30,50 @@ fn LazyLogEditor(LazyLogEditorProps { session }: &LazyLogEditorProps) -> Html {
     use_lazy(&LOG_EDITOR).render(session)
 }
 
-pub fn controls(session: &Session<RaftConfig>) -> Html {
+pub fn controls(session: &Session<RaftConfig>) -> Controls {
+    let mut controls = Controls::default();
     if session.config.is_setting_up() {
-        return html! { <LazyLogEditor session={session.clone()} /> };
+        controls.editor = Some(html! { <LazyLogEditor session={session.clone()} /> });
+        return controls;
     }
-    let set_up = (!embed::has_locks()).then(|| {
+    let switches = html! { <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div> };
+    // The list changes all rules at once, so a lock on one of them needs the switches.
+    if embed::has_locks() || RULES.iter().any(|key| session.is_fixed(key)) {
+        return controls.with(RULE_KEYS, switches);
+    }
+    controls.settings = html! { <section class="panel rules"><h2>{ strings::RULES }</h2>{ switches }</section> };
+    if !RULES.iter().any(|key| session.is_brought(key)) {
+        controls = controls.with(RULE_KEYS, rule_list(session));
+    }
+    if *session.mode() == Mode::Play {
         let session = session.clone();
-        button(strings::SET_UP, Callback::from(move |_| open_editor(&session)))
-    });
-    let hidden = RULES.iter().all(|key| session.state.story_omits(key));
-    html! {
-        <div role="group" aria-label={strings::RULES} {hidden}>
-            <div class="rules-heading"><b>{ strings::RULES }</b>{ for set_up }</div>
-            { basic_fields(session, "rules", RULES) }
-        </div>
+        controls = controls.with("logs", button(strings::SET_UP, Callback::from(move |_| open_editor(&session))));
     }
+    controls
+}
+
+/// Renders the list that switches one rule off and all others on.
+fn rule_list(session: &Session<RaftConfig>) -> Html {
+    let rows = RULES.iter().filter_map(|key| RaftConfig::SETTINGS.iter().find(|row| row.key == *key));
+    let off: Vec<&str> =
+        rows.clone().filter(|row| row.value.write(&session.config) == "off").map(|row| row.key).collect();
+    let selected = off.join(" ");
+    let mut options = vec![(String::new(), "None".to_owned())];
+    options.extend(rows.map(|row| (row.key.to_owned(), row.label.to_owned())));
+    if off.len() > 1 {
+        options.push((selected.clone(), format!("{} rules: see Settings", off.len())));
+    }
+    let class = classes!("setting", "rules", RULES.iter().any(|key| session.is_highlighted(key)).then_some("marked"));
+    let session = session.clone();
+    let on_select = Callback::from(move |chosen: String| {
+        let changed = RULES.iter().filter(|key| off.contains(key) != (**key == chosen));
+        for (nth, key) in changed.enumerate() {
+            let text = if *key == chosen { "off" } else { "on" }.to_owned();
+            // All changes are one undo step.
+            session.set(key, InputValue { text, is_gesture: nth > 0 });
+        }
+    });
+    html! { <div {class} data-setting={RULE_KEYS}>{ select("Rule to switch off", options, &selected, on_select) }</div> }
 }
 
 /// Opens the editor with the logs from which the run started, or with the first example.
@@ -46,6 +81,5 @@ fn open_editor(session: &Session<RaftConfig>) {
     let given = session.config.logs.clone().filter(|logs: &InitialLogs| logs.highest_term() > 0);
     let mut config = RaftConfig { rules: session.config.rules, ..RaftConfig::default() };
     config.set_logs(given.or_else(|| EXAMPLES[0].0.parse().ok()));
-    // The editor takes the place of a story's or a goal's text.
-    if *session.mode() == Mode::Play { session.edit(config) } else { session.play(config) }
+    session.edit(config);
 }

@@ -13,7 +13,7 @@ use super::log_analysis::{
 use super::narration::name;
 use super::settings::{EXAMPLES, RaftConfig};
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::STAGE_ID;
+use crate::lab_kit::frame::CANVAS_ID;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::platform::browser;
@@ -49,7 +49,7 @@ pub fn render(session: &Session<RaftConfig>) -> Html {
 fn LogEditor(LogEditorProps { session, logs }: &LogEditorProps) -> Html {
     let (candidate, draft, stage) = (use_state(|| 0), use_state(|| None), use_state(|| None));
     let set_stage = stage.setter();
-    use_effect_with((), move |()| set_stage.set(gloo::utils::document().get_element_by_id(STAGE_ID)));
+    use_effect_with((), move |()| set_stage.set(gloo::utils::document().get_element_by_id(CANVAS_ID)));
     // The button that opened the editor is gone.
     let is_user_edit = session.is_user_edit;
     use_effect_with(stage.is_some(), move |_| {

@@ -52,7 +52,7 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Theory, "Voting · Committing · Cluster size", |_| theory::view()),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Run, "1,000 runs", trials).also_live(),
-        section(Tab::RealSystem, "etcd", |page| real_system_section(&page.layout)),
+        section(Tab::Theory, "etcd", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Timers · Network", settings),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],

@@ -7,20 +7,21 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::photos;
-use super::settings::{KINDS, KeySet, N_KEYS_MAX, RebalancingConfig, SchemeKind};
+use super::settings::{KINDS, N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::lab_kit::controls::{field, session_tools};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{choice_name, parse_integer};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{button, hint, select, tool_button};
+use crate::ui::widgets::{hint, select, tool_button};
 
 type RebalancingSession = Session<RebalancingConfig>;
 
 /// Renders the controls for the photos: the scheme, the change and the number of virtual nodes.
-pub fn photo_controls(session: &RebalancingSession) -> Html {
+pub fn photo_controls(session: &RebalancingSession) -> Controls {
     let config = &session.config;
     let schemes = photos::SCHEMES.map(|kind| (choice_name(kind, KINDS), strings::scheme_short(kind)));
     let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
@@ -28,38 +29,20 @@ pub fn photo_controls(session: &RebalancingSession) -> Html {
     let names = strings::photo_changes(leaving);
     let changes: Vec<(&str, &str)> =
         changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
-    html! {
-        <div class="photo-controls inline-switches">
-            <div class="fields">
-                { setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)) }
-                <div class="deeds">{ setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes)) }</div>
-                <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset>
-            </div>
-            <div class="tools">{ session_tools(session, strings::RESET) }</div>
-        </div>
-    }
+    let change = setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes));
+    Controls::default()
+        .with("scheme", setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)))
+        .with("do", html! { <div class="deeds">{ change }</div> })
+        .with("v", html! { <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset> })
 }
 
-/// Renders the button that switches between the photos and generated keys.
-pub fn key_set_button(session: &RebalancingSession) -> Html {
-    let (name, key_set) = match session.config.key_set {
-        KeySet::Photos => (strings::USE_GENERATED, KeySet::Generated),
-        KeySet::Generated => (strings::USE_PHOTOS, KeySet::Photos),
-    };
-    let session = session.clone();
-    let onclick = Callback::from(move |_| session.change(false, move |config| *config = config.with_keys(key_set)));
-    html! { <div class="key-set" data-key="data">{ button(name, onclick) }</div> }
-}
-
-/// Renders the main controls for generated keys: the scheme and its parameters.
-pub fn settings(session: &RebalancingSession) -> Html {
-    html! {
-        <div class="fields">
-            { field(session, "scheme") }
-            { field(session, "n") }
-            { scheme_parameter(session) }
-        </div>
-    }
+/// Returns the controls for generated keys: the scheme, its parameter, the changes and the first number of nodes.
+pub fn settings(session: &RebalancingSession) -> Controls {
+    Controls::default()
+        .fields(session, &["scheme"])
+        .with("v per shards split", scheme_parameter(session))
+        .with("do", action_menu(session))
+        .fields(session, &["n"])
 }
 
 /// Renders the selected scheme's own parameter, or a placeholder note if it has none.
@@ -150,7 +133,7 @@ pub fn action_menu(session: &RebalancingSession) -> Html {
         tool_button(name, is_possible, onclick)
     };
     html! {
-        <div class="deeds" data-setting="do" role="group" aria-label={strings::ACTIONS}>
+        <div class="deeds whole-row" data-setting="do" role="group" aria-label={strings::ACTIONS}>
             { action_button(strings::ADD, Change::Add { n: 1, weight: 1 }) }
             { action_button(strings::GROW, Change::Grow { factor_tenths: 20 }) }
             <span class="on-server">
@@ -158,7 +141,6 @@ pub fn action_menu(session: &RebalancingSession) -> Html {
                 { action_button(strings::REMOVE, Change::Remove(node)) }
                 { action_button(strings::FAIL, Change::Fail(node)) }
             </span>
-            <span class="tools">{ session_tools(session, strings::RESET) }</span>
         </div>
     }
 }

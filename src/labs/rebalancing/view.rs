@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::caption::caption;
-use super::controls::{action_menu, key_set_button, photo_controls, settings};
+use super::controls::{photo_controls, settings};
 use super::interaction::use_interaction;
 use super::picture::{Frame, picture};
 use super::run::{ComparisonJob, RebalancingRun};
@@ -15,13 +15,13 @@ use super::strings;
 use super::tabs::{self, RebalancingTabProps};
 use super::view_model::ViewModel;
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout};
+use crate::lab_kit::frame::{self, PageSlots};
+use crate::lab_kit::layout::{pending_picture, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
-use crate::ui::widgets::{client_only, placeholder};
+use crate::ui::widgets::client_only;
 
 /// UI strings of the progress bar.
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -62,7 +62,11 @@ pub fn RebalancingLab() -> Html {
     let (Some((run, displayed)), Some(vm)) = (run_and_config, &*vm) else {
         return layout.view(
             &session,
-            PageSlots { stage: pending_stage(None, jobs::progress_bar(&job.progress, &JOB_STRINGS)), ..page },
+            PageSlots {
+                picture: pending_picture(None),
+                progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
+                ..page
+            },
         );
     };
     let props = RebalancingTabProps {
@@ -75,26 +79,17 @@ pub fn RebalancingLab() -> Html {
     };
     let picture = interaction.view(&session, vm, Frame::new(layout.viewport.is_narrow));
     let class = classes!("key-picture", (!job.is_settled && job.progress.is_slow).then_some("stale"));
-    let stage = html! {
-        <>
-            <div {class} data-setting={config.has_newcomer().then_some("pos")}>{ picture }</div>
-            <p class="stage-caption" role="status">{ with_terms(&caption(&displayed, run.result(displayed.kind), vm)) }</p>
-            { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
-        </>
-    };
-    let controls = match config.has_photos() {
-        true => photo_controls(&session),
-        false => html! { <>{ settings(&session) }{ action_menu(&session) }{ changes(&session, &displayed) }</> },
-    };
-    let under = if is_asking || vm.has_photos() { placeholder() } else { key_lookup(&session, vm) };
+    let mut controls = if config.has_photos() { photo_controls(&session) } else { settings(&session) };
+    controls.working = (!vm.has_photos()).then(|| key_lookup(&session, vm));
+    controls.result = (!config.has_photos() && displayed.changes.len() > 1).then(|| changes(&session, &displayed));
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
         is_stale: !job.is_settled,
-        stage,
-        play: key_set_button(&session),
+        picture: html! { <div {class} data-setting={config.has_newcomer().then_some("pos")}>{ picture }</div> },
+        caption: frame::caption(&caption(&displayed, run.result(displayed.kind), vm)),
+        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         controls,
-        under,
-        below: tabs.render(&props),
+        tabs: tabs.render(&props),
         ..page
     };
     layout.view(&session, page)
@@ -120,9 +115,8 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
             <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::change_heading(at, *change) }</button></li>
         }
     };
-    let is_single = displayed.changes.len() < 2;
     html! {
-        <ol class="changes" hidden={is_single} aria-label={strings::CHANGES_LIST}>
+        <ol class="changes" aria-label={strings::CHANGES_LIST}>
             { for displayed.changes.iter().enumerate().map(entry) }
         </ol>
     }

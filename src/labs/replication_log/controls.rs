@@ -5,26 +5,22 @@ use yew::prelude::*;
 use super::scripts::{EXAMPLES, Example};
 use super::settings::{LOG_FORMATS, LogConfig, VERSIONS};
 use super::strings;
-use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
 use crate::platform::embed;
 use crate::platform::query_values::{Choices, choice_name};
 use crate::ui::widgets::select;
 
-pub fn controls(session: &Session<LogConfig>) -> Html {
+pub fn controls(session: &Session<LogConfig>) -> Controls {
     let LogConfig { format, is_upgraded, .. } = session.config;
-    html! {
-        <fieldset class="log-controls">
-            { choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button) }
-            { basic_fields(session, "", &["lag"]) }
-            // `log=upgrade` sets the version too, so a lock on `log` covers it.
-            <fieldset disabled={embed::locks("log")}>
-                { choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version) }
-            </fieldset>
-            <div class="setting" data-setting="script">{ examples(session) }</div>
-        </fieldset>
-    }
+    let version = choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version);
+    Controls::default()
+        .with("log", choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button))
+        .basic_fields(session, &["lag"])
+        .with("examples", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
+        // `log=upgrade` sets the version too, so a lock on `log` covers it.
+        .with("version", html! { <fieldset disabled={embed::locks("log")}>{ version }</fieldset> })
 }
 
 /// Renders a setting as a row of buttons.

@@ -24,7 +24,6 @@ pub const STATEMENTS_NOTATION: &str =
 pub const SETTINGS_HINT: &str = "In a script, at counts milliseconds from 12:00:00. The older rows are identical posts \
     by Ben, and a condition sees their id as 0.";
 pub const OWN_SCRIPT: &str = "The writes in the picture";
-pub const RESET: &str = "Start again";
 
 pub const LOG: &str = "The log";
 pub const LEADER: &str = "Leader A";

@@ -10,15 +10,15 @@ use super::svg::{Offers, render};
 use super::tabs::{self, LogTabProps};
 use super::view_model::{Concealed, LogPicture};
 use super::{run, strings};
-use crate::lab_kit::controls::session_tools;
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_emphasis;
 
 /// Where the focus goes when the pressed entry has gone: to an open question, another empty entry, or Undo.
-const NEXT_FOCUS: &str = ".replication-log :is(.guide.asks .say, .stage .pressable, .under .tools button)";
+const NEXT_FOCUS: &str = ".replication-log :is(.guide.asks .say, .stage .pressable, .player .undo)";
 
 lazy_view! { static LAZY_TABS: LogTabProps = replication_log_tabs::replication_log_tabs(tabs::render_tabs); }
 
@@ -46,20 +46,15 @@ pub fn ReplicationLogLab() -> Html {
     let changed = (*first_lines != picture.lines).then_some("changed");
     let offers = (!is_asking && !embed::locks("script")).then(|| offers(&session));
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, &run) };
-    let stage = html! {
-        <>
-            <div class={classes!("squared", changed)}>{ render(&picture, layout.viewport.is_narrow, offers.as_ref()) }</div>
-            <p class="stage-caption" role="status">{ with_emphasis(&caption) }</p>
-        </>
-    };
+    let svg = render(&picture, layout.viewport.is_narrow, offers.as_ref());
     let page = PageSlots {
         class: "replication-log",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         fingerprint: Some(&|| run::fingerprint(&run.outcome)),
-        stage,
+        picture: html! { <div class={classes!("squared", changed)}>{ svg }</div> },
+        caption: caption_of(with_emphasis(&caption), true),
         controls: controls(&session),
-        under: html! { <div class="tools">{ session_tools(&session, strings::RESET) }</div> },
-        below: tabs.render(&LogTabProps { session: session.clone(), layout: layout.clone() }),
+        tabs: tabs.render(&LogTabProps { session: session.clone(), layout: layout.clone() }),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -24,7 +24,6 @@ pub const METRICS_HINT: &str = "Group commit shares one fsync between changes, a
 pub const METRICS_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const SETTINGS: &str = "Pages and disk";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start again";
 /// Shown in place of the guarantees and the disk states while power cuts are disabled.
 pub const NO_POWER_CUT: &str =
     "The power stays on, so nothing is tested. Choose the moment “Power cut” or “Recovered”.";

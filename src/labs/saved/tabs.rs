@@ -13,7 +13,7 @@ use super::view_model::Snapshot;
 use super::{fingerprint, report, strings, theory};
 use crate::content::Inline;
 use crate::lab_kit::advanced::{ADVANCED, advanced_with};
-use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
@@ -157,6 +157,5 @@ fn metrics_table(config: &SavedConfig) -> Html {
 }
 
 fn settings_tab(session: &Session<SavedConfig>) -> Html {
-    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "pages", "cut"]), tools])
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "pages", "cut"])])
 }

@@ -12,7 +12,8 @@ use super::tabs::{self, SavedTabProps};
 use super::view_model::Snapshot;
 use super::{cuts, fingerprint, strings};
 use crate::lab_kit::controls::basic_fields;
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::switch_field::switch_field;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -32,23 +33,25 @@ pub fn SavedLab() -> Html {
     let picture = use_stage(&session, &snapshot, layout.viewport.is_narrow);
     let caption = if layout.is_asking() { question(&snapshot) } else { caption(config, &snapshot) };
     let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), layout: layout.clone() };
-    // The menu of programs would solve a goal, and the number of outcomes would answer a question.
-    let controls = html! {
-        <div class="saved-controls" hidden={layout.is_asking()}>
-            <div role="group" aria-label={strings::ORDER_LABEL} hidden={layout.mode.goal().is_some()}>{ program_menu(&session) }</div>
-            <fieldset disabled={!snapshot.has_log()}>{ basic_fields(&session, "", &["checksum"]) }</fieldset>
-            { moment_switch(&session) }
-            { outcome_button(&session, &snapshot) }
-        </div>
-    };
+    // The menu of programs would solve a goal.
+    let checksum =
+        html! { <fieldset disabled={!snapshot.has_log()}>{ basic_fields(&session, "", &["checksum"]) }</fieldset> };
+    let mut controls = Controls::default().with("moment", moment_switch(&session)).with("checksum", checksum);
+    if layout.mode.goal().is_none() {
+        controls = controls.with_first(
+            "program",
+            html! { <div role="group" aria-label={strings::ORDER_LABEL}>{ program_menu(&session) }</div> },
+        );
+    }
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&snapshot.plan, &cuts)),
-        stage: html! { <>{ picture }<p class="stage-caption" role="status">{ with_emphasis(&caption) }</p></> },
+        picture,
+        caption: caption_of(with_emphasis(&caption), true),
+        clock: (!layout.mode.is_scripted()).then(|| outcome_button(&session, &snapshot)),
         controls,
-        play: layout.play_tools(&session),
-        below: tabs.render(&props),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)
@@ -92,7 +95,7 @@ fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
     });
     html! {
         <div role="group" aria-label={strings::ARRIVED_LABEL}>
-            <button type="button" class="outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
+            <button type="button" class="quiet outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
                 { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
             </button>
         </div>

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::lab_kit::controls::{basic_fields, fields};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
 use crate::ui::widgets::{dynamic_text, panel};
@@ -13,14 +14,9 @@ type LeaderSession = Session<LeaderConfig>;
 
 /// Renders the sliders for the number of followers and of synchronous followers, the kind of replication, and where
 /// reads go.
-pub fn main_controls(session: &LeaderSession) -> Html {
-    html! {
-        <>
-            { basic_fields(session, "sizes", &["followers", "acks"]) }
-            <p class="working">{ dynamic_text(session.config.explain_settings()) }</p>
-            <div hidden={session.state.story_omits("reads")}>{ basic_fields(session, "", &["reads"]) }</div>
-        </>
-    }
+pub fn main_controls(session: &LeaderSession) -> Controls {
+    let result = html! { <p class="working">{ dynamic_text(session.config.explain_settings()) }</p> };
+    Controls::default().basic_fields(session, &["followers", "acks", "reads"]).with_result(result)
 }
 
 /// Renders the settings for replication lag and read routing.

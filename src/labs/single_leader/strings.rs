@@ -17,7 +17,7 @@ pub const READ: &str = "Read x";
 
 pub const MAIN_CONTROLS: &str = "Leader and followers";
 pub const FOLLOWERS_LABEL: &str = "Followers";
-pub const ACKS_LABEL: &str = "Synchronous followers (0\u{a0}=\u{a0}asynchronous)";
+pub const ACKS_LABEL: &str = "Synchronous followers";
 
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";

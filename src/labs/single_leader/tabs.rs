@@ -46,7 +46,7 @@ static TABS: TabSet<LeaderPage> = TabSet {
         goal_section(|page| shorter_run(page, &SEARCH)),
         dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))).finite_only(),
-        section(Tab::RealSystem, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
+        section(Tab::Theory, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],

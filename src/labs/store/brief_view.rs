@@ -8,7 +8,8 @@ use super::settings::{StoreConfig, Test};
 use crate::content::{Exercise, Requirement};
 use crate::lab_kit::challenges::{CHALLENGES, HINT, OwnGoal, SHOW, heading, onward};
 use crate::lab_kit::choices::praise;
-use crate::lab_kit::layout::{LabLayout, STAGE_ID};
+use crate::lab_kit::frame::STAGE_ID;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Help, Move, Phase};
 use crate::lab_kit::session::Session;
 use crate::platform::{browser, embed};
@@ -90,10 +91,8 @@ impl Brief<'_> {
     }
 
     fn advice(&self) -> Html {
-        let is_stacked = self.layout.viewport.is_narrow && !self.layout.viewport.is_medium;
         let text = match self.par {
             Some(_) if self.session.config.test == Test::Impossible => "No, it can be done.".to_owned(),
-            _ if self.help == Help::None && is_stacked => "Design it below, with few nodes.".to_owned(),
             _ if self.help == Help::None => "Use as few nodes as you can.".to_owned(),
             _ => self.goal.hint.clone(),
         };

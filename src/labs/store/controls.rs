@@ -6,7 +6,8 @@ use yew::prelude::*;
 use super::query::{PLACEMENTS, is_even, value};
 use super::settings::StoreConfig;
 use super::words;
-use crate::lab_kit::controls::{basic_fields, wrapper_classes};
+use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::switch_field::setting_switch;
@@ -15,26 +16,33 @@ use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::dynamic_text;
 
-const STEPPERS: [(&str, &str); 4] = [("regions", "Regions"), ("zones", "Zones"), ("nodes", "Nodes"), ("n", "Replicas")];
-
-pub fn controls(session: &Session<StoreConfig>) -> Html {
+pub fn controls(session: &Session<StoreConfig>) -> Controls {
     let placements: Vec<(&str, &str)> = PLACEMENTS.iter().map(|(id, it)| (*id, words::placement(*it))).collect();
-    html! {
-        <div class="store-controls inline-switches">
-            <div class="steppers">
-                <p aria-hidden="true">{ "in each region" }</p>
-                { for STEPPERS.map(|(key, name)| stepper(session, key, name)) }
-            </div>
-            <div class="policies">
-                { basic_fields(session, "levels", &["w", "r"]) }
-                { setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place")) }
-                { rule(&session.config.scenario.cluster()) }
-            </div>
-            <p class="hint" hidden={is_even(&session.config.scenario.topology)}>
+    let mode = session.mode();
+    let size = |all: Controls, (key, name)| all.with(key, stepper(session, key, name));
+    let others = [("regions", "Regions"), ("zones", "Zones"), ("nodes", "Nodes")];
+    // A brief has its sizes in one row. Play begins with the replicas and their levels.
+    let (before, after) = others.split_at(if mode.goal().is_some() { others.len() } else { 0 });
+    let mut controls = before.iter().copied().chain([("n", "Replicas")]).fold(Controls::default(), size);
+    controls = after.iter().copied().fold(controls.basic_fields(session, &["w", "r"]), size);
+    controls = controls
+        .with("place", setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place")));
+    controls.settings = html! {
+        <p class="hint">
+            { "Zones, nodes and replicas are counted in each region. " }
+            <span hidden={is_even(&session.config.scenario.topology)}>
                 { "Changing the regions, zones or nodes replaces these tokens with evenly spaced ones." }
-            </p>
-        </div>
+            </span>
+        </p>
+    };
+    if mode.has_view("sizes-only") {
+        return controls.with_n_main(1);
     }
+    // Every brief has all the controls, because a choice among them would give its design away.
+    if mode.goal().is_some() {
+        controls = controls.with_n_main(usize::MAX);
+    }
+    controls.with_result(rule(&session.config.scenario.cluster()))
 }
 
 fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str) -> Html {
@@ -54,7 +62,7 @@ fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str
         key == "nodes" && config.scenario.topology.nodes().len() > usize::from(size * config.size("regions"));
     html! {
         <div class={classes!("size-stepper", wrapper_classes(session, key))} role="group" aria-label={label} data-setting={key}>
-            <span aria-hidden="true">{ name }</span>
+            <span aria-hidden="true">{ name }<small hidden={key == "regions" || config.size("regions") == 1}>{ " per region" }</small></span>
             <div>
                 { button("−", "Fewer", size - 1) }
                 <output>{ dynamic_text(format!("{size}{}", if is_uneven { "+" } else { "" })) }</output>

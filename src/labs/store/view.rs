@@ -17,14 +17,13 @@ use super::scorecard::{Reveal, scorecard};
 use super::settings::{SIZES, StoreConfig};
 use super::tabs::{self, StoreTabProps};
 use crate::lab_kit::cluster_page::dispatch::next_tenth;
-use crate::lab_kit::controls::session_tools;
-use crate::lab_kit::layout::{PageSlots, use_layout};
+use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::{Mode, Move};
 use crate::lab_kit::session::{Session, use_session};
 use crate::platform::embed;
-use crate::ui::icon::{self, icon};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::memo::{Memo, memo, use_stable_callback};
+use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::transport::{Progress, transport};
@@ -72,14 +71,12 @@ pub fn StoreLab() -> Html {
         }),
     };
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, Reveal::new(mode)), scorecard);
-    let (score_in_stage, score_under) =
-        if layout.viewport.is_narrow { (None, Some(score)) } else { (Some(score), None) };
     let counted = playable.clone();
     let tally = animated(&playhead, move |at| {
         memo(tally(&counted, at), |text| html! { <p class="felt">{ dynamic_text(text.clone()) }</p> })
     });
-    let player = transport(&playhead, Progress::Tally(tally), session_tools(&session, "Start again"), Callback::noop());
-    let memo_key = current.memo_key();
+    let player = transport(&playhead, Progress::Tally(tally), Callback::noop());
+    let controls = use_memo(current.memo_key(), |memo_key| controls(&current).memoised(memo_key));
     let props = StoreTabProps {
         session: session.clone(),
         current: current.clone(),
@@ -92,12 +89,13 @@ pub fn StoreLab() -> Html {
         class: "simulated store",
         aria_labels: ["The system", CONTROLS],
         fingerprint: Some(&|| session.config.run_fingerprint()),
-        stage: html! { <div class="living">{ page.sheet(playable, picture) }{ for score_in_stage }{ player }</div> },
+        caption: page.caption(playable.clone()),
+        picture: page.picture(playable, picture),
+        strip: Some(score),
+        clock: Some(player),
         playhead: Some(playhead),
-        play: legend(),
-        controls: html! { <Memo {memo_key} view={Callback::from(move |()| controls(&current))} /> },
-        under: score_under.unwrap_or_default(),
-        below: tabs.render(&props),
+        controls: (*controls).clone(),
+        tabs: tabs.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, slots)
@@ -148,13 +146,18 @@ impl Page {
         self.session.set(key, input);
     }
 
-    /// Renders the picture and its caption, both from the same frame.
-    fn sheet(&self, playable: Rc<Playable>, picture: Picture) -> Html {
+    fn picture(&self, playable: Rc<Playable>, picture: Picture) -> Html {
+        let svg = animated(&self.playhead, move |at| picture.view(&playable, Rc::new(Frame::at(&playable, at)), at));
+        html! { <div class="living"><div class="pictures"><div class="scene">{ svg }</div></div></div> }
+    }
+
+    fn caption(&self, playable: Rc<Playable>) -> Html {
+        let is_asking = self.session.mode().is_asking();
         let (mode, exhibit): (&Mode, _) = (self.session.mode(), self.exhibit.clone());
         let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         let tells_all = !self.playhead.is_playing || mode.is_scripted();
         animated(&self.playhead, move |at| {
-            let frame = Rc::new(Frame::at(&playable, at));
+            let frame = Frame::at(&playable, at);
             let text = match (&exhibit, &scripted) {
                 (Some(exhibit), _) if exhibit.witness.is_none() => exhibit.note.clone(),
                 (Some(exhibit), _) => {
@@ -167,25 +170,10 @@ impl Page {
                     )
                 }
                 (None, Some(text)) => text.clone(),
-                (None, None) if picture.is_asking => situation(&frame.epoch),
+                (None, None) if is_asking => situation(&frame.epoch),
                 (None, None) => caption(&playable, &frame, at, tells_all),
             };
-            html! {
-                <div class="playing-area">
-                    <div class="pictures"><div class="scene">{ picture.view(&playable, frame, at) }</div></div>
-                    <div class="caption"><p aria-live="polite">{ dynamic_text(text) }</p></div>
-                </div>
-            }
+            caption_of(dynamic_text(text), true)
         })
     }
-}
-
-/// Renders what can be pressed in the picture.
-fn legend() -> Html {
-    let rows = [
-        (icon::CRASH, "Press a node, zone or region to crash it."),
-        (icon::SCISSORS, "Cut the link between regions."),
-        (icon::ARROW, "Press a key to see where it is stored."),
-    ];
-    html! { <ul class="how-to">{ for rows.map(|(path, text)| html! { <li>{ icon(path) }{ text }</li> }) }</ul> }
 }

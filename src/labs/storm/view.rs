@@ -11,11 +11,13 @@ use super::settings::{AT, StormConfig};
 use super::strings;
 use super::svg::StormRenderer;
 use super::tabs::{self, StormTabProps};
+use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::{LabLayout, pending_picture, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::viewport::Viewport;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
@@ -39,7 +41,8 @@ pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
     let run = session.config.run;
     let job = use_job(run, || Some(StormJob(run, ServiceJob::new(&run))));
-    let viewport = use_viewport();
+    let layout = use_layout(&session);
+    let viewport = layout.viewport;
     // The memoised value keeps the outcome alive, so no other outcome can reuse its address.
     let finished = job.output.as_ref().map(|finished| Rc::as_ptr(&finished.1) as usize);
     let prepared = use_memo((finished, viewport.is_narrow), |_| {
@@ -48,14 +51,19 @@ pub fn StormLab() -> Html {
     let progress = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     match &*prepared {
         Some(prepared) => {
-            html! { <Page {session} prepared={prepared.clone()} {progress} is_settled={job.is_settled} /> }
+            html! { <Page {session} {layout} prepared={prepared.clone()} {progress} is_settled={job.is_settled} /> }
         }
-        None => html! { <div class="simulated storm">{ progress }</div> },
+        None => {
+            let page =
+                PageSlots { class: PAGE_SPEC.class, picture: pending_picture(None), progress, ..PageSlots::default() };
+            layout.view(&session, page)
+        }
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 struct PageProps {
+    layout: LabLayout,
     session: Session<StormConfig>,
     prepared: Rc<PreparedRun>,
     progress: Html,
@@ -63,11 +71,18 @@ struct PageProps {
     is_settled: bool,
 }
 
+/// Never equal, because the layout cannot be compared.
+impl PartialEq for PageProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
-fn Page(PageProps { session, prepared, progress, is_settled }: &PageProps) -> Html {
+fn Page(PageProps { session, layout, prepared, progress, is_settled }: &PageProps) -> Html {
     let tabs = use_lazy_idle(&LAZY_TABS);
-    let page = use_timeline_page(session, &prepared.trace_index, &PAGE_SPEC);
+    let page = use_timeline_page(session, layout.clone(), &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let caption = caption(&prepared.settings, &prepared.outcome, playhead.at);
     let run =
@@ -105,13 +120,6 @@ pub struct PreparedRun {
     outcome: Rc<ServiceOutcome>,
     trace_index: Rc<TraceIndex>,
     renderer: StormRenderer,
-}
-
-/// Compares by identity, not by value.
-impl PartialEq for PreparedRun {
-    fn eq(&self, other: &PreparedRun) -> bool {
-        std::ptr::eq(self, other)
-    }
 }
 
 impl PreparedRun {

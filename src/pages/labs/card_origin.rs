@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 use crate::content::Lab;
-use crate::platform::navigation::{Link, Location, Site};
+use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
 use crate::ui::widgets::placeholder;
 
@@ -28,7 +28,9 @@ pub fn remember(site: &Site, lab: &'static Lab, question: &str) {
 }
 
 /// Renders the note, or nothing if the lab was not opened from a card.
-pub fn card_origin(site: &Site) -> Html {
+#[component]
+pub fn CardOrigin() -> Html {
+    let site = use_site();
     ORIGIN.with_borrow(|origin| {
         let is_current =
             |it: &&Origin| it.navigation_id == site.navigation_id && site.location.route == Route::Lab(it.lab);

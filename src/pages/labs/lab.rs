@@ -2,46 +2,38 @@
 
 use yew::prelude::*;
 
-use super::card_origin::card_origin;
+use super::card_origin::CardOrigin;
 use crate::content::{self, Lab, Topic};
-use crate::platform::navigation::{Link, use_site};
+use crate::lab_kit::frame::Heading;
+use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;
 
 /// Renders `view` inside the lab's page.
 pub fn lab_page(lab: &'static Lab, view: fn() -> Html) -> Html {
-    html! { <div class="page lab"><LabHead {lab} />{ view() }<Definitions /></div> }
-}
-
-#[derive(Properties, PartialEq)]
-struct LabHeadProps {
-    lab: &'static Lab,
-}
-
-#[component]
-fn LabHead(&LabHeadProps { lab }: &LabHeadProps) -> Html {
-    let site = use_site();
+    let topic = content::topic_of_lab(lab.id);
     // Someone who only hears the heading must be able to tell the lab from its lesson.
-    let suffix = if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
+    let suffix = if topic.is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
+    let heading = Heading {
+        title: html! { <>{ lab.title }<span class="hidden-name">{ suffix }</span></> },
+        subtitle: lab.question,
+        main_link: topic.map(|topic| html! { <Link to={Route::Topic(topic)}>{ "Lesson" }</Link> }).unwrap_or_default(),
+        links: topic.map(topic_links).unwrap_or_default(),
+    };
     html! {
-        <>
-            <header class="lab-head">
-                <h1 tabindex="-1">{ lab.title }<span class="hidden-name">{ suffix }</span></h1>
-                <p>{ lab.question }</p>
-                <nav aria-label="This topic">
-                    { for content::topic_of_lab(lab.id).map(topic_links) }
-                </nav>
-            </header>
-            { card_origin(&site) }
-        </>
+        <div class="page lab">
+            <CardOrigin />
+            <ContextProvider<Heading> context={heading}>{ view() }</ContextProvider<Heading>>
+            <Definitions />
+        </div>
     }
 }
 
 fn topic_links(topic: &'static Topic) -> Html {
     html! {
         <>
-            <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
-            <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_essential) }</Link>
+            <Link to={Route::Topic(topic)}>{ "Read the lesson" }</Link>
+            <Link to={Route::TopicCards(topic)}>{ format!("Practise {} cards", topic.n_essential) }</Link>
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! The menu of actions for the selection, which opens below the picture.
+//! The menu of actions for the selection, which opens in the panel.
 
 use yew::prelude::*;
 

@@ -40,6 +40,13 @@ pub struct ClusterControls {
     on_change: Callback<ControlsState>,
 }
 
+impl ControlsState {
+    /// Returns whether the menu of actions is open.
+    pub fn is_open(&self) -> bool {
+        self.selected.is_some() || self.partition.is_some()
+    }
+}
+
 impl Selection {
     /// Returns the id that [`Selection::from_name`] parses: `r0`, `c1`, `m12`, `r0-r1`.
     pub fn name(self) -> String {

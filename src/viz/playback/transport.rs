@@ -1,8 +1,12 @@
-//! The row under a running cluster: play, step and speed buttons, how far the run is, and the page's tools.
+//! A run's clock: the play, step and speed buttons, and how far the run is.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::Playhead;
+use super::controls::scrubber;
+use super::trace_index::TraceIndex;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;
 
@@ -18,7 +22,7 @@ pub enum Progress {
 }
 
 /// Renders the row. `on_press` is called after the user has played or stepped the run.
-pub fn transport(playhead: &Playhead, progress: Progress, tools: Html, on_press: Callback<()>) -> Html {
+pub fn transport(playhead: &Playhead, progress: Progress, on_press: Callback<()>) -> Html {
     let button = |class: &'static str, name: &'static str, path: &'static str, act: fn(&Playhead)| {
         let playhead = playhead.clone();
         let onclick = on_press.reform(move |_: MouseEvent| act(&playhead));
@@ -26,21 +30,26 @@ pub fn transport(playhead: &Playhead, progress: Progress, tools: Html, on_press:
     };
     let (name, path) = if playhead.is_playing { ("Pause", icon::PAUSE) } else { ("Run", icon::PLAY) };
     let (back, progress) = match progress {
-        Progress::Scrubber(scrubber) => (Some(button("", "Step back", icon::STEP_BACK, |it| it.step(false))), scrubber),
+        Progress::Scrubber(scrubber) => {
+            (Some(button("step", "Step back", icon::STEP_BACK, |it| it.step(false))), scrubber)
+        }
         Progress::Tally(tally) => (None, tally),
     };
     html! {
-        <div class={classes!("controls-row", (!playhead.is_playing).then_some("paused"))}>
-            <div class="timeline" role="group" aria-label="Playback">
-                { button("play", name, path, Playhead::toggle) }
-                <span>{ for back }</span>
-                { button("", "Step forward", icon::STEP_FORWARD, |playhead| playhead.step(true)) }
-                { speed_button(playhead.clone()) }
-                { progress }
-            </div>
-            <div class="tools">{ tools }</div>
+        <div class={classes!("timeline", back.is_some().then_some("finite"), (!playhead.is_playing).then_some("paused"))}
+            role="group" aria-label="Playback">
+            { button("play", name, path, Playhead::toggle) }
+            <span>{ for back }</span>
+            { button("", "Step forward", icon::STEP_FORWARD, |playhead| playhead.step(true)) }
+            { speed_button(playhead.clone()) }
+            { progress }
         </div>
     }
+}
+
+/// Renders the clock of finite runs. The first run supplies the scrubber's marks and text.
+pub fn finite_transport(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
+    transport(playhead, Progress::Scrubber(scrubber(playhead, indexes)), Callback::noop())
 }
 
 fn speed_button(playhead: Playhead) -> Html {
@@ -51,5 +60,5 @@ fn speed_button(playhead: Playhead) -> Html {
         None => playhead.reset_speed(),
     });
     let label = SPEEDS[nth].1;
-    html! { <button type="button" aria-label={format!("Speed: {label}")} title="Speed" {onclick}>{ dynamic_text(label) }</button> }
+    html! { <button type="button" class="speed" aria-label={format!("Speed: {label}")} title="Speed" {onclick}>{ dynamic_text(label) }</button> }
 }

@@ -92,7 +92,7 @@ export function labPage(page, id) {
     /** The picture of a simulator lab: the first one, if several systems are compared. */
     cluster: page.locator("#picture .living .people-picture").first(),
     /** The sentence under the picture. */
-    caption: page.locator("#picture :is(.caption p, .stage-caption)").first(),
+    caption: page.locator("#picture .stage-caption").first(),
     /** The controls beside the picture, and the formula or verdict under them. */
     controls: page.locator(".beside .controls"),
     working: page.locator(".lab .working").first(),
@@ -102,6 +102,8 @@ export function labPage(page, id) {
     suggestedTarget: page.locator("#picture .hand.asked").first(),
     /** The open fault menu: of a server in a live run, or of any selection in a finite scenario. */
     faultMenu: page.getByRole("group", { name: /^(More faults for |What to change)/ }).first(),
+    replay: page.locator(".player").getByRole("button", { name: "Replay", exact: true }),
+    menu: page.locator(".lab-menu > summary"),
     startAgain: button("Start again", { exact: true }),
 
     modes: modes(page),
@@ -174,7 +176,7 @@ function modes(page) {
 
 function story(page) {
   const region = page.getByRole("region", { name: "Story", exact: true });
-  const numbers = region.getByRole("list", { name: "Steps" });
+  const numbers = page.getByRole("list", { name: "Steps" });
   const steps = numbers.getByRole("button", { name: /^Step / });
   const button = (name) => region.getByRole("button", { name, exact: true });
   const moves = region.locator(".moves > *");
@@ -188,7 +190,7 @@ function story(page) {
     steps,
     /** For helpers that take a CSS selector. */
     selector: ".story",
-    currentStep: region.locator("[aria-current=step]"),
+    currentStep: numbers.locator("[aria-current=step]"),
     caption: region.locator(".say"),
     /** The question or task at the end of the caption, while the step waits for an answer of its own. */
     ask,
@@ -264,13 +266,13 @@ function challenges(page) {
     /** The announcement that the goal is reached, by the student or by "Show me". */
     reached: region.getByText(/^(Goal reached|One way to do it$|One of the cheapest designs|(Right: n|N)o design can do this)/),
     /** Opens the step editor that a goal has brought beside the picture. */
-    openStepEditor: () => region.getByText("Edit the requests and faults").click(),
+    openStepEditor: () => page.getByText("Edit the requests and faults").click(),
     /** A prediction's choices, and the verdict on the one that was made. */
     choices: region.locator(".guess"),
     verdict: region.locator(".verdict"),
     /** Asks for the hint, if there is one, and then for the solution. Returns whether a solution was offered. */
     async showSolution() {
-      await expect(button("Restart challenge").or(button("Test my design"))).toBeVisible();
+      await expect(region.locator(".say")).toBeVisible();
       if (await button("Give me a hint").count()) await button("Give me a hint").click();
       const isOffered = (await button("Show me").count()) > 0;
       if (isOffered) await button("Show me").click();
@@ -289,23 +291,23 @@ function terms(page) {
 }
 
 function playback(page) {
-  const stage = page.locator("#picture");
+  const player = page.getByRole("group", { name: "Player", exact: true });
   // A live run has no slider.
   const playhead = page.getByRole("slider", { name: "Playhead" });
   return {
     playhead,
-    play: stage.getByRole("button", { name: /^(Run|Play)$/ }),
-    pause: stage.getByRole("button", { name: "Pause", exact: true }),
-    stepForward: stage.getByRole("button", { name: "Step forward" }),
-    stepBack: stage.getByRole("button", { name: "Step back" }),
+    play: player.getByRole("button", { name: /^(Run|Play)$/ }),
+    pause: player.getByRole("button", { name: "Pause", exact: true }),
+    stepForward: player.getByRole("button", { name: "Step forward" }),
+    stepBack: player.getByRole("button", { name: "Step back" }),
     /** In a simulator lab, each press selects the next speed: 1×, 2×, 4×, ¼×, ½×. */
-    speed: stage.getByRole("button", { name: /^Speed/ }),
+    speed: player.getByRole("button", { name: /^Speed/ }),
     /** The element that takes the playback shortcuts. */
     keyboardTarget: page.getByRole("group", { name: /Space plays and pauses/ }),
     /** Steps a paused live run forward until `check` passes. */
     stepUntil: (check) =>
       expect(async () => {
-        await stage.getByRole("button", { name: "Step forward" }).dispatchEvent("click");
+        await player.getByRole("button", { name: "Step forward" }).dispatchEvent("click");
         // Otherwise the check could pass on the previous step, with this one still to be drawn.
         await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve))));
         await check();
@@ -315,24 +317,25 @@ function playback(page) {
   };
 }
 
-const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", "On a real system": "tab-real" };
+const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", Working: "tab-working" };
 
 function tabs(page) {
-  const tab = (name) => page.locator(`.drawer-names ${name === "Share" ? "[aria-haspopup]" : `[aria-controls=${TAB_IDS[name]}]`}`);
+  const tab = (name) => page.getByRole("tab", { name });
   return {
-    /** `name` is "Theory", "This run", "On a real system", "Settings" or "Share", which opens a dialogue. */
+    /** `name` is "Guide", "Settings", "This run", "Theory" or "Working". */
     tab,
     panel: (name) => page.locator(`#${TAB_IDS[name]}`),
-    panels: page.locator(".drawer"),
+    panels: page.locator(".drawers > .drawer"),
     /** The numbered claims in a core lab's Theory tab. They are rendered only while that tab is open. */
     chapters: page.locator(".theory > .chapter"),
     /** The detailed tables that are folded below them. */
     details: page.locator(".theory-details"),
     /** The Advanced group under Settings. */
     advanced: page.locator(".advanced-settings"),
-    selected: page.locator(".drawer-names").getByRole("button", { expanded: true }),
+    selected: page.getByRole("tab", { selected: true }),
     async open(name) {
-      if ((await tab(name).getAttribute("aria-expanded")) !== "true") await tab(name).click();
+      await tab(name).click();
+      await expect(tab(name)).toHaveAttribute("aria-selected", "true");
     },
     /**
      * Shows every tab's panel and opens everything that is folded, until `showOne` or the next page load. The sections
@@ -342,7 +345,7 @@ function tabs(page) {
       page.evaluate(() => {
         globalThis.showOneTab?.();
         const sheet = new CSSStyleSheet();
-        sheet.replaceSync(".drawer { display: block !important; }");
+        sheet.replaceSync(".drawer:not([hidden]) { display: block !important; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
         const unfold = () => {
           for (const details of document.querySelectorAll(".fold:not([open])")) details.open = true;
@@ -386,8 +389,14 @@ function share(page) {
       return text;
     }, name);
   const panel = page.getByRole("dialog", { name: "Share" });
+  const pressShare = async () => {
+    await page.locator(".lab-menu .take").waitFor({ state: "attached" });
+    const button = page.getByRole("button", { name: "Share", exact: true });
+    if (!(await button.isVisible())) await page.locator(".lab-menu > summary").click();
+    await button.click();
+  };
   const open = async (output) => {
-    if (!(await panel.isVisible())) await tabs(page).tab("Share").click();
+    if (!(await panel.isVisible())) await pressShare();
     await panel.getByRole("radio", { name: output, exact: true }).check();
   };
   const close = () => panel.getByRole("button", { name: "Close" }).click();
@@ -406,6 +415,8 @@ function share(page) {
     /** Opens the dialogue at "Link", "Present", "Embed", "Picture", "File" or "Worksheet". */
     open,
     close,
+    /** Presses the button in the bar or, in a small frame, in the menu. */
+    press: pressShare,
     copyLinkButton,
     copyReportButton,
     printButton: page.getByRole("button", { name: "Print this run instead" }),
@@ -420,24 +431,24 @@ function share(page) {
 
 /** The stage of a simulator lab. */
 function live(page) {
-  const region = page.locator("#picture .living");
+  const region = page.locator(".bench:has(.living)");
   return {
     region,
     button: (name) => region.getByRole("button", { name, exact: true }).first(),
-    picture: region.locator(".people-picture"),
-    history: region.locator(".strip"),
+    picture: region.locator(".living .people-picture"),
+    history: region.locator(".strip:not([hidden])"),
     /** The running count of results, beside the playback controls. */
     tally: region.locator(".felt"),
     /** The history strip's single tab stop. */
     historyTabStop: region.locator("[data-mark][tabindex='0']"),
-    /** What a phone must show without scrolling: picture, caption, history and playback controls. */
-    essentials: [".pictures", ".caption", ".strip", ".timeline"].map((part) => region.locator(part).first()),
+    /** What a phone must show without scrolling: picture, caption and playback controls. */
+    essentials: [".pictures", ".stage-caption", ".timeline"].map((part) => region.locator(part).first()),
     /** The marks in the history strip with any of these outcomes: "fine", "wrong", "gone" or "none". */
     marks: (...outcomes) => region.locator(outcomes.map((outcome) => `.mark.${outcome}`).join()),
     markLabels: () => region.locator("[data-mark]").evaluateAll((marks) => marks.map((mark) => mark.ariaLabel)),
     /** Returns the link that replays the run so far. */
     async shareLink() {
-      await page.locator(".take").waitFor({ state: "attached" });
+      await page.locator("div.take").waitFor({ state: "attached" });
       return share(page).link();
     },
     /** Goes from normal speed to 4×. */

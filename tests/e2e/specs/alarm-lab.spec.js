@@ -20,7 +20,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
   await lab.tabs.open("This run");
   await expect(lab.verdicts.violated("The alert resets within 30 minutes")).toBeVisible();
   await story.follow("Add a short window");
-  await expect(lab.setting("Multi-window: check a short window too")).toBeChecked();
+  await expect(lab.setting("Check a short window too")).toBeChecked();
   await expect(lab.caption).toContainText("reset 4.9 min after the errors");
 
   await test.step("only a small service has false alarms", async () => {

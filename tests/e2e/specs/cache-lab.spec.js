@@ -52,7 +52,7 @@ test("a smaller cache keeps the traffic once it is held, and an embed can lock i
   await lab.slider("Cache size, in photos").fill("4");
   await expect(lab.caption).toContainText("Even before the restart, the cache is too small for this traffic. Of 1,040 requests");
   await lab.open("embed=1&traffic=1040&lock=traffic");
-  await lab.embed.expectLocked("Traffic: requests per second");
+  await lab.embed.expectLocked("Traffic (requests/s)");
 });
 
 test("the story does not cover a picture that is computed late", async ({ page }) => {

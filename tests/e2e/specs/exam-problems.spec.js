@@ -17,7 +17,7 @@ async function answer(page, text) {
 
 test("a teacher's diagram is answered part by part, and then run with the student's cut set", async ({ page }) => {
   const lab = await openLab(page, "availability", "d=lb 99% > (a 90% | b 80%)&month=30d");
-  await button(page, "Ask about this diagram").click();
+  await button(page, "Make an exam problem from these settings").click();
   await expect(page.getByRole("button", { name: "Challenges" })).toHaveCount(0);
   await expect(page.getByRole("region", { name: "The problem" })).not.toContainText("0.98");
 

@@ -39,7 +39,7 @@ test("the table of pairs is used by keyboard, and disjoint quorums can be played
   await expect(lab.button(/^R = 6, W = 6:/)).toBeFocused();
   await expect(lab.sliderOf("r")).toHaveValue("6");
   await expectNoViolations(page);
-  const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play it" }).click();
+  const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play that case" }).click();
   await play("Read-write overlap");
   await expect(lab.stage).toContainText(/\d stale reads/);
   await play("Write-write overlap");

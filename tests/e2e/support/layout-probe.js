@@ -41,7 +41,7 @@ function createProbe() {
 
     /** Lists the reasons why the story's step with this name is not on screen and computed yet. */
     unsettled(name) {
-      const current = shown(".story [aria-current=step]")[0]?.ariaLabel;
+      const current = shown(".story-steps [aria-current=step]")[0]?.ariaLabel;
       if (current !== name) return [`“${current}” is open instead of “${name}”`];
       return shown("progress").map(() => "a computation is still running");
     },
@@ -84,6 +84,15 @@ async function retry(check) {
 export async function expectNoProblems(page, check, argument) {
   const json = JSON.stringify(argument);
   expect(await page.evaluate(`(${retry})(() => (${check})((${createProbe})(), ${json}))`), json).toEqual([]);
+}
+
+/**
+ * Runs `check` once in the page, and returns the problems that it finds.
+ * @param {import("@playwright/test").Page} page
+ * @param {(probe: ReturnType<typeof createProbe>) => Promise<string[]>} check
+ */
+export function problemsOf(page, check) {
+  return page.evaluate(`(${check})((${createProbe})())`);
 }
 
 /** Clicks the `nth` match of a selector from within the page. Fails if it is hidden, disabled or covered. */

@@ -9,7 +9,7 @@ use faultline_model::protocol::Protocol;
 use yew::prelude::*;
 
 use super::{SearchRequest, strings, violating_length};
-use crate::lab_kit::layout::STAGE_ID;
+use crate::lab_kit::frame::STAGE_ID;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
 use crate::platform::jobs::{self, use_job};

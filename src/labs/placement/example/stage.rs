@@ -14,17 +14,10 @@ use super::view_model::{Geometry, Scene};
 use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
-use crate::ui::term::with_terms;
 use crate::viz::sketch;
 
 /// The attribute with a boundary's index.
 const HANDLE: &str = "data-handle";
-
-#[derive(Properties, PartialEq)]
-pub struct ExampleStageProps {
-    pub session: Session<PlacementConfig>,
-    pub is_narrow: bool,
-}
 
 /// What a pointer holds.
 #[derive(Clone, Copy)]
@@ -55,11 +48,12 @@ struct Editor {
     surface: DragSurface,
 }
 
-#[component]
-pub fn ExampleStage(ExampleStageProps { session, is_narrow }: &ExampleStageProps) -> Html {
+/// Returns the picture and its caption.
+#[hook]
+pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html, String) {
     let (current_key, drag, surface) = (use_state_eq(|| 0), use_memo((), |()| Cell::new(None)), use_drag_surface());
     let is_asking = session.mode().is_asking();
-    let scene = Scene::new(&session.config.example, *is_narrow, is_asking);
+    let scene = Scene::new(&session.config.example, is_narrow, is_asking);
     let is_free = |keys: &[&str]| !is_asking && !keys.iter().any(|key| embed::locks(key));
     let interaction = Interaction {
         current_key: is_free(&["requests", "scan", "hotkey"]).then_some(*current_key),
@@ -69,17 +63,12 @@ pub fn ExampleStage(ExampleStageProps { session, is_narrow }: &ExampleStageProps
     let editor = Rc::new(Editor { session, geometry, drag, current_key, surface });
     let picture = editor.surface.view(
         svg::render(&scene, &interaction),
-        sketch::size(*is_narrow),
+        sketch::size(is_narrow),
         editor.callback(Editor::on_pointer),
         editor.callback(Editor::on_key),
     );
     let caption = if is_asking { strings::ASKING.to_owned() } else { strings::caption(&scene.config, &scene.outcome) };
-    html! {
-        <>
-            <div class="example-picture" data-setting="cuts requests scan hotkey">{ picture }</div>
-            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
-        </>
-    }
+    (html! { <div class="example-picture" data-setting="cuts requests scan hotkey">{ picture }</div> }, caption)
 }
 
 impl Editor {

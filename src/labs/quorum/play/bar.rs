@@ -8,8 +8,8 @@ use super::super::controls::change_quorums;
 use super::super::counting::{Counting, Sets};
 use super::super::settings::QuorumConfig;
 use super::{QuorumSession, scenes};
-use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::page_state::scene;
+use crate::lab_kit::switch_field::switch_field;
 use crate::platform::embed;
 use crate::ui::widgets::{placeholder, select};
 
@@ -91,7 +91,7 @@ pub fn bar(session: &QuorumSession, example: Option<&Example>) -> Html {
     let options = titles.map(|title| (title.to_owned(), title.to_owned())).collect();
     html! {
         <div class="quorum-bar">
-            { switch("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), Some(on_choose)) }
+            { switch_field("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), on_choose) }
             { select("Examples", options, example.map_or("Examples", |example| example.title), on_select) }
         </div>
     }

@@ -29,37 +29,60 @@ fn sets_editor(session: &QuorumSession) -> Html {
     html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
 }
 
-/// Renders what goes above the sliders, and what goes below them.
-pub fn around_sizes(session: &QuorumSession) -> [Html; 2] {
-    let (config, example) = (&session.config, bar::current_example(&session.config));
-    let editor = match config.counting {
-        Counting::Replicas => placeholder(),
-        Counting::Votes(_) => fields(&rerunning(session), "quorum-notation", &["votes"]),
-        Counting::Sets(_) => sets_editor(&rerunning(session)),
+/// A part of the panel that only Play has.
+#[derive(Clone, Copy)]
+pub enum Part {
+    /// The votes or the sets, as text.
+    Notation,
+    Rules,
+    /// What a quorum counts, and the examples.
+    Systems,
+    Analysis,
+}
+
+#[derive(Properties)]
+pub struct PlayPartProps {
+    pub session: QuorumSession,
+    pub part: Part,
+}
+
+/// Never equal, because the page memoises its controls.
+impl PartialEq for PlayPartProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+pub fn render(PlayPartProps { session, part }: &PlayPartProps) -> Html {
+    let config = &session.config;
+    let example = bar::current_example(config);
+    match part {
+        Part::Notation if matches!(config.counting, Counting::Sets(_)) => sets_editor(&rerunning(session)),
+        Part::Notation => fields(&rerunning(session), "quorum-notation", &["votes"]),
+        Part::Rules => {
+            // A drag can pass through the common examples, and a further rule would then move the slider.
+            let asks_about_writes = example.is_some() && 2 * config.w <= config.n;
+            let is_analysed = config.open_panel != OpenPanel::None;
+            rules::rules(session, is_analysed || asks_about_writes || !config.counts_replicas() || config.ben_writes)
+        }
+        Part::Systems => {
+            let text =
+                example.map(|example| html! { <section aria-label="Example">{ with_terms(example.prompt) }</section> });
+            html! { <>{ bar::bar(session, example) }<div>{ for text }</div></> }
+        }
+        Part::Analysis => html! { <>{ openers(session) }<div>{ analysis(session) }</div></> },
+    }
+}
+
+fn analysis(session: &QuorumSession) -> Html {
+    let content = match session.config.open_panel {
+        OpenPanel::None => return placeholder(),
+        OpenPanel::Pairs => pairs::panel(session),
+        OpenPanel::MinimalSets => minimal_sets::panel(session),
+        OpenPanel::Availability => working::panel(session),
     };
-    let content = match config.open_panel {
-        OpenPanel::None => example.map(|example| html! { <p class="say">{ with_terms(example.prompt) }</p> }),
-        OpenPanel::Pairs => Some(pairs::panel(session)),
-        OpenPanel::MinimalSets => Some(minimal_sets::panel(session)),
-        OpenPanel::Availability => Some(working::panel(session)),
-    };
-    let is_open = config.open_panel != OpenPanel::None;
-    let name = if is_open { panel_name(config.open_panel) } else { "Example" };
-    let panel = content.map(|content| {
-        html! { <section key={name} class={classes!("quorum-panel", is_open.then_some("open"))} aria-label={name}>{ content }</section> }
-    });
-    let above = html! {
-        <>
-            { bar::bar(session, example) }
-            { openers(session) }
-            <div class="quorum-extras">{ for panel }</div>
-            { editor }
-        </>
-    };
-    // A drag can pass through the common examples, and a further rule would then move the slider.
-    let asks_about_writes = example.is_some() && 2 * config.w <= config.n;
-    let is_advanced = is_open || asks_about_writes || !config.counts_replicas() || config.ben_writes;
-    [above, rules::rules(session, is_advanced)]
+    let name = panel_name(session.config.open_panel);
+    html! { <section key={name} class="quorum-panel open" aria-label={name}>{ content }</section> }
 }
 
 /// Renders a button for each panel. At most one is open.

@@ -47,12 +47,12 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
     };
     let play = disjoint.map(|quorums| {
         let scene = move |config: &QuorumConfig| scenes::with_disjoint(config, quorums, is_for_writes);
-        scenes::play_button(session, "Play it".to_owned(), 0, None, scene)
+        scenes::play_button(session, "Play that case".to_owned(), 0, None, scene)
     });
     let name = if is_for_writes { "Write-write overlap" } else { "Read-write overlap" };
     html! {
         <div class={classes!("working", "quorum-rule", (disjoint.is_none() && !config.is_sloppy()).then_some("lit"))} role="group" aria-label={name}>
-            { for formula }<span>{ with_terms(&sentence) }</span>{ for play }
+            { for formula }<p>{ with_terms(&sentence) }{ " " }{ for play }</p>
         </div>
     }
 }

@@ -21,8 +21,6 @@ pub const POSITIONS: &str = "Ring positions of server E";
 pub const POSITIONS_HINT: &str = "One free position from 0 to 59 for each virtual node. You can also drag E.";
 pub const PHOTOS_HINT: &str = "The photos’ hashes and the ring positions were chosen for this example. Generated keys \
     have real hashes and random positions, on up to 1,000 servers and under seven schemes.";
-pub const USE_GENERATED: &str = "Try it with 10,000 keys";
-pub const USE_PHOTOS: &str = "Go to the 20 photos";
 pub const SERVERS: &str = "Servers";
 pub const SCHEME: &str = "Scheme";
 pub const NODES: &str = "Servers at the start";
@@ -49,7 +47,6 @@ pub const NODE: &str = "Server";
 pub const REMOVE: &str = "Remove";
 pub const FAIL: &str = "Crash";
 pub const GROW: &str = "Double the data";
-pub const RESET: &str = "Start again";
 pub const CHANGES: &str = "The changes as text";
 pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2. Ana’s photos allow one add or one remove.";
 pub const KEY: &str = "Find a key";

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{LabView, failure, use_attachments, waiting};
 use crate::content::{self, Lab, OwnStory, TextBundle};
+use crate::lab_kit::frame::Heading;
 use crate::lab_kit::guest::Guest;
 use crate::pages::teach::byline::{byline, credit};
 use crate::pages::teach::own_work::{edit_location, save_as_draft};
@@ -58,14 +59,6 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
         (Some(Err(error)), _) => failure(&Route::Lab(lab), error),
         (_, Some((story, (own, draft)))) => html! {
             <div class="page lab own-story">
-                <header class="lab-head">
-                    <h1 tabindex="-1" dir="auto">{ own.title.as_str() }</h1>
-                    <p>{ lab.title }</p>
-                    <nav aria-label="This story">
-                        { edit_button(&site, lab, story, draft.clone()) }
-                        <Link to={Route::Lab(lab)}>{ "Faultline’s own story" }</Link>
-                    </nav>
-                </header>
                 if embed::is_in_package() {
                     { credit(&own.by) }
                 } else {
@@ -73,7 +66,9 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
                     { byline("Written", &own.by) }
                     { credit(&own.by) }
                 }
-                <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
+                <ContextProvider<Heading> context={heading(lab, own, edit_button(&site, lab, story, draft.clone()))}>
+                    <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
+                </ContextProvider<Heading>>
                 <Definitions />
             </div>
         },
@@ -103,5 +98,14 @@ fn edit_button(site: &Site, lab: &'static Lab, story: &Story, draft: Option<Stri
     let story = story.clone();
     let onclick =
         site.push.reform(move |_| edit_location(lab.id, &draft.clone().unwrap_or_else(|| save_as_draft(&story))));
-    html! { <button type="button" class="plain" {onclick}>{ icon(icon::PEN) }{ name }</button> }
+    html! { <button type="button" class="quiet" {onclick}>{ icon(icon::PEN) }{ name }</button> }
+}
+
+fn heading(lab: &'static Lab, story: &'static OwnStory, edit_button: Html) -> Heading {
+    Heading {
+        title: story.title.as_str().into(),
+        subtitle: lab.title,
+        main_link: edit_button.clone(),
+        links: html! { <>{ edit_button }<Link to={Route::Lab(lab)}>{ "Faultline’s own story" }</Link></> },
+    }
 }

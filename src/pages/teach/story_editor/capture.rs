@@ -114,7 +114,7 @@ pub fn request_on_screen(events: &LiveEvents, until: Tick) -> Option<&LiveReques
 /// Proposes a step's sentence: why its last request ended as it did, or else the picture's caption.
 pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
     let caption = || {
-        let found = browser::document()?.query_selector("#picture :is(.stage-caption, .caption)").ok()??;
+        let found = browser::document()?.query_selector("#picture .stage-caption").ok()??;
         Some(found.dyn_ref::<HtmlElement>()?.inner_text().lines().next()?.to_owned())
     };
     let text = match last {

@@ -36,12 +36,12 @@ use super::share::{Output, ShareDialog};
 use crate::content::Lab;
 use crate::lab_kit::guest::Guest;
 use crate::lab_kit::page_state::scene_query;
+use crate::platform::attachment;
 use crate::platform::loader::{STORY_EDITOR_STYLES, load_stylesheet};
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::with_value;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
-use crate::platform::{attachment, browser};
 use crate::study::own::draft_tab::{Document, DraftTab, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, is_id};
 use crate::study::own::pack::pack;
@@ -50,9 +50,6 @@ use crate::study::progress::storage_events::use_storage_listener;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::Definitions;
 use crate::ui::widgets::{dynamic_text, placeholder, tool_button};
-
-/// Set on the root element while the editor is open. `static/theme.js` then leaves the medium layout off.
-const EDITING_ATTR: &str = "data-editing";
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct EditorProps {
@@ -113,14 +110,6 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
     let editor = Editor::new(state.clone(), use_force_update());
     let follower = editor.clone();
     use_storage_listener(move || follower.follow_other_tab());
-    use_effect_with((), |()| {
-        let set = |value| {
-            browser::set_root_attribute(EDITING_ATTR, value);
-            browser::dispatch_resize();
-        };
-        set(Some(""));
-        move || set(None)
-    });
     let guest = use_memo((), |()| Guest::Editor(Callback::from(|run| html! { <bench::Bench {run} /> })));
     let on_title = editor.on_input("title", |story, title| story.title = title);
     let on_preview = {
@@ -138,7 +127,7 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
     let is_unsaved = editor.status == SaveStatus::Refused;
     html! {
         <div class="page lab story-editor">
-            <header class="lab-head">
+            <header class="editor-head">
                 <h1 tabindex="-1">{ title_field("Title of your story", &editor.story.title, TITLE_MAX, on_title) }</h1>
                 <p role="status" class={classes!(is_unsaved.then_some("fault"))}>{ dynamic_text(editor.status.text()) }</p>
                 <nav aria-label="This story">

@@ -1,0 +1,114 @@
+//! The bar: the title, the modes and the menu. On a lab's page, it takes the place of the site's header.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::{Mode, Move};
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::route::Route;
+use crate::platform::{browser, embed};
+use crate::ui::brand::logo;
+use crate::ui::icon::{self, icon};
+use crate::ui::theme::ThemePicker;
+
+/// What the page around a lab puts in the bar, as a context. Without it, there is no bar.
+#[derive(Clone, PartialEq)]
+pub struct Heading {
+    pub title: Html,
+    pub subtitle: &'static str,
+    /// The link that a large frame shows outside the menu.
+    pub main_link: Html,
+    /// The menu's links about this lab or story.
+    pub links: Html,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct BarProps {
+    /// The elements for the Share button, in the bar and in the menu.
+    #[prop_or_default]
+    pub share_hosts: [NodeRef; 2],
+    /// The modes.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> Html {
+    let site = use_site();
+    let menu = use_node_ref();
+    let Some(heading) = use_context::<Heading>() else { return Html::default() };
+    let node = menu.clone();
+    let close = Callback::from(move |()| {
+        browser::focus(".lab-menu > summary");
+        node.cast::<Element>().map(|menu| menu.remove_attribute("open"));
+    });
+    let on_chosen = close.reform(|_: MouseEvent| ());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.stop_propagation();
+            close.emit(());
+        }
+    });
+    html! {
+        <header class="lab-bar">
+            <Link to={Route::Home} class="brand site-links if-wide">{ logo() }<span class="hidden-name">{ "Faultline" }</span></Link>
+            <div class="lab-head">
+                <h1 tabindex="-1" dir="auto">{ heading.title }</h1>
+                <p class="if-roomy">{ heading.subtitle }</p>
+            </div>
+            <nav class="site-links if-roomy" aria-label="Shortcuts">{ for [Route::Labs, Route::Quiz].map(link) }{ heading.main_link }</nav>
+            <div class="if-roomy" ref={in_bar}></div>
+            { children.clone() }
+            <details class="lab-menu" ref={menu} {onkeydown}>
+                <summary class="quiet">{ icon(icon::MENU) }<span class="hidden-name">{ "Menu" }</span></summary>
+                <div>
+                    <nav aria-label="This lab" onclick={on_chosen}>
+                        <div class="site-links">{ heading.links }</div>
+                        <div ref={in_menu}></div>
+                        { for embed::is_in_frame().then(|| whole_page_link(&site)) }
+                    </nav>
+                    <nav class="site-links" aria-label="Faultline">
+                        <Link to={Route::Home}>{ "Home" }</Link>
+                        { for Route::MAIN.map(link) }
+                        <ThemePicker />
+                    </nav>
+                </div>
+            </details>
+        </header>
+    }
+}
+
+fn link(route: Route) -> Html {
+    html! { <Link to={route.clone()}>{ route.title() }</Link> }
+}
+
+fn whole_page_link(site: &Site) -> Html {
+    let href = browser::absolute_url(&site.href(&site.location.route, &site.location.query));
+    html! { <a class="embed-foot" data-whole="1" {href}>{ "Open in Faultline" }</a> }
+}
+
+pub(super) fn mode_switch(layout: &LabLayout) -> Html {
+    let mode = &layout.mode;
+    let button = |name: &'static str, to: Move, is_current: bool, is_offered: bool| {
+        // From an open challenge, its button leads back to the list.
+        let leads_away = !is_current || matches!(mode, Mode::Challenge { .. });
+        let on_move = layout.on_move.clone();
+        let room = layout.room.clone();
+        let onclick = Callback::from(move |_| {
+            room.open(None);
+            if leads_away {
+                on_move.emit(to.clone());
+            }
+        });
+        html! { <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }</button> }
+    };
+    let has_challenges = !(embed::hides("panels") || embed::hides("challenges") && embed::hides("predictions"));
+    html! {
+        <div class="modes" role="group" aria-label="Mode">
+            { button("Story", Move::ResumeStory, mode.is_story(), layout.offers_story) }
+            { button("Play", Move::Play, *mode == Mode::Play, true) }
+            { button("Challenges", Move::ListChallenges, mode.is_challenges(), has_challenges) }
+        </div>
+    }
+}

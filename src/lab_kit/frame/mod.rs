@@ -1,0 +1,122 @@
+//! The frame of every lab. A lab supplies [`PageSlots`], and `static/css/frame.css` gives each part its place.
+//!
+//! ```text
+//! Stacked    Side by side
+//! bar        bar                 bar      title, modes and menu
+//! stage      stage    panel      stage    picture, strip and caption
+//! panel      player   tabs       panel    the guide with the main controls, or the open tab
+//! player                         player   Undo, then a story's steps or a run's clock
+//! tabs
+//! ```
+
+mod bar;
+mod main_controls;
+mod panel;
+mod player;
+mod room;
+mod shown;
+mod stage;
+
+use yew::prelude::*;
+
+pub use self::bar::{Bar, Heading};
+pub use self::main_controls::Controls;
+pub use self::room::{Room, use_room};
+use self::shown::Shown;
+pub use self::stage::{CANVAS_ID, STAGE_ID, caption, caption_of, squared};
+use super::controls::undo_keys;
+use super::layout::LabLayout;
+use super::page_state::Mode;
+use super::presenter::PresenterMode;
+use super::session::Session;
+use super::setting::Config;
+use super::share::fingerprint_notice;
+use crate::ui::notice::query_warnings;
+use crate::viz::playback::Playhead;
+
+/// The parts that a lab supplies.
+#[derive(Default)]
+pub struct PageSlots<'a> {
+    /// The lab's CSS class.
+    pub class: &'static str,
+    /// The ARIA labels of the stage and the panel.
+    pub aria_labels: [&'static str; 2],
+    /// Computes the run's fingerprint. Only called if the URL has one to compare with.
+    pub fingerprint: Option<&'a dyn Fn() -> String>,
+    /// Whether the picture still shows the run for earlier settings.
+    pub is_stale: bool,
+    /// A notice shown above the frame.
+    pub notice: Html,
+    /// It is scaled to fit, and must be legible at 688 × 320 px, or at 390 × 300 px if the viewport is narrow.
+    pub picture: Html,
+    /// The run's history. It moves to This run if it does not fit below the picture.
+    pub strip: Option<Html>,
+    /// Made by [`caption`] or [`caption_of`], and optionally followed by a button.
+    pub caption: Html,
+    /// The progress bar of a slow run.
+    pub progress: Html,
+    /// The playhead, if the story and the challenges drive the picture.
+    pub playhead: Option<Playhead>,
+    /// The controls that play the run.
+    pub clock: Option<Html>,
+    /// Replaces the lab's sentence in Play mode, if that does not fit the scene.
+    pub play_prompt: Option<&'static str>,
+    /// Shown in Play mode, below the lab's sentence.
+    pub play: Html,
+    pub controls: Controls,
+    /// The tools of the part that is selected in the picture.
+    pub selection: Option<Html>,
+    /// The lazily loaded tabs.
+    pub tabs: Html,
+}
+
+impl LabLayout {
+    /// Renders the page.
+    pub fn view<C: Config>(&self, session: &Session<C>, mut page: PageSlots) -> Html {
+        page.controls.mark_unused(&|key| session.state.story_omits(key));
+        self.frame(page, query_warnings(&session.state.warnings), session.config.fingerprint().as_deref())
+    }
+
+    /// Non-generic body of `view`, so that it is compiled only once for all labs.
+    fn frame(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
+        self.playhead.replace(page.playhead.clone());
+        let shown = Shown::new(&self.mode, self.is_editing());
+        let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
+        let view = self.mode.shown().map(|shown| shown.view.join(" "));
+        html! {
+            <div class={classes!("lab-view", page.class)} data-mode={self.mode_name()}
+                data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
+                data-stale={page.is_stale.then_some("")} data-text-only={(!shown.picture).then_some("")}
+                data-view={view.filter(|view| !view.is_empty())} onkeydown={undo_keys(&self.on_move)}>
+                { warnings }
+                { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
+                { page.notice.clone() }
+                <div class="frame">
+                    <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
+                        onkeydown={self.room.on_escape()}>
+                        <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
+                        { panel::panel(self, &page, shown) }
+                        { stage::stage(self, &page, shown) }
+                        { player::player(self, &page, shown) }
+                        { panel::tab_list(self, &page) }
+                        { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }
+                    </div>
+                </div>
+                <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
+            </div>
+        }
+    }
+
+    /// Returns the value of `data-mode`.
+    fn mode_name(&self) -> &'static str {
+        match &self.mode {
+            _ if self.is_editing() => "play",
+            _ if self.is_presented => "story",
+            Mode::Story { .. } | Mode::Summary => "story",
+            Mode::Play => "play",
+            Mode::ChallengeList => "list",
+            Mode::Challenge { exercise, .. } if exercise.is_goal() => "goal",
+            Mode::Challenge { .. } => "prediction",
+        }
+    }
+}

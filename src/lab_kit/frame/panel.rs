@@ -1,0 +1,154 @@
+//! The panel beside or below the picture, and the tabs that choose what it shows.
+
+use yew::prelude::*;
+
+use super::room::Expanded;
+use super::{PageSlots, Shown};
+use crate::lab_kit::challenges::RunStatus;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::presenter;
+use crate::lab_kit::story::story_panel;
+use crate::lab_kit::tabs::{OpenTab, Tab, withheld};
+use crate::platform::browser;
+use crate::ui::icon::{self, icon};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{client_only, placeholder};
+
+const PANEL_ID: &str = "panel";
+
+const TABS: [Option<Tab>; 5] = [None, Some(Tab::Settings), Some(Tab::Run), Some(Tab::Theory), Some(Tab::Working)];
+
+pub(super) fn tab_id(tab: Option<Tab>) -> &'static str {
+    tab.map_or("tab-guide", Tab::id)
+}
+
+fn tab_name(tab: Option<Tab>) -> &'static str {
+    tab.map_or("Guide", Tab::name)
+}
+
+pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
+    let room = &layout.room;
+    let controls = &page.controls;
+    // Theory is drawn from the settings, so it has the main controls even where the guide has none.
+    let has_main = shown.controls || layout.is_open(Tab::Theory) && !layout.is_asking();
+    let [main, others] = controls.split(layout, has_main);
+    let has_controls = !main.is_empty() || layout.mode.is_challenges() && has_main;
+    // A similar run would give the answer to a story's question away.
+    let is_frozen = layout.is_asking() && layout.mode.is_story();
+    let has_strip = !room.has_strip() && layout.is_open(Tab::Run) && shown.picture;
+    let strip = if has_strip { page.strip.clone() } else { None };
+    let is_playing = page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
+    let status = RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false };
+    html! {
+        <section class="beside" aria-label={page.aria_labels[1]}>
+            <button type="button" class="panel-handle" aria-label="Expand the panel" hidden={room.tab().is_none()}
+                aria-expanded={room.is_expanded(Expanded::Panel).to_string()} onclick={room.toggle(Expanded::Panel)}>
+                { icon(icon::UP) }
+            </button>
+            <div id={PANEL_ID} class={classes!("panel-body", page.selection.is_some().then_some("selecting"))} role="tabpanel"
+                aria-label={tab_name(room.tab())} tabindex={room.tab().map(|_| "0")}>
+                <div class="guide-host">{ guide(layout, page) }</div>
+                <div class="challenge-host" ref={&layout.challenge_host}></div>
+                <fieldset class={classes!("more-controls", layout.drawer_class(Tab::Settings))} disabled={is_frozen}>
+                    { client_only(|| html! { <><div class="fields">{ for others }</div>{ controls.settings.clone() }</> }) }
+                </fieldset>
+                <div class="drawer open strip" hidden={strip.is_none()}>{ for strip }</div>
+                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>{ working(layout, page, shown) }</div>
+                <ContextProvider<RunStatus> context={status}>{ page.tabs.clone() }</ContextProvider<RunStatus>>
+                <fieldset class="controls" aria-label="Main controls" hidden={!has_controls}>
+                    <div class="goal-host" ref={&layout.goal_host}></div>
+                    <>{ for main }</>
+                </fieldset>
+                <div class="selection" hidden={page.selection.is_none()}>{ for page.selection.clone() }</div>
+                { result(layout, page, shown) }
+            </div>
+            <OpenTab room={room.clone()} tab={controls.opens_working.then_some(Tab::Working)} />
+        </section>
+    }
+}
+
+/// Renders the text of the mode. The challenges and the story editor come with the tabs instead.
+fn guide(layout: &LabLayout, page: &PageSlots) -> Html {
+    let playhead = page.playhead.as_ref();
+    match (&layout.mode, &page.controls.editor) {
+        (mode, Some(editor)) => {
+            html! { <div class="guide" hidden={*mode == Mode::ChallengeList}>{ editor.clone() }</div> }
+        }
+        _ if layout.is_editing() => placeholder(),
+        _ if layout.is_presented => presenter::slide(layout, playhead),
+        (Mode::Story { .. } | Mode::Summary, _) => story_panel(layout, playhead),
+        (Mode::ChallengeList | Mode::Challenge { .. }, _) => placeholder(),
+        (Mode::Play, _) => {
+            let text = page.play_prompt.unwrap_or(&layout.exercises.play.prompt);
+            html! {
+                <section class="guide play" aria-label="Play">
+                    <p class="say" hidden={text.is_empty()}>{ with_terms(text) }</p>
+                    { page.play.clone() }
+                </section>
+            }
+        }
+    }
+}
+
+fn result(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
+    let controls = &page.controls;
+    let has_place = shown.controls || layout.mode.is_prediction() || layout.is_open(Tab::Working);
+    if !shown.results || !has_place || controls.result.is_none() && controls.figure.is_none() {
+        return placeholder();
+    }
+    html! {
+        <div class={classes!("lab-result", controls.result.is_none().then_some("figure-only"))}>
+            <div class="result-figure" hidden={controls.figure.is_none()}>{ for controls.figure.clone() }</div>
+            <div class="result-text" hidden={controls.result.is_none()}>{ for controls.result.clone() }</div>
+        </div>
+    }
+}
+
+fn working(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
+    if !shown.results {
+        return withheld();
+    }
+    let problem = layout.problems.as_ref().filter(|_| layout.mode == Mode::Play);
+    html! { <><div>{ for page.controls.working.clone() }</div>{ for problem.map(|links| links.about_scene.clone()) }</> }
+}
+
+pub(super) fn tab_list(layout: &LabLayout, page: &PageSlots) -> Html {
+    let controls = &page.controls;
+    let has_working = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
+    let button = |tab: Option<Tab>| {
+        let room = layout.room.clone();
+        let is_selected = room.tab() == tab;
+        let hidden = tab == Some(Tab::Working) && !has_working && !is_selected;
+        // The guide has the takeaway of a goal that was reached from another tab.
+        let has_news = tab.is_none() && !is_selected && layout.mode.is_goal_reached();
+        html! {
+            <button type="button" role="tab" class={has_news.then_some("has-news")} data-drawer={tab_id(tab)} {hidden}
+                aria-controls={PANEL_ID} aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }}
+                onclick={move |_| room.open(tab)}>
+                { tab_name(tab) }
+            </button>
+        }
+    };
+    html! { <div class="drawer-names" role="tablist" aria-label="Panel" onkeydown={arrow_keys(layout)}>{ for TABS.map(button) }</div> }
+}
+
+/// Returns the key handler that opens the next or the previous tab, of those that an embed's host has left.
+fn arrow_keys(layout: &LabLayout) -> Callback<KeyboardEvent> {
+    let room = layout.room.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let mut order = TABS;
+        match event.key().as_str() {
+            "ArrowRight" => {}
+            "ArrowLeft" => order.reverse(),
+            _ => return,
+        }
+        event.prevent_default();
+        let selector = |tab| format!("[data-drawer={}]", tab_id(tab));
+        let mut following = order.into_iter().chain(order).skip_while(|tab| *tab != room.tab()).skip(1);
+        if let Some(tab) = following.find(|tab| !browser::is_hidden(&selector(*tab))) {
+            room.open(tab);
+            browser::focus(&selector(tab));
+        }
+    })
+}

@@ -1,0 +1,61 @@
+//! The player: Undo, then a story's steps or a run's clock, then the way back to the start.
+
+use yew::prelude::*;
+
+use super::{PageSlots, Shown};
+use crate::lab_kit::autoplay::{has_played, resume};
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::Move;
+use crate::lab_kit::story::step_numbers;
+use crate::platform::browser;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::dynamic_text;
+
+pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
+    let steps = (layout.mode.is_story() && !layout.is_presented).then(|| step_numbers(layout));
+    // A clip that the text does not play keeps its clock beside the steps.
+    let has_clock = shown.clock || shown.results && page.playhead.is_none();
+    let clock = if has_clock && page.controls.editor.is_none() { page.clock.clone() } else { None };
+    let on_redo = layout.on_move.reform(|_| {
+        // The button goes with the last step that can be redone.
+        browser::focus_after_render(".player .undo".to_owned(), browser::focus_if_lost);
+        Move::Redo
+    });
+    let redo = layout.can_redo.then(|| {
+        html! { <button type="button" class="quiet" aria-label="Redo" title="Redo" onclick={on_redo}>{ icon(icon::REDO) }</button> }
+    });
+    let (name, onclick) = last_button(layout, page, shown).unzip();
+    html! {
+        <div class="player" role="group" aria-label="Player">
+            <button type="button" class="quiet undo" aria-disabled={(!layout.can_undo).to_string()}
+                onclick={layout.can_undo.then(|| layout.on_move.reform(|_| Move::Undo))}>
+                { icon(icon::UNDO) }<span>{ "Undo" }</span>
+            </button>
+            <span>{ for redo }</span>
+            <div class={classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"))} hidden={steps.is_none()}>{ for steps }</div>
+            <div class="player-clock" hidden={clock.is_none()}>{ for clock }</div>
+            <button type="button" class="quiet restart" hidden={name.is_none()} {onclick}>
+                { dynamic_text(name.unwrap_or_default()) }
+            </button>
+        </div>
+    }
+}
+
+/// Returns the name and the handler of the last button. While a story plays its run, that button pauses it.
+fn last_button(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Option<(&'static str, Callback<MouseEvent>)> {
+    let mode = &layout.mode;
+    if !mode.is_scripted() {
+        return Some(("Start again", layout.on_move.reform(|_| Move::StartAgain)));
+    }
+    if !shown.picture || mode.is_asking_alone() {
+        return None;
+    }
+    let playhead = page.playhead.clone()?;
+    if shown.clock || has_played(mode.shown()?, Some(&playhead)) {
+        return Some(("Replay", layout.on_move.reform(|_| Move::Replay)));
+    }
+    if playhead.is_playing {
+        return Some(("Pause", Callback::from(move |_| playhead.seek(playhead.now()))));
+    }
+    Some(("Resume", resume(&layout.exercises.story, mode, playhead)))
+}

@@ -1,0 +1,128 @@
+//! How the frame's space is shared: the open tab, the part that is expanded, and the size of the stage.
+
+use yew::prelude::*;
+
+use crate::lab_kit::tabs::Tab;
+use crate::platform::browser::{self, IS_BROWSER};
+use crate::ui::viewport::Viewport;
+
+/// The narrowest stage for a wide drawing, and for the widest ones, in pixels.
+const WIDE_MIN: f64 = 600.0;
+const WIDEST_MIN: f64 = 800.0;
+/// The lowest stage that has room for a picture, a strip and a caption, in pixels.
+const STRIP_MIN: f64 = 480.0;
+
+/// Escape closes these before it closes a tab.
+const POPUPS: &str = "dialog[open], .term-popup";
+
+/// The part that has more than its usual space.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Expanded {
+    Panel,
+    Picture,
+}
+
+/// What fits on the stage.
+#[derive(Clone, Copy, PartialEq)]
+struct Fit {
+    viewport: Viewport,
+    has_strip: bool,
+}
+
+impl Fit {
+    fn new([width, height]: [f64; 2]) -> Fit {
+        let viewport = Viewport { is_narrow: width < WIDE_MIN, is_medium: width < WIDEST_MIN };
+        Fit { viewport, has_strip: height >= STRIP_MIN }
+    }
+
+    /// Guesses from the window, so that the first render seldom has to be repeated.
+    fn guess() -> Fit {
+        let is_laptop = !IS_BROWSER || browser::matches_media("(min-width: 75rem)");
+        let viewport = Viewport { is_narrow: !is_laptop && browser::is_narrow(), is_medium: !is_laptop };
+        Fit { viewport, has_strip: is_laptop }
+    }
+}
+
+/// Handle to the state of the frame.
+#[derive(Clone, PartialEq)]
+pub struct Room {
+    /// `None` for the guide.
+    tab: UseStateHandle<Option<Tab>>,
+    expanded: UseStateHandle<Option<Expanded>>,
+    fit: UseStateHandle<Fit>,
+}
+
+/// Creates the state, with the guide open.
+#[hook]
+pub fn use_room() -> Room {
+    Room { tab: use_state_eq(|| None), expanded: use_state_eq(|| None), fit: use_state_eq(Fit::guess) }
+}
+
+impl Room {
+    pub fn tab(&self) -> Option<Tab> {
+        *self.tab
+    }
+
+    /// Opens a tab, or the guide for `None`.
+    pub fn open(&self, tab: Option<Tab>) {
+        self.tab.set(tab);
+        self.expanded.set(matches!(tab, Some(Tab::Theory | Tab::Run)).then_some(Expanded::Panel));
+    }
+
+    /// Brings the picture back on a phone, where Theory takes its place.
+    pub fn uncover_picture(&self) {
+        if self.tab() == Some(Tab::Theory) && browser::is_narrow() {
+            self.expanded.set(None);
+        }
+    }
+
+    /// Returns the size class of the picture. An enlarged one has all its detail.
+    pub fn viewport(&self) -> Viewport {
+        if self.is_expanded(Expanded::Picture) { Viewport::default() } else { self.fit.viewport }
+    }
+
+    pub(super) fn has_strip(&self) -> bool {
+        self.fit.has_strip && !self.is_expanded(Expanded::Picture)
+    }
+
+    pub(super) fn is_expanded(&self, part: Expanded) -> bool {
+        *self.expanded == Some(part)
+    }
+
+    /// Returns the handler that expands a part, or gives it its usual size again.
+    pub(super) fn toggle(&self, part: Expanded) -> Callback<MouseEvent> {
+        let next = (!self.is_expanded(part)).then_some(part);
+        let expanded = self.expanded.setter();
+        Callback::from(move |_| expanded.set(next))
+    }
+
+    /// Returns the value of `data-room`.
+    pub(super) fn name(&self) -> Option<&'static str> {
+        self.expanded.map(|part| match part {
+            Expanded::Panel => "panel",
+            Expanded::Picture => "picture",
+        })
+    }
+
+    /// Returns the receiver of the stage's width and height. A hidden stage keeps its drawing.
+    pub(super) fn on_resize(&self) -> Callback<[f64; 2]> {
+        let fit = self.fit.setter();
+        Callback::from(move |size: [f64; 2]| {
+            if size[0] > 0.0 {
+                fit.set(Fit::new(size));
+            }
+        })
+    }
+
+    /// Returns the key handler with which Escape returns to the guide.
+    pub(super) fn on_escape(&self) -> Callback<KeyboardEvent> {
+        let room = self.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let is_away = room.tab.is_some() || room.expanded.is_some();
+            if event.key() == "Escape" && is_away && !browser::exists(POPUPS) {
+                room.open(None);
+                browser::focus(".drawer-names > :first-child");
+            }
+        })
+    }
+}

@@ -281,7 +281,7 @@ fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>
                 <p class="hint">
                     { "Everyone gets the same problem. To set your own, " }
                     { links.link("", "edit it in the lab", &links.scene) }
-                    { " and press “Make an exam problem from these settings”. The lab shows the answers, so use it for practice." }
+                    { " and make a problem from it under Working. The lab shows the answers, so use it for practice." }
                 </p>
             </details>
             <details class="other-topics"><summary>{ "Problems on other topics" }</summary><p>{ for others }</p></details>

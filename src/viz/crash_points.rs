@@ -10,6 +10,11 @@ use super::sketch::{
 };
 use crate::ui::icon;
 
+/// The centre of the first verdict in an upright picture, and the distance to the next. The crash points themselves are
+/// too close together to have their verdicts level with them.
+const FIRST_VERDICT: [i32; 2] = [327, 49];
+const VERDICT_PITCH: i32 = 37;
+
 /// A point at which a server can crash.
 pub struct CrashPoint {
     pub at: [i32; 2],
@@ -41,11 +46,16 @@ pub struct CrashPoints {
 impl CrashPoints {
     /// Renders the dotted line from the crash to its verdict. It belongs behind the rest of the picture.
     pub fn pointer(&self) -> Html {
-        let line = |point: &CrashPoint| {
-            let ([x0, y0], [x1, y1]) = (point.at, self.verdict_position(point));
-            stroke("thin dotted", format!("M{x0} {y0}L{x1} {y1}"), Tone::Ink)
+        let line = |index: usize| {
+            let [x0, y0] = self.points[index].at;
+            let [x1, y1] = self.verdict_position(index);
+            let path = match self.is_upright {
+                true => format!("M{x0} {y0}H{}V{y1}H{x1}", x1 - 36),
+                false => format!("M{x0} {y0}L{x1} {y1}"),
+            };
+            stroke("thin dotted", path, Tone::Ink)
         };
-        html! { <g>{ for self.chosen.map(|at| line(&self.points[at])) }</g> }
+        html! { <g>{ for self.chosen.map(line) }</g> }
     }
 
     /// Renders the points, their verdicts and the crash. With `on_choose`, they are the control of `setting`.
@@ -63,13 +73,16 @@ impl CrashPoints {
         }
     }
 
-    fn verdict_position(&self, &CrashPoint { at: [x, y], .. }: &CrashPoint) -> [i32; 2] {
-        if self.is_upright { [326, y] } else { [x, 295] }
+    fn verdict_position(&self, index: usize) -> [i32; 2] {
+        match self.is_upright {
+            true => [FIRST_VERDICT[0], FIRST_VERDICT[1] + VERDICT_PITCH * index as i32],
+            false => [self.points[index].at[0], 295],
+        }
     }
 
     fn headings(&self) -> Html {
         if self.is_upright {
-            return lines("soft", [326, 14], SMALL, "Crash\npoints:");
+            return lines("soft", [FIRST_VERDICT[0], 14], SMALL, "Crash\npoints:");
         }
         html! {
             <>
@@ -83,7 +96,7 @@ impl CrashPoints {
 
     fn point(&self, index: usize, on_choose: Option<&Callback<usize>>) -> Html {
         let (point, is_chosen) = (&self.points[index], self.chosen == Some(index));
-        let ([x, y], dot) = (self.verdict_position(point), disc(point.at, 4, Tone::Plain));
+        let ([x, y], dot) = (self.verdict_position(index), disc(point.at, 4, Tone::Plain));
         let outline = is_chosen.then(|| rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
         // The space keeps the words of two lines apart for assistive technology.
         let label = point.label.replace('\n', " \n");
@@ -114,8 +127,9 @@ impl CrashPoints {
             value_text: name.clone(),
             at,
         };
-        let degrees = if self.is_upright { 90 } else { 0 };
-        draggable(handle, html! { <>{ crash_mark(at, is_crash) }{ grips(at, 15, degrees) }</> })
+        // Above and below the crash, the grips would cover the neighbouring steps.
+        let grips = if self.is_upright { grips([at[0] + 20, at[1]], 2, 90) } else { grips(at, 15, 0) };
+        draggable(handle, html! { <>{ crash_mark(at, is_crash) }{ grips }</> })
     }
 }
 

@@ -10,9 +10,9 @@ use super::primitives::text;
 /// The smallest font size in a picture.
 pub const SMALL: i32 = 12;
 
-/// Returns the size of a picture: that of a course page's column, or upright on a phone.
+/// Returns the size of a picture: that of a course page's column, or of a phone.
 pub const fn size(is_narrow: bool) -> [i32; 2] {
-    if is_narrow { [358, 430] } else { [688, 320] }
+    if is_narrow { [358, 300] } else { [688, 320] }
 }
 
 /// The meaning of a shape's colours. Blue is written or moved, yellow is selected, red is wrong and dashed is absent.

@@ -28,6 +28,9 @@ const RECOVERY: i32 = 554;
 const RESOLVING: i32 = 14;
 const END: i32 = 580;
 
+/// The length of a span of time in the upright picture, in per cent of that in the wide one.
+const UPRIGHT_SCALE: i32 = 47;
+
 /// The number of coins that stand for the payments that wait for a lock.
 const N_COINS: i32 = 5;
 
@@ -40,12 +43,12 @@ pub struct Frame {
 impl Frame {
     pub const UPRIGHT: Frame = Frame { is_upright: true };
     /// The size of an upright diagram without the verdicts beside it.
-    pub const UPRIGHT_SIZE: [i32; 2] = [300, 430];
+    pub const UPRIGHT_SIZE: [i32; 2] = [300, 300];
 
     /// Returns the position of a time on a lane: -100 for bank A, 0 for the coordinator and 100 for bank B.
     pub fn at(self, time: i32, lane: i32) -> [i32; 2] {
         match self.is_upright {
-            true => [150 + lane * 106 / 100, 48 + (time - CRASHES[0]) * 68 / 100],
+            true => [150 + lane * 106 / 100, 43 + (time - CRASHES[0]) * UPRIGHT_SCALE / 100],
             false => [time, 138 + lane * 88 / 100],
         }
     }
@@ -58,6 +61,11 @@ impl Frame {
     /// Returns the first value in a wide picture, and the second in an upright one.
     pub fn pick<T>(self, wide: T, upright: T) -> T {
         if self.is_upright { upright } else { wide }
+    }
+
+    /// Returns the time from a PREPARE's arrival to the lock, and from there to the vote. It keeps their names apart.
+    fn locking_time(self) -> i32 {
+        self.pick(5, 16)
     }
 
     fn line(self, class: &'static str, [from, to]: [i32; 2], lane: i32, tone: Tone) -> Html {
@@ -82,12 +90,12 @@ struct Route {
 }
 
 impl Route {
-    fn prepare(bank: Participant) -> Route {
-        Route { times: [-30, -5].map(|by| PREPARED[bank as usize] + by), lanes: [0, lane(bank)] }
+    fn prepare(bank: Participant, frame: Frame) -> Route {
+        Route { times: [-30, -frame.locking_time()].map(|by| PREPARED[bank as usize] + by), lanes: [0, lane(bank)] }
     }
 
-    fn vote(bank: Participant) -> Route {
-        Route { times: [5, 30].map(|by| PREPARED[bank as usize] + by), lanes: [lane(bank), 0] }
+    fn vote(bank: Participant, frame: Frame) -> Route {
+        Route { times: [frame.locking_time(), 30].map(|by| PREPARED[bank as usize] + by), lanes: [lane(bank), 0] }
     }
 
     fn tell(bank: Participant) -> Route {
@@ -141,7 +149,7 @@ impl Diagram<'_> {
                 <g class={unseen}>{ self.coordinator() }{ self.bank(A) }</g>
                 { self.bank(B) }
                 <g>{ events(true) }</g>
-                <g class={unseen}><g>{ events(false) }</g>{ self.ending(A) }{ self.ana() }</g>
+                <g class={unseen}><g>{ events(false) }</g>{ self.ending(A) }{ for (!self.frame.is_upright).then(|| self.ana()) }</g>
                 { self.ending(B) }
             </>
         }
@@ -153,7 +161,7 @@ impl Diagram<'_> {
 
     fn names(&self) -> Html {
         let name = |(name, lane): (&str, i32)| {
-            let at = self.frame.pick(self.frame.at(44, lane), [self.frame.at(0, lane)[0], 17]);
+            let at = self.frame.pick(self.frame.at(44, lane), [self.frame.at(0, lane)[0], 15]);
             html! { <g class="server">{ server_box_with_overshoot(at, [76, 24], 2) }{ lines("", at, 13, name) }</g> }
         };
         [("Bank A", lane(A)), ("Coordinator", 0), ("Bank B", lane(B))].into_iter().map(name).collect()
@@ -164,7 +172,7 @@ impl Diagram<'_> {
         let (frame, crash) = (self.frame, self.run.crash());
         let down_from = crash.map_or(END, |_| time_of(crash));
         let prevented = |step: &Step| match *step {
-            Step::Ask(bank) => Route::prepare(bank).arrow(frame, "dashed thin unsent", Tone::Ghost),
+            Step::Ask(bank) => Route::prepare(bank, frame).arrow(frame, "dashed thin unsent", Tone::Ghost),
             Step::Decide => self.log_record(Tone::Ghost, "empty"),
             Step::Tell(bank) => Route::tell(bank).arrow(frame, "dashed thin unsent", Tone::Ghost),
         };
@@ -178,7 +186,7 @@ impl Diagram<'_> {
     }
 
     fn log_record(&self, tone: Tone, record: &str) -> Html {
-        let (size, gap) = self.frame.pick(([46, 32], '\n'), ([80, 20], ' '));
+        let (size, gap) = self.frame.pick(([46, 32], '\n'), ([80, 16], ' '));
         chip(self.frame.at(LOGGED, 0), size, tone, SMALL, &format!("log:{gap}{record}"))
     }
 
@@ -251,13 +259,18 @@ impl Diagram<'_> {
     }
 
     fn event(&self, event: CommitEvent, on_vote: Option<&Callback<()>>) -> Html {
-        let recovery = |label: &str| chip(self.frame.at(self.recovery(), 0), [64, 32], Tone::Ink, SMALL, label);
+        let recovery_at = self.frame.at(self.recovery() + self.frame.pick(0, RESOLVING), 0);
+        let recovery = |label: &str| chip(recovery_at, [64, self.frame.pick(32, 30)], Tone::Ink, SMALL, label);
         let has_logged = || self.events().iter().any(|event| matches!(event, CommitEvent::Log(_)));
         match event {
-            CommitEvent::Prepare(to) => self.message(Route::prepare(to), 42, "PREPARE"),
+            CommitEvent::Prepare(to) => {
+                self.message(Route::prepare(to, self.frame), self.frame.pick(42, 52), "PREPARE")
+            }
             CommitEvent::Vote { from, is_yes } => self.vote(from, is_yes, on_vote.filter(|_| from == B)),
             CommitEvent::Log(decision) => self.log_record(Tone::Pen, strings::verb(decision)),
-            CommitEvent::Tell(to, decision) => self.message(Route::tell(to), 46, strings::message(decision)),
+            CommitEvent::Tell(to, decision) => {
+                self.message(Route::tell(to), self.frame.pick(46, 52), strings::message(decision))
+            }
             CommitEvent::AskPeer { from, answer } => {
                 let question = Route { times: [472, 490], lanes: [lane(from), lane(from.peer())] };
                 let reply = Route { times: [502, ANSWERED], lanes: [lane(from.peer()), lane(from)] };
@@ -282,7 +295,7 @@ impl Diagram<'_> {
     }
 
     fn vote(&self, from: Participant, is_yes: bool, on_press: Option<&Callback<()>>) -> Html {
-        let (route, name) = (Route::vote(from), if is_yes { "YES" } else { "NO" });
+        let (route, name) = (Route::vote(from, self.frame), if is_yes { "YES" } else { "NO" });
         let Some(on_press) = on_press else { return self.message(route, 30, name) };
         let [x, y] = route.along(self.frame, 30);
         let label = html! {
@@ -305,7 +318,7 @@ impl Diagram<'_> {
             Some((at, Decision::Abort)) => {
                 html! { <>{ disc(at, 10, Tone::Ink) }{ glyph(icon::CROSS, at, Tone::Ink) }</> }
             }
-            None if self.reveal == Reveal::Everything => self.waiting_payments(bank),
+            None if self.reveal == Reveal::Everything && !self.frame.is_upright => self.waiting_payments(bank),
             None => Html::default(),
         };
         let unless_violated = |tone| if self.is_violated() { Tone::Bad } else { tone };
@@ -316,19 +329,21 @@ impl Diagram<'_> {
             Some(_) if bank == A => ("committed\nAna −£80", unless_violated(Tone::Pen)),
             Some(_) => ("committed\nShop +£80", unless_violated(Tone::Pen)),
         };
-        let [x, y] = self.frame.at(636, lane(bank));
-        let (at, size) = self.frame.pick(([x, y], [88, 40]), ([x, 404], [80, 40]));
-        html! { <g><g>{ moment }</g>{ chip(at, size, tone, 13, state) }</g> }
+        let state = match self.frame.is_upright {
+            true => chip([if bank == A { 72 } else { 228 }, 289], [136, 20], tone, 13, &state.replace('\n', ": ")),
+            false => chip(self.frame.at(636, lane(bank)), [88, 40], tone, 13, state),
+        };
+        html! { <g><g>{ moment }</g>{ state }</g> }
     }
 
     fn waiting_payments(&self, bank: Participant) -> Html {
         let coin = |nth: i32| {
-            let at = self.beside(END - 10 - nth * self.frame.pick(19, 27), bank);
+            let at = self.beside(END - 10 - nth * 19, bank);
             html! { <>{ disc(at, 8, Tone::Ink) }{ lines("", at, SMALL, "£") }</> }
         };
         let [x, y] = self.beside(END - 4 - N_COINS * 19, bank);
-        let note = (!self.frame.is_upright).then(|| text("end soft haloed", [x, y + 4], SMALL, "payments wait"));
-        (0..N_COINS).map(coin).chain(note).collect()
+        let note = text("end soft haloed", [x, y + 4], SMALL, "payments wait");
+        (0..N_COINS).map(coin).chain([note]).collect()
     }
 
     fn is_violated(&self) -> bool {
@@ -342,7 +357,6 @@ impl Diagram<'_> {
             Verdict::Agreed(Decision::Commit) => Expression::Good,
             _ => Expression::Calm,
         };
-        let (at, scale, name_at) = self.frame.pick(([636, 130], ".6", [636, 172]), ([150, 395], ".42", [150, 427]));
-        html! { <>{ avatar(0, at, scale, expression) }{ text("", name_at, SMALL, "Ana") }</> }
+        html! { <>{ avatar(0, [636, 130], ".6", expression) }{ text("", [636, 172], SMALL, "Ana") }</> }
     }
 }

@@ -38,6 +38,7 @@ pub const AT_LEAST_ONCE: &str = "Charged at least once: no payment is lost";
 pub const ASKING: &str = "The queue delivers Ana’s payment to consumer A, which takes these steps in order.";
 /// The label of the time that the message spends in the queue.
 pub const KEPT: &str = "message kept until an ack";
+pub const KEPT_SHORT: &str = "kept until ack";
 
 pub const MAIN_IDEA: &str = "Exactly-once is at-least-once delivery plus an idempotent consumer";
 pub const MAIN_IDEA_TEXT: [&str; 2] = [

@@ -24,6 +24,8 @@ const END: i32 = 586;
 const DELIVERED: i32 = 13;
 const FIRST_STEP: i32 = 28;
 const STEP: i32 = 68;
+/// The length of a span of time in the upright picture, in per cent of that in the wide one.
+const UPRIGHT_SCALE: i32 = 47;
 
 /// The direction of time, and the positions across it.
 struct Frame {
@@ -35,7 +37,7 @@ struct Frame {
 }
 
 const WIDE: Frame = Frame { is_upright: false, queue: 40, consumers: [100, 166], database: 230 };
-const UPRIGHT: Frame = Frame { is_upright: true, queue: 36, consumers: [116, 190], database: 262 };
+const UPRIGHT: Frame = Frame { is_upright: true, queue: 35, consumers: [114, 204], database: 264 };
 
 /// Renders the picture. With `on_point`, its crash points are controls.
 pub fn render(vm: &PictureVm, is_narrow: bool, on_point: Option<&Callback<usize>>) -> Html {
@@ -93,8 +95,17 @@ fn removal_time(vm: &PictureVm) -> Option<i32> {
             let mut drawn = std::iter::once(&vm.first).chain(&vm.last);
             drawn.find(|consumer| consumer.index == index).and_then(ack_time).unwrap_or(LATE_ACK)
         }
-        Removal::DeadLetter => END - 10,
+        Removal::DeadLetter => END - 28,
     })
+}
+
+/// Breaks a text at the space nearest to its middle.
+fn in_two_lines(text: &str) -> String {
+    let spaces = text.match_indices(' ').map(|(at, _)| at);
+    match spaces.min_by_key(|at| at.abs_diff(text.len() / 2)) {
+        Some(at) => format!("{}\n{}", &text[..at], &text[at + 1..]),
+        None => text.to_owned(),
+    }
 }
 
 impl Frame {
@@ -103,7 +114,7 @@ impl Frame {
     }
 
     fn at(&self, time: i32, across: i32) -> [i32; 2] {
-        self.pick([time, across], [across, 38 + (time - START) * 68 / 100])
+        self.pick([time, across], [across, 37 + (time - START) * UPRIGHT_SCALE / 100])
     }
 
     fn middle(&self) -> i32 {
@@ -124,7 +135,7 @@ impl Frame {
     }
 
     fn lanes(&self) -> Html {
-        let name_at = |across| self.pick([44, across], [across, 16]);
+        let name_at = |across| self.pick([44, across], [across, 15]);
         let lane = |name, across| {
             html! {
                 <g>
@@ -151,7 +162,7 @@ impl Frame {
         let note = match self.is_upright {
             true => html! {
                 <g transform={format!("translate({} {}) rotate(90)", x - 24, y + 16)}>
-                    { text("start doubt haloed", [0, 0], SMALL, strings::KEPT) }
+                    { text("start doubt haloed", [0, 0], SMALL, strings::KEPT_SHORT) }
                 </g>
             },
             false => text("start doubt haloed", [x - 13, outer_y + 2], SMALL, strings::KEPT),
@@ -175,12 +186,15 @@ impl Frame {
         };
         let timeout = self.at(REDELIVERY + DELIVERED, self.queue);
         let label = format!("no ack in\n{}", vm.visibility_timeout);
-        let note_at = self.pick([REDELIVERY.midpoint(END), 264], [150, 425]);
+        let note = match self.is_upright {
+            true => lines("soft", [self.queue.midpoint(self.database), 284], SMALL, &in_two_lines(&vm.note)),
+            false => text("soft haloed", [REDELIVERY.midpoint(END), 264], SMALL, vm.note.clone()),
+        };
         html! {
             <g>
                 { self.consumer(vm, last) }
                 { chip(timeout, [self.pick(76, 58), 32], Tone::Ink, SMALL, &label) }
-                { text("soft haloed", note_at, SMALL, vm.note.clone()) }
+                { note }
             </g>
         }
     }
@@ -193,13 +207,15 @@ impl Frame {
         let (centre, size) = ([left.midpoint(right), top.midpoint(bottom)], [right - left, bottom - top]);
         let is_first = consumer.index == 0;
         let (name, gap) = if is_first { ("deliver", self.pick(10, 14)) } else { ("redeliver", self.pick(17, 30)) };
+        let name_at = self.at(start + DELIVERED + self.pick(1, 3), self.middle());
         let lookup = consumer.lookup.map(|lookup| {
             let label = match lookup {
                 Lookup::Missing => "no key",
                 Lookup::Found => "key found",
                 Lookup::FoundError => "error found",
             };
-            self.labelled_arrow(start + DELIVERED - 5, [self.database - 3, far + 3], Tone::Grey, label)
+            let time = start + DELIVERED + self.pick(-5, 17);
+            self.labelled_arrow(time, [self.database - 3, far + 3], Tone::Grey, label)
         });
         let crash = consumer.crash_at.map(|step| {
             let time = gap_time(consumer, step);
@@ -210,7 +226,7 @@ impl Frame {
         html! {
             <g>
                 <g class="server">{ server_box_with_overshoot(centre, size, 2) }</g>
-                { lines("", self.at(start + DELIVERED + 1, self.middle()), 16, &strings::server(consumer.index).to_string()) }
+                { lines("", name_at, self.pick(16, 13), &strings::server(consumer.index).to_string()) }
                 <g>{ for vm.transaction.map(|first| self.transaction(consumer, first)) }</g>
                 { self.labelled_arrow(start + DELIVERED, [self.queue + gap, near - 3], Tone::Pen, name) }
                 <g>{ for lookup }</g>
@@ -237,11 +253,14 @@ impl Frame {
     /// Renders a step, and its effect on the queue or the database.
     fn step(&self, consumer: &ConsumerVm, step: Step, status: StepStatus) -> Html {
         let (name, time) = (strings::step_name(step), step_time(consumer, step).unwrap_or_default());
+        // An upright step has one line, which fits only the last word of its name beside a remark.
+        let last_word = name.rsplit(' ').next().unwrap_or(name);
+        let with_remark = |remark| self.pick(format!("{name}\n{remark}"), format!("{last_word} {remark}"));
         let (tone, label) = match status {
             StepStatus::Done => (Tone::Pen, name.to_owned()),
             StepStatus::Duplicate => (Tone::Red, name.to_owned()),
-            StepStatus::Failed => (Tone::Bad, format!("{name}\nfails")),
-            StepStatus::RolledBack => (Tone::Ghost, format!("{name}\nundone")),
+            StepStatus::Failed => (Tone::Bad, with_remark("fails")),
+            StepStatus::RolledBack => (Tone::Ghost, with_remark("undone")),
             StepStatus::NotDone => (Tone::Ghost, name.to_owned()),
         };
         let is_done = matches!(status, StepStatus::Done | StepStatus::Duplicate);
@@ -254,7 +273,7 @@ impl Frame {
             _ => None,
         };
         let at = self.at(time, self.middle() + self.pick(3, 0));
-        html! { <g>{ chip(at, [58, 29], tone, SMALL, &label) }<g>{ for effect }</g></g> }
+        html! { <g>{ chip(at, self.pick([58, 29], [78, 18]), tone, SMALL, &label) }<g>{ for effect }</g></g> }
     }
 
     /// Renders a write to the database.
@@ -299,15 +318,16 @@ impl Frame {
             Some(_) => (Tone::Bad, Expression::Bad),
         };
         let account = vm.n_paid.map_or("?".to_owned(), |n| strings::charged(n).replacen(' ', "\n", 1));
-        let place = |across| self.pick([638, across], [across, 396]);
-        let size = self.pick([84, 40], [68, 34]);
-        let (ana_at, scale, name_at) = self.pick(([638, 126], ".6", [638, 168]), ([326, 384], ".5", [326, 421]));
+        let place = |across| self.pick([638, across], [across, 284]);
+        let size = self.pick([84, 40], [66, 30]);
         html! {
             <g>
                 { chip(place(self.queue), size, queue_tone, self.pick(13, SMALL), queue) }
-                { chip(place(self.database), size, tone, 13, &account) }
-                { avatar(0, ana_at, scale, expression) }
-                { text("", name_at, SMALL, "Ana") }
+                { chip(place(self.database), size, tone, self.pick(13, SMALL), &account) }
+                if !self.is_upright {
+                    { avatar(0, [638, 126], ".6", expression) }
+                    { text("", [638, 168], SMALL, "Ana") }
+                }
             </g>
         }
     }

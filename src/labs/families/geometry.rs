@@ -1,11 +1,11 @@
-//! Where the parts of the picture go: three lanes over the data centres A, C and B, and a panel beside or below them.
+//! Where the parts of the picture go: three lanes over the data centres A, C and B, and a panel beside them.
 
 use crate::viz::sketch::{self, Curve};
 
 /// The height of the data centres' headings.
-pub const HEAD: i32 = 22;
+pub const HEAD: i32 = 20;
 pub const LANE_HEIGHT: i32 = 93;
-/// The height of the lanes with their headings and their legend.
+/// The height of the wide lanes with their headings and their legend.
 pub const HEIGHT: i32 = 320;
 pub const SERVER_HEIGHT: i32 = 40;
 /// The servers from left to right. C is in the middle, so that Ana and Ben are at the two ends.
@@ -39,7 +39,7 @@ impl Geometry {
     /// Returns the geometry of the lanes alone.
     pub fn without_panel(is_narrow: bool) -> Geometry {
         let lanes = Geometry::with_third_client(is_narrow);
-        Geometry { size: [lanes.width, HEIGHT], ..lanes }
+        Geometry { size: [lanes.width, lanes.size[1]], ..lanes }
     }
 
     pub fn server_x(&self, server: u8) -> i32 {
@@ -57,7 +57,6 @@ impl Geometry {
         match site {
             0 => [margin, middle(lane)],
             1 => [self.width - margin, middle(lane)],
-            _ if self.is_narrow => [60 + 119 * lane, HEIGHT + 62],
             _ => [self.width.midpoint(self.size[0]), middle(lane)],
         }
     }

@@ -136,6 +136,16 @@ impl LaneView<'_> {
         }
     }
 
+    /// Writes the result of data centre C's client opposite the lane's name.
+    pub fn third_client_line(&self) -> Html {
+        let Some(client) = self.lane().clients[2] else { return Html::default() };
+        let name = words::client_name(client.operation().client);
+        let server = words::server_name(client.operation().replica);
+        let status = fitted(&words::status(&client, true), 76);
+        let class = if client.status.is_anomaly() { "end haloed red" } else { "end haloed" };
+        text(class, [self.geometry.width - 5, top(self.index) + 15], SMALL, format!("{name} at {server}: {status}"))
+    }
+
     fn bar_length(&self, client: &Client) -> i32 {
         let full = BAR_WIDTH as u64;
         (client.waited.0 * full).div_ceil(BAR_HOPS * self.frame.hop.0).min(full) as i32

@@ -6,7 +6,6 @@ use super::faults::SiteState;
 use super::geometry::{COLUMNS, Geometry, HEIGHT, top};
 use super::lane_svg::LaneView;
 use super::scorecard::Scorecard;
-use super::strings::family;
 use super::view_model::Frame;
 use super::words;
 use crate::viz::primitives::text;
@@ -15,7 +14,7 @@ use crate::viz::sketch::{SMALL, Tone, picture, pressable, rounded_rect, stroke};
 /// The height of a data centre.
 const SITE_HEIGHT: i32 = top(3) - 3;
 
-/// What is drawn beside the lanes, or below them on a phone.
+/// What is drawn beside the lanes. A phone has no room for the scorecard, and one line for each third client.
 #[derive(Clone)]
 pub enum Panel {
     Scorecard(Box<Scorecard>),
@@ -44,6 +43,8 @@ impl Picture {
         };
         let lanes = [0, 1, 2].map(|index| LaneView { frame, geometry, index });
         let (panel, can_run) = match &self.panel {
+            Panel::Scorecard(_) if self.is_narrow => (Html::default(), false),
+            Panel::ThirdClient if self.is_narrow => (lanes.iter().map(LaneView::third_client_line).collect(), false),
             Panel::Scorecard(scorecard) => (scorecard.view(geometry), scorecard.on_run.is_some()),
             Panel::ThirdClient => (third_client(&lanes), false),
             Panel::None => (Html::default(), false),
@@ -53,7 +54,7 @@ impl Picture {
                 { for COLUMNS.map(|server| site(frame, geometry, server)) }
                 { for [0, 1].map(|server| rift(frame, geometry, server)) }
                 { for lanes.iter().map(LaneView::view) }
-                { self.legend(geometry) }
+                { for (!self.is_narrow).then(|| self.legend(geometry)) }
                 { panel }
                 <g>{ for COLUMNS.iter().filter_map(|server| self.site_button(frame, geometry, *server)) }</g>
             </>
@@ -63,7 +64,7 @@ impl Picture {
 
     fn legend(&self, geometry: Geometry) -> Html {
         let [w, r] = self.quorums;
-        let quorums = format!("{}W = {w}, R = {r}", if self.is_narrow { "" } else { "Leaderless: N = 3, " });
+        let quorums = format!("Leaderless: N = 3, W = {w}, R = {r}");
         html! {
             <g>
                 { stroke("thick", "M8 311h22".to_owned(), Tone::Pen) }
@@ -100,7 +101,7 @@ fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
     html! {
         <g>
             { rounded_rect(corner, size, 5, if state == SiteState::Down { Tone::Ghost } else { Tone::Paper }) }
-            { text(class, [geometry.server_x(server), 17], SMALL, words::site(server, state, geometry.is_narrow)) }
+            { text(class, [geometry.server_x(server), 16], SMALL, words::site(server, state, geometry.is_narrow)) }
         </g>
     }
 }
@@ -108,7 +109,7 @@ fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
 /// Draws the partition between C and another server across all lanes. A healed one leaves a faint trace.
 fn rift(frame: &Frame, geometry: Geometry, server: u8) -> Html {
     let (x, swing) = (geometry.gap_x(server), if geometry.is_narrow { 2 } else { 4 });
-    let corner = |i: i32| format!("L{} {}", x + if i % 2 == 0 { -swing } else { swing }, 20 + i * 14);
+    let corner = |i: i32| format!("L{} {}", x + if i % 2 == 0 { -swing } else { swing }, 18 + i * 14);
     let path = || format!("M{x} 6") + &(0..21).map(corner).collect::<String>();
     let is_cut = frame.faults.is_cut(server, 2);
     html! {
@@ -121,24 +122,15 @@ fn rift(frame: &Frame, geometry: Geometry, server: u8) -> Html {
 
 /// Draws the client of data centre C once for each lane.
 fn third_client(lanes: &[LaneView; 3]) -> Html {
-    let Geometry { is_narrow, width, size, .. } = lanes[0].geometry;
+    let Geometry { width, size, .. } = lanes[0].geometry;
     let client = |lane: &LaneView| {
-        let [x, _] = lane.geometry.client(2, lane.index);
-        let design = family(lane.frame.lanes[lane.index as usize].family);
-        let surround = match is_narrow {
-            true => text("", [x, HEIGHT + 29], SMALL, design),
-            false => stroke("thin", format!("M{width} {}H{}", top(lane.index), size[0]), Tone::Paper),
-        };
-        html! { <g>{ surround }{ lane.client(2) }</g> }
-    };
-    let (border, heading) = match is_narrow {
-        true => (format!("M0 {HEIGHT}H{width}"), [width / 2, HEIGHT + 14]),
-        false => (format!("M{width} 0V{HEIGHT}"), [width.midpoint(size[0]), 17]),
+        let border = stroke("thin", format!("M{width} {}H{}", top(lane.index), size[0]), Tone::Paper);
+        html! { <g>{ border }{ lane.client(2) }</g> }
     };
     html! {
         <g>
-            { stroke("thin", border, Tone::Plain) }
-            { text("soft", heading, SMALL, "client of C") }
+            { stroke("thin", format!("M{width} 0V{HEIGHT}"), Tone::Plain) }
+            { text("soft", [width.midpoint(size[0]), 16], SMALL, "client of C") }
             { for lanes.iter().map(client) }
         </g>
     }

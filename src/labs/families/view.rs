@@ -67,7 +67,7 @@ pub fn FamiliesLab() -> Html {
     };
     let can_act = can_change_steps(&session) && !embed::hides("act");
     let has_scorecard = !comparison.has_third_client();
-    let case_list = (!has_scorecard).then(|| case_list(&scorecard)).flatten();
+    let case_list = (!has_scorecard || layout.viewport.is_narrow).then(|| case_list(&scorecard)).flatten();
     let picture = Picture {
         is_narrow: layout.viewport.is_narrow,
         panel: if has_scorecard { Panel::Scorecard(Box::new(scorecard)) } else { Panel::ThirdClient },
@@ -175,7 +175,12 @@ fn case_list(scorecard: &Scorecard) -> Option<Html> {
     let on_select =
         scorecard.on_run.as_ref()?.filter_reform(move |chosen| CASES.into_iter().find(|it| name(*it) == chosen));
     let on_select = Callback::from(move |chosen| on_select.emit(chosen).unwrap_or_default());
-    Some(select(strings::CASE, options.collect(), strings::OWN_STEPS, on_select))
+    Some(select(
+        strings::CASE,
+        options.collect(),
+        &scorecard.current.map_or(strings::OWN_STEPS.to_owned(), name),
+        on_select,
+    ))
 }
 
 fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>) -> Html {

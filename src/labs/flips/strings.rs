@@ -20,8 +20,9 @@ pub const ON_THE_WAY: &str = "Bits on the way";
 pub const SUM: &str = "sum of the characters";
 pub const ONES: &str = "number of ones";
 pub const CHECK_BITS: &str = "Check bits";
-pub const ANA_SENDS: &str = "Ana sends";
-pub const BANK_COMPUTES: &str = "Bank computes";
+/// The headings of the check bits, each for the wide and for the narrow picture.
+pub const ANA_SENDS: [&str; 2] = ["Ana sends", "Ana"];
+pub const BANK_COMPUTES: [&str; 2] = ["Bank computes", "Bank"];
 /// Shown in place of check bits that cannot be recomputed, because characters are missing.
 pub const INCOMPLETE: &str = "gap";
 /// The key to the ring in the wide and in the narrow picture.

@@ -11,12 +11,17 @@ use crate::viz::sketch::{self, SMALL, Tone, chip, rounded_rect, stroke};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
+    /// Whether to leave out the characters' values, the codes' recipes and what the bank does next.
+    is_narrow: bool,
     /// Origin of the bit grid. `pitch` is the distance between bits. `style.css` overlays the buttons at the same
     /// positions, as fractions of the picture.
     bits: [i32; 2],
     pitch: [i32; 2],
     /// X coordinates of the sent and the received characters. Their values are [`VALUE_OFFSET`] further right.
     characters: [i32; 2],
+    /// X coordinates of the headings above those characters, and of the totals below them.
+    headings_x: [i32; 2],
+    totals_x: [i32; 2],
     /// Baselines of the sum and of the number of ones.
     totals: [i32; 2],
     /// Left and right edge of the table of codes, and the top of its first row.
@@ -31,9 +36,12 @@ struct Geometry {
 const VALUE_OFFSET: i32 = 24;
 
 const WIDE: Geometry = Geometry {
+    is_narrow: false,
     bits: [56, 26],
     pitch: [25, 30],
     characters: [14, 270],
+    headings_x: [26, 282],
+    totals_x: [38, 294],
     totals: [286, 306],
     table: [322, 682, 26],
     row_height: 54,
@@ -41,13 +49,16 @@ const WIDE: Geometry = Geometry {
     font_size: 13,
 };
 const NARROW: Geometry = Geometry {
-    bits: [59, 20],
-    pitch: [30, 24],
-    characters: [14, 314],
-    totals: [226, 241],
-    table: [4, 354, 266],
-    row_height: 32,
-    columns: [122, 206, 248],
+    is_narrow: true,
+    bits: [18, 20],
+    pitch: [24, 28],
+    characters: [9, 218],
+    headings_x: [14, 208],
+    totals_x: [16, 210],
+    totals: [260, 275],
+    table: [232, 357, 20],
+    row_height: 56,
+    columns: [260, 329, 232],
     font_size: SMALL,
 };
 
@@ -59,7 +70,7 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
         <g class="flips-picture">
             { geometry.headings() }
             { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
-            <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit, is_narrow)) }</g>
+            <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit)) }</g>
             { geometry.totals(config, is_asking) }
             { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, is_asking)) }
         </g>
@@ -73,12 +84,14 @@ impl Geometry {
         let (above_bits, above_table) = (self.bits[1] - 7, self.table[2] - 7);
         html! {
             <>
-                { text("soft", [self.characters[0] + VALUE_OFFSET / 2, above_bits], SMALL, strings::SENT) }
-                { text("start soft", [self.bits[0] + 4, above_bits], SMALL, strings::ON_THE_WAY) }
-                { text("soft", [self.characters[1] + VALUE_OFFSET / 2, above_bits], SMALL, strings::ARRIVES) }
-                { text("start soft", [self.table[0], above_table], SMALL, strings::CHECK_BITS) }
-                { text("soft", [self.columns[0], above_table], SMALL, strings::ANA_SENDS) }
-                { text("soft", [self.columns[1], above_table], SMALL, strings::BANK_COMPUTES) }
+                { text("soft", [self.headings_x[0], above_bits], SMALL, strings::SENT) }
+                { text("soft", [self.bits[0] + 4 * self.pitch[0], above_bits], SMALL, strings::ON_THE_WAY) }
+                { text("soft", [self.headings_x[1], above_bits], SMALL, strings::ARRIVES) }
+                if !self.is_narrow {
+                    { text("start soft", [self.table[0], above_table], SMALL, strings::CHECK_BITS) }
+                }
+                { text("soft", [self.columns[0], above_table], SMALL, strings::ANA_SENDS[usize::from(self.is_narrow)]) }
+                { text("soft", [self.columns[1], above_table], SMALL, strings::BANK_COMPUTES[usize::from(self.is_narrow)]) }
             </>
         }
     }
@@ -103,7 +116,9 @@ impl Geometry {
             html! {
                 <>
                     { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), strings::letter)) }
-                    { text(value_class, [x + VALUE_OFFSET, y], SMALL, byte.map(|byte| byte.to_string()).unwrap_or_default()) }
+                    if !self.is_narrow {
+                        { text(value_class, [x + VALUE_OFFSET, y], SMALL, byte.map(|byte| byte.to_string()).unwrap_or_default()) }
+                    }
                 </>
             }
         };
@@ -129,16 +144,16 @@ impl Geometry {
     }
 
     /// Renders a ring around the bit that ECC memory flips, and its key.
-    fn ecc_mark(&self, number: u32, is_narrow: bool) -> Html {
+    fn ecc_mark(&self, number: u32) -> Html {
         let ring = |[x, y]: [i32; 2], [width, height]: [i32; 2]| {
             html! { <g class="ecc-ring">{ rounded_rect([x - width / 2, y - height / 2], [width, height], 6, Tone::Ink) }</g> }
         };
-        let [x, y] = if is_narrow { [self.bits[0] + 140, self.bits[1] - 11] } else { [self.table[0] + 6, 308] };
+        let [x, y] = if self.is_narrow { [self.bits[0] + 56, 290] } else { [self.table[0] + 6, 308] };
         html! {
             <>
                 { ring(self.bit_centre(number), self.bit_size().map(|side| side + 6)) }
                 { ring([x, y], [12, 12]) }
-                { text("start soft", [x + 11, y + 4], SMALL, strings::ECC_KEY[usize::from(is_narrow)]) }
+                { text("start soft", [x + 11, y + 4], SMALL, strings::ECC_KEY[usize::from(self.is_narrow)]) }
             </>
         }
     }
@@ -146,7 +161,7 @@ impl Geometry {
     /// Renders the two totals from which the checksum and the parity bit follow, as sent and as they arrive.
     fn totals(&self, config: &FlipsConfig, is_asking: bool) -> Html {
         let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
-        let [left, right] = self.characters.map(|x| x + VALUE_OFFSET);
+        let [left, right] = self.totals_x;
         let line = |name: &'static str, y: i32, total: fn(u64) -> u32| {
             let (sent, arrived) = (total(config.message), arrived.map(total));
             let class = if arrived.is_some_and(|arrived| arrived != sent) { "red" } else { "" };
@@ -184,16 +199,23 @@ impl Geometry {
             outcome => (verdict_class(outcome), strings::verdict_with_symbol(outcome), strings::action(result)),
         };
         let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };
+        // A narrow row has the name above the check bits, and the verdict below them.
+        let name_y = if self.is_narrow { y - 14 } else { y - 2 };
+        let verdict_y = if self.is_narrow { y + 22 } else { y - 2 };
+        let sign_size = if self.is_narrow { 13 } else { 16 };
+        let chip_size = if self.is_narrow { [56, 18] } else { [68, 24] };
         html! {
             <g>
                 { stroke("thin", format!("M{left} {top}H{right}"), Tone::Paper) }
-                { text("start", [left, y - 2], self.font_size, strings::code(code)) }
-                { text("start soft", [left, y + SMALL], SMALL, strings::recipe(code)) }
-                { chip([sent_x, y], [68, 24], Tone::Wash, font_size, &strings::check_bits(code, result.sent_check)) }
-                { text("", [(sent_x + recomputed_x) / 2, y + 5], 16, sign) }
-                { chip([recomputed_x, y], [68, 24], tone, if sign.is_empty() { SMALL } else { font_size }, &recomputed) }
-                { text(class, [verdict_x, y - 2], self.font_size, verdict) }
-                { text(class, [verdict_x, y + SMALL], SMALL, action) }
+                { text("start", [left, name_y], self.font_size, strings::code(code)) }
+                { chip([sent_x, y], chip_size, Tone::Wash, font_size, &strings::check_bits(code, result.sent_check)) }
+                { text("", [(sent_x + recomputed_x) / 2, y + 5], sign_size, sign) }
+                { chip([recomputed_x, y], chip_size, tone, if sign.is_empty() { SMALL } else { font_size }, &recomputed) }
+                { text(class, [verdict_x, verdict_y], self.font_size, verdict) }
+                if !self.is_narrow {
+                    { text(class, [verdict_x, y + SMALL], SMALL, action) }
+                    { text("start soft", [left, y + SMALL], SMALL, strings::recipe(code)) }
+                }
             </g>
         }
     }

@@ -47,8 +47,15 @@ const WIDE: Geometry = Geometry {
     bar_height: 244,
     ana: [64, 276],
 };
-const TALL: Geometry =
-    Geometry { is_narrow: true, size: [358, 336], left: 5, width: 348, base: 220, bar_height: 176, ana: [28, 296] };
+const NARROW: Geometry = Geometry {
+    is_narrow: true,
+    size: sketch::size(true),
+    left: 5,
+    width: 348,
+    base: 186,
+    bar_height: 142,
+    ana: [28, 262],
+};
 
 /// Ana: the servers that she queries, her expression and her speech bubble.
 struct Client {
@@ -77,7 +84,7 @@ pub fn render_servers(
     is_narrow: bool,
     is_asking: bool,
 ) -> Html {
-    let (geometry, outcome, n) = (if is_narrow { TALL } else { WIDE }, run.outcome(config.strategy), run.nodes.n());
+    let (geometry, outcome, n) = (if is_narrow { NARROW } else { WIDE }, run.outcome(config.strategy), run.nodes.n());
     let shares = (!is_asking).then(|| run.shares(outcome, measure));
     let hot_key = if is_asking { vec![0; n] } else { celebrity_shares(config, run, outcome, measure) };
     let (client, description) = match &shares {
@@ -235,7 +242,7 @@ impl Bars<'_> {
 
     /// Renders the heading and the legend: on the left, or on a phone above and below the bars.
     fn legend(&self, measure: Measure) -> Html {
-        let [x, y] = if self.geometry.is_narrow { [226, 282] } else { [10, 48] };
+        let [x, y] = if self.geometry.is_narrow { [226, 248] } else { [10, 48] };
         let entry = |nth: i32, symbol: Html, label: &'static str| {
             html! { <g transform={format!("translate({x} {})", y + 19 * nth)}>{ symbol }{ text("start soft", [22, 4], SMALL, label) }</g> }
         };
@@ -309,7 +316,7 @@ mod tests {
             for is_narrow in [false, true] {
                 let all = elements(query, Measure::Reads, is_narrow);
                 assert!(bar_parts(&all).all(|part| number(part, "y") >= 2 * SMALL), "{query}");
-                let y = if is_narrow { TALL.base } else { WIDE.base } + 4;
+                let y = if is_narrow { NARROW.base } else { WIDE.base } + 4;
                 let servers: Vec<&Element> =
                     all.iter().filter(|it| it.name == "rect" && number(it, "y") == y).collect();
                 assert_eq!(servers.len(), PlacementConfig::from_query(query).0.nodes().n());

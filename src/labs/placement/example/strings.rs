@@ -19,6 +19,7 @@ pub const HOT_KEY: &str = "The hot key";
 pub const SUB_KEYS: &str = "Salting: sub-keys of the hot key";
 
 pub const KEYS_IN_ORDER: &str = "Keys, in order";
+pub const WRITES: &str = "writes/s";
 pub const READS: &str = "reads/s";
 pub const QUERY: &str = "Ana’s query";
 pub const HOW_TO_PRESS: &str = "Press a key to make it hot, or drag across keys to query them";
@@ -118,7 +119,7 @@ pub fn boundary(config: &ExampleConfig, index: usize) -> [String; 2] {
 }
 
 pub fn writes_legend() -> String {
-    format!("writes/s, max {WRITE_LIMIT}")
+    format!("{WRITES}, max {WRITE_LIMIT}")
 }
 
 /// Returns what stands beside a server's name.

@@ -10,7 +10,7 @@ use super::view_model::{AXIS_HEIGHT, Geometry, HASH_WIDTH, Highlight, KEY_SIZE, 
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::Expression;
 use crate::viz::primitives::text;
-use crate::viz::sketch::{self, Handle, SMALL, Tone, chip, disc, gliding, lines, rect, rounded_rect, stroke};
+use crate::viz::sketch::{self, Handle, SMALL, Tone, chip, disc, gliding, lines, rounded_rect, stroke};
 
 /// The attribute with a key's index.
 pub const KEY: &str = "data-key-index";
@@ -46,8 +46,10 @@ pub(super) fn render(scene: &Scene, interaction: &Interaction) -> Html {
             { for (0..N_SERVERS).map(|index| server(scene, index)) }
             <g>{ by_key(scene.stored_chips().into_iter().map(|chip| stored_chip(scene, chip))) }</g>
             { keys_and_axis(scene, interaction) }
-            { client(scene) }
-            { legend(scene) }
+            if !is_narrow {
+                { client(scene) }
+                { legend(scene) }
+            }
         </>
     };
     let has_controls = interaction.current_key.is_some() || interaction.can_move_boundaries;
@@ -129,7 +131,8 @@ fn thread(scene: &Scene, record: &Record) -> Html {
 
 /// Renders a thread that ends in a question mark.
 fn hidden_thread(scene: &Scene, key: usize) -> Html {
-    let ([x, y], end_y) = (scene.geometry.key_at(key), scene.geometry.fan_y + 26);
+    let [x, y] = scene.geometry.key_at(key);
+    let end_y = scene.geometry.fan_y + if scene.geometry.is_narrow { 16 } else { 26 };
     html! {
         <g>
             { stroke("dashed", format!("M{x} {y}V{end_y}"), Tone::Ink) }
@@ -247,31 +250,36 @@ fn server(scene: &Scene, index: usize) -> Html {
 /// Renders a server's writes with their limit, and below them its reads or its part in the range query.
 fn loads(scene: &Scene, server: usize, [x, y]: [i32; 2]) -> Html {
     let (load, width) = (scene.load(server), scene.geometry.server_size[0]);
-    let length = |rate: u32| (width - 24) * rate.min(TOTAL_WRITES) as i32 / TOTAL_WRITES as i32;
-    let bar = |y: i32, rate: Option<u32>, tone: Tone| {
-        let label = rate.map_or_else(|| "?".to_owned(), |rate| rate.to_string());
-        let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect([x, y], [length(rate), 10], 1, tone));
-        html! {
-            <g>
-                { rounded_rect([x, y], [length(TOTAL_WRITES), 10], 1, Tone::Well) }
-                { for filled }
-                { text(if tone == Tone::Red { "start red" } else { "start" }, [x + width - 20, y + 9], SMALL, label) }
-            </g>
-        }
+    // A phone has no legend, so each bar is thin and has its rate and unit above it.
+    let is_narrow = scene.geometry.is_narrow;
+    let full_length = if is_narrow { width } else { width - 24 };
+    let thickness = if is_narrow { 5 } else { 10 };
+    let [writes_y, reads_y] = if is_narrow { [y + 7, y + 27] } else { [y, y + 18] };
+    let length = |rate: u32| full_length * rate.min(TOTAL_WRITES) as i32 / TOTAL_WRITES as i32;
+    let bar = |y: i32, rate: Option<u32>, unit: &str, tone: Tone| {
+        let number = rate.map_or_else(|| "?".to_owned(), |rate| rate.to_string());
+        let class = if tone == Tone::Red { "start red" } else { "start" };
+        let label = match is_narrow {
+            true => text(class, [x, y - 4], SMALL, format!("{number} {unit}")),
+            false => text(class, [x + width - 20, y + 9], SMALL, number),
+        };
+        let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect([x, y], [length(rate), thickness], 1, tone));
+        html! { <g>{ rounded_rect([x, y], [full_length, thickness], 1, Tone::Well) }{ for filled }{ label }</g> }
     };
+    let query_chip = |tone, label: &str| chip([x + width / 2, y + 24], [width + 2, 16], tone, SMALL, label);
     let second_row = match (scene.config.queried(), load) {
-        (None, _) => bar(y + 18, load.map(|load| load.reads), Tone::Grey),
-        (Some(_), None) => chip([x + width / 2, y + 25], [width + 2, 18], Tone::Ghost, SMALL, "?"),
+        (None, _) => bar(reads_y, load.map(|load| load.reads), strings::READS, Tone::Grey),
+        (Some(_), None) => query_chip(Tone::Ghost, "?"),
         (Some(_), Some(load)) => {
             let tone = if load.is_queried { Tone::Glow } else { Tone::Ghost };
-            chip([x + width / 2, y + 25], [width + 2, 18], tone, SMALL, &strings::query_result(load))
+            query_chip(tone, &strings::query_result(load))
         }
     };
     let tone = if load.is_some_and(|load| load.is_overloaded()) { Tone::Red } else { Tone::Pen };
     html! {
         <>
-            { bar(y, load.map(|load| load.writes), tone) }
-            { stroke("", format!("M{} {}v14", x + length(WRITE_LIMIT), y - 2), Tone::Ink) }
+            { bar(writes_y, load.map(|load| load.writes), strings::WRITES, tone) }
+            { stroke("", format!("M{} {}v{}", x + length(WRITE_LIMIT), writes_y - 2, thickness + 4), Tone::Ink) }
             { second_row }
         </>
     }
@@ -291,20 +299,16 @@ fn client(scene: &Scene) -> Html {
         _ => Expression::Good,
     };
     let words = if scene.is_asking { ["?".to_owned(), String::new()] } else { strings::bubble(config, outcome) };
-    let at = if scene.geometry.is_narrow { [28, 392] } else { [PANEL_WIDTH / 2, 236] };
-    ana(at, scene.geometry.is_narrow, PANEL_WIDTH - 16, expression, words)
+    ana([PANEL_WIDTH / 2, 236], false, PANEL_WIDTH - 16, expression, words)
 }
 
-/// Renders the names of the two rows below the servers: beside them, or on a phone as a legend.
+/// Renders the names of the two rows below the servers.
 fn legend(scene: &Scene) -> Html {
-    let is_narrow = scene.geometry.is_narrow;
-    let row = |nth: i32, class, tone, label: String| {
-        let [x, y] = if is_narrow { [258, 390 + 18 * nth] } else { [9, 292 + 19 * nth] };
-        html! { <g>{ for is_narrow.then(|| rect([x - 19, y - 9], [14, 9], tone)) }{ text(class, [x, y], SMALL, label) }</g> }
-    };
-    let (tone, second) = match scene.config.queried() {
-        Some(_) => (Tone::Glow, strings::QUERY),
-        None => (Tone::Grey, strings::READS),
-    };
-    html! { <>{ row(0, "start pen", Tone::Pen, strings::writes_legend()) }{ row(1, "start soft", tone, second.to_owned()) }</> }
+    let second = if scene.config.queried().is_some() { strings::QUERY } else { strings::READS };
+    html! {
+        <>
+            { text("start pen", [9, 292], SMALL, strings::writes_legend()) }
+            { text("start soft", [9, 311], SMALL, second) }
+        </>
+    }
 }

@@ -12,6 +12,7 @@ pub const AXIS_HEIGHT: i32 = 24;
 pub const HASH_WIDTH: i32 = 20;
 /// Height of a server's header line.
 const HEADER: i32 = 21;
+const CHIP_HEIGHT_MIN: i32 = 14;
 
 /// The picture's layout, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,9 +38,9 @@ impl Geometry {
                 left: 5,
                 width: 348,
                 fan_y: 72,
-                axis_y: 140,
-                servers_y: 192,
-                server_size: [82, 128],
+                axis_y: 106,
+                servers_y: 144,
+                server_size: [82, 112],
             },
             false => Geometry {
                 is_narrow,
@@ -201,10 +202,13 @@ impl Scene {
 
     /// Lays out the `nth` of a server's `n` chips, for the records of one key. Chips shrink as the server fills up.
     fn stored_chip(&self, parts: &[&Record], nth: i32, n: i32) -> StoredChip {
-        let (Geometry { is_narrow, servers_y, server_size: [width, _], .. }, first) = (self.geometry, parts[0]);
+        let (Geometry { is_narrow, servers_y, server_size: [width, height], .. }, first) = (self.geometry, parts[0]);
         let (n_columns, n_rows) = if is_narrow { (1, 4) } else { (2, 3) };
         let n_columns = n_columns + i32::from(n > n_columns * n_rows);
-        let (cell, pitch) = ((width - 6) / n_columns, if n > n_columns * n_rows { 17 } else { 23 });
+        let cell = (width - 6) / n_columns;
+        let n_filled_rows = (n + n_columns - 1) / n_columns;
+        let pitch_max = if n > n_columns * n_rows { 17 } else { 23 };
+        let pitch = pitch_max.min((height - HEADER - 1) / n_filled_rows);
         let key = if cell > 50 { self.config.key(first.key) } else { "" };
         let label = match first.salt {
             None => first.name.clone(),
@@ -213,7 +217,13 @@ impl Scene {
         };
         let x = self.geometry.server_x(first.server) + 3 + nth % n_columns * cell + cell / 2;
         let y = servers_y + HEADER + nth / n_columns * pitch + pitch / 2;
-        StoredChip { key: first.key, id: first.name.clone(), label, at: [x, y], size: [cell - 3, pitch - 3] }
+        StoredChip {
+            key: first.key,
+            id: first.name.clone(),
+            label,
+            at: [x, y],
+            size: [cell - 3, CHIP_HEIGHT_MIN.max(pitch - 3)],
+        }
     }
 }
 

@@ -73,7 +73,8 @@ pub fn RebalancingLab() -> Html {
         layout: layout.clone(),
         offload: job.offload.clone(),
     };
-    let picture = interaction.view(&session, vm, Frame::new(layout.viewport.is_narrow));
+    let frame = Frame::new(layout.viewport.is_narrow, vm.has_photos());
+    let picture = interaction.view(&session, vm, frame);
     let class = classes!("key-picture", (!job.is_settled && job.progress.is_slow).then_some("stale"));
     let stage = html! {
         <>
@@ -130,5 +131,6 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &RebalancingConfig, is_narrow: bool) -> Html {
-    picture(&ViewModel::new(config, &RebalancingRun::compute(config), false), &Frame::new(is_narrow), None)
+    let vm = ViewModel::new(config, &RebalancingRun::compute(config), false);
+    picture(&vm, &Frame::new(is_narrow, vm.has_photos()), None)
 }

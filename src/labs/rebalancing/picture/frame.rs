@@ -5,6 +5,8 @@ use crate::viz::sketch;
 
 /// The smallest row that fits a line of text.
 const PITCH_MIN: i32 = 15;
+/// The room for the headings above upright lanes.
+const LANES_TOP: i32 = 46;
 
 /// The dimensions of one layout, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -12,6 +14,9 @@ pub struct Frame {
     pub(super) is_upright: bool,
     /// Size of the rule's panel, which starts at the origin.
     pub(super) panel: [i32; 2],
+    /// The radii of the ring, and of the keys around it.
+    ring_radius: i32,
+    pub(super) key_radius: i32,
     /// Top left corner and size of the servers' area.
     pub(super) servers: [[i32; 2]; 2],
 }
@@ -24,10 +29,30 @@ pub(super) struct Rows {
 }
 
 impl Frame {
-    pub fn new(is_upright: bool) -> Frame {
+    /// Returns the layout. Photos need a larger rule than generated keys, whose servers need room for their bars.
+    pub fn new(is_upright: bool, has_photos: bool) -> Frame {
         match is_upright {
-            true => Frame { is_upright, panel: [358, 274], servers: [[8, 278], [342, 150]] },
-            false => Frame { is_upright, panel: [340, 320], servers: [[356, 64], [322, 235]] },
+            true if has_photos => Frame {
+                is_upright,
+                panel: [358, 268],
+                ring_radius: 99,
+                key_radius: 123,
+                servers: [[2, 272], [355, 26]],
+            },
+            true => Frame {
+                is_upright,
+                panel: [358, 230],
+                ring_radius: 90,
+                key_radius: 107,
+                servers: [[8, 230], [342, 70]],
+            },
+            false => Frame {
+                is_upright,
+                panel: [340, 320],
+                ring_radius: 118,
+                key_radius: 146,
+                servers: [[356, 64], [322, 235]],
+            },
         }
     }
 
@@ -36,8 +61,7 @@ impl Frame {
     }
 
     pub(super) fn ring(&self, n_positions: u128) -> RingGeometry {
-        let radius = if self.is_upright { 100 } else { 118 };
-        RingGeometry { centre: self.panel.map(|length| length / 2), radius, n_positions }
+        RingGeometry { centre: self.panel.map(|length| length / 2), radius: self.ring_radius, n_positions }
     }
 
     /// Returns the rows of `n` servers. Up to five have the same height.
@@ -48,7 +72,11 @@ impl Frame {
 
     /// Returns the rule's lanes for `n` servers. Beside the servers, they are level with their rows.
     pub(super) fn lanes(&self, n: usize) -> Rows {
-        if self.is_upright { Rows { top: 48, pitch: 220 / n.max(5) as i32 } } else { self.rows(n) }
+        if self.is_upright {
+            Rows { top: LANES_TOP, pitch: (self.panel[1] - LANES_TOP - 2) / n.max(5) as i32 }
+        } else {
+            self.rows(n)
+        }
     }
 
     /// Returns the x coordinate and width of a lane's contents. An upright lane begins with its server's name.

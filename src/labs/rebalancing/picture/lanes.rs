@@ -162,10 +162,15 @@ fn moved_share(vm: &ViewModel, frame: &Frame) -> Html {
     if vm.is_hidden() || vm.tally == Tally::Rejected {
         return lines("soft", [x, y], 40, strings::unknown(vm));
     }
+    let n_columns = if frame.is_upright { 20 } else { 10 };
+    let pitch = if frame.is_upright { 17 } else { 19 };
+    let side = pitch - 3;
+    let half_width = n_columns * pitch / 2 - 1;
+    let half_height = 100 / n_columns * pitch / 2 - 1;
     let square = |nth: i32| {
-        let corner = [x - 94 + nth % 10 * 19, y - 94 + nth / 10 * 19];
-        let filled = ((ppm - nth * 10_000).clamp(0, 10_000) as u32 * 16).div_ceil(10_000) as i32;
-        html! { <g>{ rect(corner, [16, 16], Tone::Plain) }{ for (filled > 0).then(|| rect(corner, [filled, 16], Tone::Pen)) }</g> }
+        let corner = [x - half_width + nth % n_columns * pitch, y - half_height + nth / n_columns * pitch];
+        let filled = ((ppm - nth * 10_000).clamp(0, 10_000) as u32 * side as u32).div_ceil(10_000) as i32;
+        html! { <g>{ rect(corner, [side, side], Tone::Plain) }{ for (filled > 0).then(|| rect(corner, [filled, side], Tone::Pen)) }</g> }
     };
-    html! { <><g>{ for (0..100).map(square) }</g>{ text("soft", [x, y + 112], SMALL, strings::PERCENT_SQUARES) }</> }
+    html! { <><g>{ for (0..100).map(square) }</g>{ text("soft", [x, y + half_height + 18], SMALL, strings::PERCENT_SQUARES) }</> }
 }

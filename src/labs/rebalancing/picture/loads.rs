@@ -1,4 +1,4 @@
-//! The servers with a bar for their generated keys: in rows, or as columns if there are too many servers.
+//! The servers with a bar for their generated keys: in rows, or as columns on a phone or for many servers.
 
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
@@ -19,7 +19,11 @@ pub fn view(vm: &ViewModel, frame: &Frame) -> Html {
     let fair = |server: &Server| fair_share * f64::from(server.node.weight);
     let extent = |server: &Server| fair(server).max(server.load.map_or(0, Load::n_drawn).into());
     let most = vm.servers.iter().map(extent).fold(1.0, f64::max);
-    if frame.rows(vm.servers.len()).are_legible() { rows(vm, most, frame) } else { columns(vm, most, frame) }
+    if !frame.is_upright && frame.rows(vm.servers.len()).are_legible() {
+        rows(vm, most, frame)
+    } else {
+        columns(vm, most, frame)
+    }
 }
 
 /// Renders a server's box with its name and its number of keys.

@@ -46,7 +46,16 @@ pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Ht
         Some(Rule::Ring(rule)) => ring::view(vm, rule, frame, handlers.is_some()),
         rule => lanes::view(vm, rule.as_ref(), frame),
     };
-    let servers = if vm.has_photos() { photo_rows::view(vm, frame, handlers) } else { loads::view(vm, frame) };
+    let servers = match vm.has_photos() {
+        true if frame.is_upright => photo_rows::counts(vm, frame, handlers),
+        true => photo_rows::view(vm, frame, handlers),
+        false => loads::view(vm, frame),
+    };
+    let keys = photo_chips(vm, &rule_spots(vm, frame));
+    let keys = match handlers.filter(|_| frame.is_upright && vm.has_photos()) {
+        Some(handlers) => photo_rows::selector(vm, &handlers.on_select, keys),
+        None => keys,
+    };
     let [width, height] = frame.panel;
     let divider = if frame.is_upright { format!("M0 {height}H{width}") } else { format!("M{width} 0V{height}") };
     let content = html! {
@@ -54,7 +63,7 @@ pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Ht
             <rect class="rule-panel" x="0" y="0" width={width.to_string()} height={height.to_string()} />
             { stroke("thin", divider, Tone::Well) }
             <g class="rule">{ rule }</g>
-            <g class="rule-keys">{ photo_chips(vm, &rule_spots(vm, frame)) }</g>
+            <g class="rule-keys">{ keys }</g>
             <g class="servers">{ servers }</g>
             <g>{ for (!frame.is_upright).then(|| html! { <>{ header(vm) }{ legend(vm) }</> }) }</g>
         </>
@@ -64,10 +73,16 @@ pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Ht
 
 /// Returns the index of the photo that a press at this point selects.
 pub fn photo_at(vm: &ViewModel, frame: &Frame, [x, y]: [i32; 2]) -> Option<usize> {
-    let sides = [rule_spots(vm, frame), photo_rows::spots(vm, frame, 1)];
+    let sides = sides(vm, frame);
     let distances = sides.iter().flat_map(|spots| spots.iter().enumerate());
     let distances = distances.map(|(nth, Spot { at, .. })| ((at[0] - x).pow(2) + (at[1] - y).pow(2), nth));
     distances.min().filter(|(squared, _)| *squared <= REACH.pow(2)).map(|(_, nth)| nth)
+}
+
+/// Returns the photos' places in the rule and, in the wide picture, on the servers.
+fn sides(vm: &ViewModel, frame: &Frame) -> Vec<Vec<Spot>> {
+    let on_servers = (!frame.is_upright).then(|| photo_rows::spots(vm, frame, 1));
+    std::iter::once(rule_spots(vm, frame)).chain(on_servers).collect()
 }
 
 /// Returns the geometry of the ring, if the picture has one.
@@ -150,8 +165,8 @@ mod tests {
     #[test]
     fn every_photo_has_a_place_of_its_own_on_both_sides_and_can_be_pressed_there() {
         for (query, is_upright) in photo_queries().iter().flat_map(|query| [(query, false), (query, true)]) {
-            let (vm, frame) = (view_model(query, false), Frame::new(is_upright));
-            for spots in [rule_spots(&vm, &frame), photo_rows::spots(&vm, &frame, 1)] {
+            let (vm, frame) = (view_model(query, false), Frame::new(is_upright, true));
+            for spots in sides(&vm, &frame) {
                 assert_eq!(spots.len(), 20, "{query}");
                 for (nth, spot) in spots.iter().enumerate() {
                     let gap = |other: &Spot, axis: usize| (spot.at[axis] - other.at[axis]).abs();

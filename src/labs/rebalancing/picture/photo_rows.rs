@@ -1,12 +1,14 @@
 //! The servers A to E, each with a row of Ana's photos. A photo that has moved leaves an outline in its old row.
 
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::loads::server_row;
 use super::{CHIP, Frame, Handlers, Spot, photo_chips, strings};
 use crate::labs::rebalancing::photos::{N_SERVERS, NEWCOMER};
 use crate::labs::rebalancing::settings::SchemeKind;
-use crate::labs::rebalancing::view_model::{Photo, ViewModel};
+use crate::labs::rebalancing::view_model::{Photo, Server, ViewModel};
+use crate::viz::primitives::server_box_with_overshoot;
 use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, falling, lines, pressable, straight, stroke};
 
 const N_ROWS: usize = NEWCOMER as usize + 1;
@@ -23,19 +25,45 @@ pub fn view(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html 
     let flows = if vm.index_of(NEWCOMER).is_some() && vm.kind != SchemeKind::ModN {
         flows_to_newcomer(vm, frame)
     } else {
-        let threads =
-            moved().filter(|_| !frame.is_upright).map(|nth| curve_path(falling(before[nth].at, after[nth].at)));
+        let threads = moved().map(|nth| curve_path(falling(before[nth].at, after[nth].at)));
         stroke("thin faded", threads.collect(), Tone::Pen)
     };
-    let join = handlers.filter(|_| vm.n_servers() == [usize::from(N_SERVERS); 2] && !vm.is_hidden());
+    let [[left, _], [width, _]] = frame.servers;
+    let rows = frame.rows(N_ROWS);
+    let free_row = Spot { at: [left + width / 2, rows.y(NEWCOMER.into())], size: [width, rows.box_height()] };
     let chips = photo_chips(vm, &after);
     html! {
         <>
             <g>{ for (0..vm.servers.len()).map(|nth| server_row(vm, nth, frame)) }</g>
-            <g>{ for join.map(|handlers| join_button(frame, &handlers.on_join)) }</g>
+            <g>{ for join_button(vm, free_row, strings::JOIN, handlers) }</g>
             <g>{ flows }</g>
             <g>{ for moved().map(outline) }</g>
             { match handlers { Some(handlers) => selector(vm, &handlers.on_select, chips), None => chips } }
+        </>
+    }
+}
+
+/// Renders the servers side by side with only their numbers of photos, for a phone.
+pub fn counts(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
+    let [[left, top], [width, height]] = frame.servers;
+    let pitch = width / N_ROWS as i32;
+    let place =
+        |nth: usize| Spot { at: [left + pitch * nth as i32 + pitch / 2, top + height / 2], size: [pitch - 3, height] };
+    let server = |(nth, server): (usize, &Server)| {
+        let Spot { at: [x, y], size } = place(nth);
+        let has_gained = server.load.is_some_and(|load| load.n_arrived > 0);
+        html! {
+            <g class={classes!("server", "slim", server.has_left().then_some("gone"))}>
+                { server_box_with_overshoot([x, y], size, 0) }
+                { lines(if server.has_joined() { "pen" } else { "" }, [x - size[0] / 2 + 11, y], 15, &node_label(server.node.id)) }
+                { lines(if has_gained { "end pen" } else { "end soft" }, [x + size[0] / 2 - 5, y], SMALL, &strings::count(vm, server)) }
+            </g>
+        }
+    };
+    html! {
+        <>
+            <g>{ for vm.servers.iter().enumerate().map(server) }</g>
+            <g>{ for join_button(vm, place(NEWCOMER.into()), strings::JOIN_SHORT, handlers) }</g>
         </>
     }
 }
@@ -71,20 +99,20 @@ fn flows_to_newcomer(vm: &ViewModel, frame: &Frame) -> Html {
     (0..).zip(senders.filter(|(_, n_left)| *n_left > 0)).map(flow).collect()
 }
 
-fn join_button(frame: &Frame, on_join: &Callback<()>) -> Html {
-    let ([[left, _], [width, _]], rows) = (frame.servers, frame.rows(N_ROWS));
-    let at = [left + width / 2, rows.y(NEWCOMER.into())];
+/// Renders the button that adds E, if E can join.
+fn join_button(vm: &ViewModel, place: Spot, label: &str, handlers: Option<&Handlers>) -> Option<Html> {
+    let handlers = handlers.filter(|_| vm.n_servers() == [usize::from(N_SERVERS); 2] && !vm.is_hidden())?;
     let face = html! {
         <g data-join="0">
-            { chip(at, [width, rows.box_height()], Tone::Ghost, SMALL, "") }
-            { lines("pen", at, 14, &format!("+ {}", strings::JOIN)) }
+            { chip(place.at, place.size, Tone::Ghost, SMALL, "") }
+            { lines("pen", place.at, 14, &format!("+ {label}")) }
         </g>
     };
-    pressable(strings::JOIN.to_owned(), None, on_join.clone(), face)
+    Some(pressable(strings::JOIN.to_owned(), None, handlers.on_join.clone(), face))
 }
 
 /// Makes all photos one Tab stop, in which the arrow keys select the next photo.
-fn selector(vm: &ViewModel, on_select: &Callback<usize>, chips: Html) -> Html {
+pub fn selector(vm: &ViewModel, on_select: &Callback<usize>, chips: Html) -> Html {
     let n = vm.photos.len();
     let selected = vm.photos.iter().position(|photo| u64::from(photo.hash) == vm.lookup.hash).unwrap_or_default();
     let on_select = on_select.clone();

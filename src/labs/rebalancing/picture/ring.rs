@@ -19,10 +19,11 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -
     let is_sparse = rule.n_tokens <= vm.servers.len().min(13);
     let (tokens, [changed_ticks, ticks]) = tokens(vm, rule, is_sparse, has_handles && !vm.is_hidden());
     let photos = vm.photos.iter().map(|photo| u64::from(photo.hash));
+    let has_large_tokens = is_sparse && (vm.has_photos() || !frame.is_upright);
     let ring = HashRing {
         geometry: frame.ring(rule.n_positions),
         tokens,
-        token_diameter: if is_sparse { 28 } else { 23 } - if frame.is_upright { 3 } else { 0 },
+        token_diameter: if has_large_tokens { 28 } else { 23 } - if frame.is_upright { 3 } else { 0 },
         is_numbered: is_sparse && vm.has_photos(),
         ticks,
         changed_ticks,
@@ -43,7 +44,7 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -
 /// Returns the place of a key's label outside the ring.
 pub fn spot(hash: u64, rule: &RingRule, frame: &Frame) -> Spot {
     let ring = frame.ring(rule.n_positions);
-    Spot { at: ring.point(hash, ring.radius + if frame.is_upright { 24 } else { 28 }), size: CHIP }
+    Spot { at: ring.point(hash, frame.key_radius), size: CHIP }
 }
 
 /// Returns the tokens that are named, and the positions of the others: first those that change, then the rest.

@@ -15,6 +15,7 @@ pub const STAYED: &str = "stayed";
 pub const WAS_HERE: &str = "was here";
 pub const MOVED: &str = "moved";
 pub const JOIN: &str = "Add server E";
+pub const JOIN_SHORT: &str = "Add";
 pub const SELECTOR: &str = "Key to look up";
 pub const COLUMNS: &str = "one column for each server";
 pub const PERCENT_SQUARES: &str = "Each square is 1\u{a0}% of the keys. Filled ones move.";

@@ -1,5 +1,7 @@
 //! SVG of log replication. Each line has the leader's row, the entry on the log's tape, and the follower's row.
 
+use std::ops::Range;
+
 use faultline_model::replication_log::Column;
 use yew::prelude::*;
 
@@ -13,11 +15,12 @@ use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, disc, pressable, rect, 
 
 const TAPE_WIDTH: i32 = 244;
 pub const ENTRY_SIZE: [i32; 2] = [TAPE_WIDTH - 26, 38];
-/// The top of both servers.
-const SERVER_TOP: i32 = 66;
 /// The heights of a row and of its note in the narrow layout.
-const NARROW_ROW: i32 = 21;
+const NARROW_ROW: i32 = 20;
 const NARROW_NOTE: i32 = 13;
+/// The heights of the tape's heading and of a slot on it in the narrow layout.
+const NARROW_HEADING: i32 = 25;
+const NARROW_SLOT: i32 = 40;
 
 /// The empty entries, each with its name, and what pressing one does.
 pub struct Offers {
@@ -31,16 +34,20 @@ struct Geometry {
     size: [i32; 2],
     /// The left edges of the leader and the follower.
     servers: [i32; 2],
+    server_top: i32,
     server_size: [i32; 2],
     /// The tape's top left corner.
     tape: [i32; 2],
     /// The middle of each line's rows.
     rows: Vec<i32>,
+    /// The slots for which the tape has room.
+    slots: Range<usize>,
 }
 
 /// Renders the picture. With `offers`, its empty entries can be pressed.
 pub fn render(picture: &LogPicture, is_narrow: bool, offers: Option<&Offers>) -> Html {
-    let geometry = if is_narrow { Geometry::narrow(&picture.lines) } else { Geometry::wide() };
+    let n_offers = offers.map_or(0, |offers| offers.writes.len());
+    let geometry = if is_narrow { Geometry::narrow(&picture.lines, n_offers) } else { Geometry::wide() };
     let n_lines = picture.lines.len();
     let line = |(slot, line): (usize, &Line)| geometry.line(slot, line, slot + 1 == n_lines);
     let content = html! {
@@ -49,8 +56,10 @@ pub fn render(picture: &LogPicture, is_narrow: bool, offers: Option<&Offers>) ->
             { for (0..2).map(|side| geometry.server(side, &picture.servers[side])) }
             { by_key(picture.lines.iter().enumerate().map(line)) }
             { offers.map(|offers| geometry.offers(n_lines, offers)).unwrap_or_default() }
-            { geometry.ana(picture.request.as_ref()) }
-            { geometry.ben(picture) }
+            if !is_narrow {
+                { ana(picture.request.as_ref()) }
+                { ben(picture) }
+            }
         </>
     };
     let has_controls = offers.is_some_and(|offers| !offers.writes.is_empty());
@@ -68,36 +77,48 @@ impl Geometry {
             is_narrow: false,
             size: sketch::size(false),
             servers: [6, 502],
+            server_top: 66,
             server_size: [180, 246],
-            tape: [208, SERVER_TOP],
+            tape: [208, 66],
             rows: (0..N_SLOTS as i32).map(|slot| 148 + slot * 46).collect(),
+            slots: 0..N_SLOTS,
         }
     }
 
-    /// Puts the servers above the tape. The picture grows if more than one line has a note.
-    fn narrow(lines: &[Line]) -> Geometry {
-        const FIRST: i32 = SERVER_TOP + 56;
-        let (mut rows, mut bottom) = (Vec::new(), FIRST);
+    /// Puts the servers above the tape. As their tables grow, the tape drops its oldest entries, but never the latest.
+    fn narrow(lines: &[Line], n_offers: usize) -> Geometry {
+        const TOP: i32 = 3;
+        let mut rows = Vec::new();
+        let mut bottom = TOP + 55;
         for line in lines {
             rows.push(bottom + NARROW_ROW / 2 + 1);
             let has_note = line.effects.iter().filter_map(Effect::note).any(|note| note.is_essential);
             bottom += NARROW_ROW + if has_note { NARROW_NOTE } else { 0 };
         }
-        let usual = FIRST + N_SLOTS as i32 * NARROW_ROW + NARROW_NOTE;
-        let (bottom, [width, height]) = (bottom.max(usual), sketch::size(true));
+        let size = sketch::size(true);
+        let tape_top = bottom + 9;
+        let n_fitting = ((size[1] - tape_top - NARROW_HEADING) / NARROW_SLOT) as usize;
+        let n_used = N_SLOTS.min(lines.len() + n_offers);
+        let first = n_used.saturating_sub(n_fitting).min(lines.len().saturating_sub(1));
         Geometry {
             is_narrow: true,
-            size: [width, height + bottom - usual],
+            size,
             servers: [3, 183],
-            server_size: [172, bottom + 3 - SERVER_TOP],
-            tape: [57, bottom + 10],
+            server_top: TOP,
+            server_size: [172, bottom + 4 - TOP],
+            tape: [57, tape_top],
             rows,
+            slots: first..N_SLOTS.min(first + n_fitting),
         }
     }
 
     /// Returns the centre of an entry.
     fn slot(&self, slot: usize) -> [i32; 2] {
-        let y = if self.is_narrow { self.tape[1] + 46 + slot as i32 * 42 } else { self.rows[slot] };
+        let nth = slot as i32 - self.slots.start as i32;
+        let y = match self.is_narrow {
+            true => self.tape[1] + NARROW_HEADING + nth * NARROW_SLOT + NARROW_SLOT / 2,
+            false => self.rows[slot],
+        };
         [self.tape[0] + TAPE_WIDTH / 2, y]
     }
 
@@ -113,6 +134,7 @@ impl Geometry {
         let hole = |[x, y]: [i32; 2]| format!("M{} {y}a2 2 0 1 0 4 0a2 2 0 1 0-4 0", x - 2);
         let holes = (0..height / 14).flat_map(|nth| [x + 6, x + TAPE_WIDTH - 6].map(|x| hole([x, y + 10 + nth * 14])));
         let [title, contents] = picture.heading.clone();
+        let title = if self.slots.start == 0 { title } else { "End of the log".to_owned() };
         let tone = if picture.is_large { Tone::Lit } else { Tone::Well };
         html! {
             <>
@@ -128,15 +150,15 @@ impl Geometry {
     fn server(&self, side: usize, server: &Server) -> Html {
         let (x, [width, height]) = (self.servers[side], self.server_size);
         let (status, mark) = &server.status;
-        let head = |(column, x): (Column, i32)| text("soft", [x, SERVER_TOP + 52], SMALL, column.name());
-        let centre = [x + width / 2, SERVER_TOP + height / 2];
+        let head = |(column, x): (Column, i32)| text("soft", [x, self.server_top + 52], SMALL, column.name());
+        let centre = [x + width / 2, self.server_top + height / 2];
         html! {
             <>
                 <g class="server">{ server_box_with_overshoot(centre, [width, height], 2) }</g>
-                { text("start", [x + 7, SERVER_TOP + 19], 15, ["A", "B"][side]) }
-                { text("start soft", [x + 21, SERVER_TOP + 19], 14, server.role.clone()) }
-                { text(if *mark == Mark::Wrong { "start red" } else { "start" }, [x + 7, SERVER_TOP + 35], SMALL, status.clone()) }
-                { clock([x + width - 19, SERVER_TOP + 20], server) }
+                { text("start", [x + 7, self.server_top + 19], 15, ["A", "B"][side]) }
+                { text("start soft", [x + 21, self.server_top + 19], 14, server.role.clone()) }
+                { text(if *mark == Mark::Wrong { "start red" } else { "start" }, [x + 7, self.server_top + 35], SMALL, status.clone()) }
+                { clock([x + width - 19, self.server_top + 20], server) }
                 { for Column::ALL.into_iter().zip(self.columns(side)).map(head) }
             </>
         }
@@ -149,8 +171,10 @@ impl Geometry {
         html! {
             <g key={format!("{slot} {:?} {}", line.entry, line.transfer.0)} class={classes!(is_last.then_some("latest"))}>
                 { self.effect(slot, 0, &line.effects[0]) }
-                { text("", [self.tape[0] - 11, y - 8], SMALL, transaction) }
-                <g class="logged">{ entry([x, y], line) }</g>
+                if self.slots.contains(&slot) {
+                    { text("", [self.tape[0] - 11, y - 8], SMALL, transaction) }
+                    <g class="logged">{ entry([x, y], line) }</g>
+                }
                 <g class="applied">{ self.effect(slot, 1, &line.effects[1]) }</g>
                 if line.entry.is_some() && (is_last || !self.is_narrow) {
                     { self.arrows(y, line.transfer) }
@@ -183,7 +207,7 @@ impl Geometry {
 
     fn effect(&self, slot: usize, side: usize, effect: &Effect) -> Html {
         let (left, width, y) = (self.servers[side], self.server_size[0], self.rows[slot]);
-        let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { 11 } else { 23 }, width - 10);
+        let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { NARROW_ROW / 2 } else { 23 }, width - 10);
         let content = match effect {
             Effect::Message(message, mark) => text(text_class(*mark), [left + width / 2, y + 5], 14, message.clone()),
             Effect::Row { cells, state, note } => {
@@ -226,45 +250,39 @@ impl Geometry {
             };
             html! { <g key={nth}>{ pressable(name.clone(), None, offers.on_press.reform(move |()| write), face) }</g> }
         };
-        by_key((first_slot..N_SLOTS).zip(&offers.writes).enumerate().map(offer))
+        by_key((first_slot..self.slots.end).zip(&offers.writes).enumerate().map(offer))
     }
+}
 
-    fn ana(&self, request: Option<&[String; 2]>) -> Html {
-        let width = if self.is_narrow { 228 } else { 376 };
-        let x = 66 + width / 2;
-        let bubble = |request: &[String; 2]| {
-            let whole = request.join(" ");
-            let fitted = fit(request, width - 12, 0);
-            let words = match text_fit::width(&whole, 14) <= width - 12 {
-                true => sql("", [x, 33], 14, &whole),
-                false => (0..)
-                    .zip(&fitted.lines)
-                    .map(|(nth, line)| sql("", [x, 25 + nth * 15], fitted.font_size, line))
-                    .collect(),
-            };
-            let outline =
-                speech_bubble([x, 28], [width, 38], SpeakerSide::Left, Expression::Good, SMALL, Default::default());
-            html! { <>{ outline }{ words }</> }
+fn ana(request: Option<&[String; 2]>) -> Html {
+    let width = 376;
+    let x = 66 + width / 2;
+    let bubble = |request: &[String; 2]| {
+        let whole = request.join(" ");
+        let fitted = fit(request, width - 12, 0);
+        let words = match text_fit::width(&whole, 14) <= width - 12 {
+            true => sql("", [x, 33], 14, &whole),
+            false => (0..)
+                .zip(&fitted.lines)
+                .map(|(nth, line)| sql("", [x, 25 + nth * 15], fitted.font_size, line))
+                .collect(),
         };
-        html! { <>{ person(0, 28, Expression::Good) }{ request.map(bubble).unwrap_or_default() }</> }
-    }
+        let outline =
+            speech_bubble([x, 28], [width, 38], SpeakerSide::Left, Expression::Good, SMALL, Default::default());
+        html! { <>{ outline }{ words }</> }
+    };
+    html! { <>{ person(0, 28, Expression::Good) }{ request.map(bubble).unwrap_or_default() }</> }
+}
 
-    fn ben(&self, picture: &LogPicture) -> Html {
-        let expression = match picture.is_consistent {
-            None => Expression::Calm,
-            Some(true) => Expression::Good,
-            Some(false) => Expression::Bad,
-        };
-        let verdict = [picture.verdict.clone().into(), AttrValue::default()];
-        html! {
-            <>
-                { person(1, self.size[0] - 28, expression) }
-                if !self.is_narrow {
-                    { speech_bubble([537, 28], [170, 38], SpeakerSide::Right, expression, 13, verdict) }
-                }
-            </>
-        }
-    }
+fn ben(picture: &LogPicture) -> Html {
+    let expression = match picture.is_consistent {
+        None => Expression::Calm,
+        Some(true) => Expression::Good,
+        Some(false) => Expression::Bad,
+    };
+    let verdict = [picture.verdict.clone().into(), AttrValue::default()];
+    let bubble = speech_bubble([537, 28], [170, 38], SpeakerSide::Right, expression, 13, verdict);
+    html! { <>{ person(1, 660, expression) }{ bubble }</> }
 }
 
 fn person(client: u8, x: i32, expression: Expression) -> Html {
@@ -348,6 +366,20 @@ mod tests {
     use crate::labs::replication_log::scripts::EXAMPLES;
     use crate::labs::replication_log::settings::{LOG_FORMATS, LogConfig};
     use crate::labs::replication_log::view_model::Concealed;
+
+    #[test]
+    fn the_narrow_tape_has_room_for_the_latest_entry_of_every_example() {
+        for example in EXAMPLES.iter() {
+            let mut config = LogConfig::default();
+            example.load(&mut config);
+            let lines = LogPicture::new(&config, &replication(&config), Concealed::Nothing).lines;
+            for latest in 0..lines.len() {
+                let geometry = Geometry::narrow(&lines[..=latest], N_SLOTS);
+                assert!(geometry.slots.contains(&latest));
+                assert!(geometry.slot(geometry.slots.end - 1)[1] + ENTRY_SIZE[1] / 2 < geometry.size[1]);
+            }
+        }
+    }
 
     #[test]
     fn no_entry_of_an_example_or_an_exercise_is_cut_off_in_any_format() {

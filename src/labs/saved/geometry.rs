@@ -43,14 +43,9 @@ pub struct Column {
 impl Geometry {
     pub const fn new(is_narrow: bool) -> Geometry {
         match is_narrow {
-            true => Geometry {
-                is_narrow,
-                step_pitch: 55,
-                width: 346,
-                memory: [104, 86],
-                disk: [234, 116],
-                blocks: [10, 348],
-            },
+            true => {
+                Geometry { is_narrow, step_pitch: 54, width: 346, memory: [96, 67], disk: [207, 89], blocks: [10, 348] }
+            }
             false => Geometry {
                 is_narrow,
                 step_pitch: 108,
@@ -84,7 +79,7 @@ impl Geometry {
 
     /// Returns the y coordinate of the centre of the blocks on the disk.
     pub fn stored_y(&self) -> i32 {
-        self.disk[0] + 32
+        self.disk[0] + if self.is_narrow { 26 } else { 32 }
     }
 
     /// Returns the columns of the log and then those of the pages.

@@ -15,6 +15,8 @@ use crate::viz::sketch::{SMALL, Tone, arrow, chip, lines, pressable, rounded_rec
 
 /// The least width of a block that has room for larger type and longer words.
 const ROOMY: i32 = 52;
+/// Keeps the log's heading clear of the memory's name, which is on the same line on a phone.
+const HEADING_X_MIN: i32 = 132;
 
 impl Picture<'_> {
     pub(super) fn storage(&self) -> Html {
@@ -22,7 +24,7 @@ impl Picture<'_> {
         let (log, pages) = columns.split_at(usize::from(self.snapshot.plan.n_pages) + 1);
         let heading = |file: &[Column], name: &'static str| {
             let x = (file[0].x + file[file.len() - 1].x) / 2;
-            text("soft", [x, self.geometry.cached_y() - 25], SMALL, name)
+            text("soft", [x.max(HEADING_X_MIN), self.geometry.cached_y() - 25], SMALL, name)
         };
         let shown = columns.iter().enumerate().filter(|(_, column)| self.snapshot.has_log() || !column.block.is_log());
         html! {
@@ -43,18 +45,18 @@ impl Picture<'_> {
         let Geometry { is_narrow, width, memory, disk, .. } = self.geometry;
         let (tone, state) =
             if self.moment() == Moment::Before { (Tone::Ink, "page cache") } else { (Tone::Ghost, "wiped") };
-        let [memory_at, state_at, disk_at, note_at] = match is_narrow {
-            true => [[14, memory[0] + 17], [74, memory[0] + 17], [14, disk[0] + 108], [48, disk[0] + 108]],
-            false => [[14, memory[0] + 34], [14, memory[0] + 50], [14, disk[0] + 32], [14, disk[0] + 48]],
-        };
+        let memory_y = memory[0] + if is_narrow { 15 } else { 34 };
+        let disk_y = disk[0] + if is_narrow { 82 } else { 32 };
         html! {
             <>
                 { rounded_rect([LEFT, memory[0]], [width, memory[1]], 6, tone) }
                 <g class="server">{ server_box([LEFT + width / 2, disk[0] + disk[1] / 2], [width, disk[1]]) }</g>
-                { text("start", memory_at, 15, "Memory") }
-                { text("start soft", state_at, SMALL, state) }
-                { text("start", disk_at, 15, "Disk") }
-                { text("start soft", note_at, SMALL, "survives") }
+                { text("start", [14, memory_y], 15, "Memory") }
+                { text("start", [14, disk_y], 15, "Disk") }
+                if !is_narrow {
+                    { text("start soft", [14, memory_y + 16], SMALL, state) }
+                    { text("start soft", [14, disk_y + 16], SMALL, "survives") }
+                }
             </>
         }
     }
@@ -180,7 +182,8 @@ impl Picture<'_> {
             let curve = [[record.x, y], [record.x + 10, y + 31], [page.x - 10, y + 31], [page.x, y]];
             arrow("", curve, if disk.has(record.block) { Tone::Pen } else { Tone::Bad })
         };
-        let at = [(log[0].x + pages[pages.len() - 1].x) / 2, y + if is_redone { 40 } else { 26 }];
+        let lift = if self.geometry.is_narrow { 5 } else { 0 };
+        let at = [(log[0].x + pages[pages.len() - 1].x) / 2, y - lift + if is_redone { 40 } else { 26 }];
         html! {
             <g class="recovery">
                 { for log.iter().zip(pages).filter(|_| is_redone).map(redo) }

@@ -32,7 +32,8 @@ impl Picture<'_> {
     pub fn render(&self) -> Html {
         let description =
             if self.is_asking { caption::question(self.snapshot) } else { strings::describe(self.snapshot) };
-        let content = html! { <>{ self.steps() }{ self.track() }{ self.power_cut() }{ self.storage() }{ self.ana() }{ self.total() }</> };
+        let ana = (!self.geometry.is_narrow).then(|| self.ana());
+        let content = html! { <>{ self.steps() }{ self.track() }{ self.power_cut() }{ self.storage() }{ for ana }{ self.total() }</> };
         sketch::picture(sketch::size(self.geometry.is_narrow), description, self.has_controls(), content)
     }
 
@@ -134,15 +135,11 @@ impl Picture<'_> {
             () => Expression::Calm,
         };
         let words = strings::ana_says(self.snapshot, is_recovered).map(AttrValue::from);
-        let (at, scale, name_y, bubble, side) = match self.geometry.is_narrow {
-            true => ([26, 386], "0.46", 421, [128, 390], SpeakerSide::Left),
-            false => ([608, 186], "0.6", 228, [608, 121], SpeakerSide::Below),
-        };
         html! {
             <g>
-                { avatar(0, at, scale, expression) }
-                { text("", [at[0], name_y], SMALL, "Ana") }
-                { speech_bubble(bubble, [136, 44], side, expression, 14, words) }
+                { avatar(0, [608, 186], "0.6", expression) }
+                { text("", [608, 228], SMALL, "Ana") }
+                { speech_bubble([608, 121], [136, 44], SpeakerSide::Below, expression, 14, words) }
             </g>
         }
     }
@@ -156,7 +153,12 @@ impl Picture<'_> {
             Moment::Recovered => (Tone::Bad, payment::format_sum(&pages)),
             Moment::Before | Moment::PowerCut => (Tone::Glow, payment::format_sum(&pages)),
         };
-        let [x, y] = if self.geometry.is_narrow { [278, 400] } else { [608, 290] };
+        if self.geometry.is_narrow {
+            let total = payment::total(&pages).filter(|_| !self.is_asking);
+            let total = total.map_or("?".to_owned(), |total| total.to_string());
+            return chip([316, 283], [62, 18], tone, SMALL, &format!("total {total}"));
+        }
+        let [x, y] = [608, 290];
         let font_size = [17, 17, 14, SMALL][pages.len() - 1];
         html! {
             <g>

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::run::AlertMetrics;
 use super::strings;
-use super::view_model::{BAR_OFFSETS, Curves, Layout, Snapshot, TALL, WIDE, curves, snapshot};
+use super::view_model::{BAR_OFFSETS, Curves, Layout, NARROW, Snapshot, WIDE, curves, snapshot};
 use super::windows::{RuleStatus, charted_rule};
 use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
@@ -35,6 +35,20 @@ fn phone(mood: Expression) -> Html {
     }
 }
 
+/// Renders Ana, who is on call, and Ben, who uses the service.
+fn people(snapshot: &Snapshot) -> Html {
+    let (mood, answer) = snapshot.answer.clone();
+    html! {
+        <>
+            { ana(true, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+            { phone(snapshot.mood) }
+            { avatar(1, [42, 124], "0.7", mood) }
+            { speech_bubble([142, 122], [112, 28], SpeakerSide::Left, mood, 14, [answer.into(), AttrValue::default()]) }
+            { text("start", [90, 154], SMALL, strings::BEN) }
+        </>
+    }
+}
+
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct AlertRenderer {
     settings: Settings,
@@ -51,7 +65,7 @@ impl AlertRenderer {
         metrics: &AlertMetrics,
         is_narrow: bool,
     ) -> AlertRenderer {
-        let layout = if is_narrow { &TALL } else { &WIDE };
+        let layout = if is_narrow { &NARROW } else { &WIDE };
         let curves = curves(settings, outcome, metrics, layout);
         let charted_rule = charted_rule(settings, outcome);
         AlertRenderer { settings: settings.clone(), outcome: outcome.clone(), layout, curves, charted_rule }
@@ -72,11 +86,9 @@ impl AlertRenderer {
         html! {
             <svg class="people-picture sketch alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
-                { ana(true, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
-                { phone(snapshot.mood) }
+                { for (!self.layout.is_narrow).then(|| people(&snapshot)) }
                 { self.budget_jar(&snapshot) }
                 { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status, charted == Some(status.rule))) }
-                { self.ben(&snapshot) }
                 { self.chart(at, playhead, charted) }
                 { overlay(self.layout) }
             </svg>
@@ -104,8 +116,8 @@ impl AlertRenderer {
 
     /// Renders a rule's condition, and a gauge that is full when its long window reaches the threshold.
     fn rule_status(&self, nth: i32, status: &RuleStatus, is_charted: bool) -> Html {
-        let Layout { rules: [x, y], pitch, width, is_tall, .. } = *self.layout;
-        let (gauge, y) = (if is_tall { 44 } else { 100 }, y + pitch * nth);
+        let Layout { rules: [x, y], pitch, width, is_narrow, .. } = *self.layout;
+        let (gauge, y) = (if is_narrow { 44 } else { 100 }, y + pitch * nth);
         let [condition, state] = status.label.clone();
         let filled = gauge * status.fill_permille.min(1_000) as i32 / 1_000;
         html! {
@@ -116,22 +128,6 @@ impl AlertRenderer {
                 { rect([x, y + 8], [filled, 11], if status.is_firing { Tone::Red } else { Tone::Pen }) }
                 { text("start does", [x + gauge + 6, y + 18], SMALL, state) }
             </g>
-        }
-    }
-
-    fn ben(&self, snapshot: &Snapshot) -> Html {
-        let Layout { ben: [x, y], answer_at, is_tall, .. } = *self.layout;
-        let (mood, answer) = snapshot.answer.clone();
-        let (speaker, name) = match is_tall {
-            true => (SpeakerSide::Below, text("end", [x - 24, y + 22], SMALL, strings::BEN)),
-            false => (SpeakerSide::Left, text("start", [x + 48, y + 30], SMALL, strings::BEN)),
-        };
-        html! {
-            <>
-                { avatar(1, [x, y], if is_tall { "0.55" } else { "0.7" }, mood) }
-                { speech_bubble(answer_at, [112, 28], speaker, mood, 14, [answer.into(), AttrValue::default()]) }
-                { name }
-            </>
         }
     }
 

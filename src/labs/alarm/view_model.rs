@@ -22,12 +22,9 @@ pub struct Layout {
     /// Position of the first rule's label. `pitch` is the vertical distance between rules.
     pub rules: [i32; 2],
     pub pitch: i32,
-    /// Position of the client, Ben. `answer_at` is the position of his speech bubble.
-    pub ben: [i32; 2],
-    pub answer_at: [i32; 2],
     /// The chart: left, right, top, bottom.
     pub chart: [i32; 4],
-    pub is_tall: bool,
+    pub is_narrow: bool,
 }
 
 pub const WIDE: Layout = Layout {
@@ -36,22 +33,18 @@ pub const WIDE: Layout = Layout {
     jar: [236, 46, 92, 92],
     rules: [352, 26],
     pitch: 44,
-    ben: [42, 124],
-    answer_at: [142, 122],
     chart: [54, 674, 200, 276],
-    is_tall: false,
+    is_narrow: false,
 };
 
-pub const TALL: Layout = Layout {
+pub const NARROW: Layout = Layout {
     width: 358,
-    height: 400,
-    jar: [10, 140, 88, 88],
-    rules: [112, 120],
+    height: 300,
+    jar: [10, 40, 88, 88],
+    rules: [112, 20],
     pitch: 44,
-    ben: [290, 72],
-    answer_at: [290, 20],
-    chart: [48, 348, 284, 356],
-    is_tall: true,
+    chart: [48, 348, 184, 256],
+    is_narrow: true,
 };
 
 /// Vertical offsets below the chart of the bars for pages and for tickets.
@@ -185,7 +178,7 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
 fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
-    let min_gap = if layout.is_tall { 56 } else { 72 };
+    let min_gap = if layout.is_narrow { 56 } else { 72 };
     let steps = [5, 10, 20, 60, 120, 360, 1_440, 7_200].map(|minutes| minutes * Tick::MINUTE.0);
     let step = steps.into_iter().find(|step| settings.end.0 / step <= 6).unwrap_or(settings.end.0);
     let round = (1..=settings.end.0 / step).map(|nth| Tick(nth * step));
@@ -268,7 +261,7 @@ mod tests {
         for query in ["", "errors=0s 0.05%25&load=10", "errors=1h 100%25&run=30m", "errors=0s 0%25&objective=99"] {
             let settings = AlarmConfig::from_query(query).0.run;
             let outcome = outcome(&settings);
-            for layout in [&WIDE, &TALL] {
+            for layout in [&WIDE, &NARROW] {
                 let curves = curves(&settings, &outcome, &metrics(&settings, &outcome), layout);
                 let [left, right, top, bottom] = layout.chart;
                 for step in curves.errors[1..].split_inclusive(char::is_alphabetic).filter(|step| step.len() > 1) {

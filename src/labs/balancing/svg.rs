@@ -40,12 +40,21 @@ struct Geometry {
     port: [i32; 2],
     /// The start of the first line of the decision's reason.
     reason: [i32; 2],
-    legend: [i32; 2],
+    /// The start of the legend, if there is room for one.
+    legend: Option<[i32; 2]>,
+    /// The end of the note that says how many servers are drawn.
+    server_count: [i32; 2],
 }
 
-const WIDE: Geometry =
-    Geometry { balancer: [124, 6, 262, 300], port: [124, 172], reason: [276, 19], legend: [124, 315] };
-const NARROW: Geometry = Geometry { balancer: [16, 92, 120, 331], port: [16, 230], reason: [16, 68], legend: [6, 346] };
+const WIDE: Geometry = Geometry {
+    balancer: [124, 6, 262, 300],
+    port: [124, 172],
+    reason: [276, 19],
+    legend: Some([124, 315]),
+    server_count: [684, 315],
+};
+const NARROW: Geometry =
+    Geometry { balancer: [16, 67, 120, 297], port: [16, 200], reason: [16, 44], legend: None, server_count: [354, 20] };
 
 /// Renders the picture.
 pub fn render(scene: &Scene) -> Html {
@@ -75,13 +84,12 @@ pub fn render(scene: &Scene) -> Html {
             { overflow_counts(&queues) }
             { text("start", [x, y], 14, reason) }
             { text("start soft", [x, y + 17], 14, remark) }
-            { geometry.legend(scene, &queues) }
+            { for geometry.legend.map(|at| legend(at, timeout)) }
+            { geometry.server_count(scene, &queues) }
             { ana(scene) }
         </g>
     };
-    // On a phone it is lower than other pictures, because the player needs room too.
-    let (width, height) = queues.layout.size;
-    sketch::picture([width as i32, height as i32], description(scene, &balancer, &queues), false, content)
+    sketch::picture(sketch::size(is_narrow), description(scene, &balancer, &queues), false, content)
 }
 
 fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
@@ -133,24 +141,22 @@ impl Geometry {
         }
     }
 
-    fn legend(&self, scene: &Scene, queues: &QueueViewModel) -> Html {
-        let [x, y] = self.legend;
-        let item = |(nth, (offset, name)): (usize, (i32, String))| {
-            let [card_x, card_y] = [x + offset + 6, y - 4].map(f64::from);
-            let sample = Card { x: card_x, y: card_y, size: 10.0, is_late: nth == 2, arrived: Tick::ZERO };
-            html! { <g>{ card(nth, &sample, nth == 1) }{ text("start soft", [x + offset + 16, y], SMALL, name) }</g> }
-        };
-        let items =
-            [(0, "request".to_owned()), (66, "latest".to_owned()), (122, format!("older than {}", scene.timeout))];
-        let (n_drawn, n_servers) = (queues.lanes.len(), scene.result.setup.n_queues);
-        let part = if queues.n_hidden > 0 { format!("{n_drawn} of {n_servers} servers") } else { String::new() };
-        html! {
-            <>
-                { for items.into_iter().enumerate().map(item) }
-                { text("end soft", [queues.layout.size.0 as i32 - 4, y], SMALL, part) }
-            </>
-        }
+    fn server_count(&self, scene: &Scene, queues: &QueueViewModel) -> Html {
+        let n_drawn = queues.lanes.len();
+        let n_servers = scene.result.setup.n_queues;
+        let count = if queues.n_hidden > 0 { format!("{n_drawn} of {n_servers} servers") } else { String::new() };
+        text("end soft", self.server_count, SMALL, count)
     }
+}
+
+fn legend([x, y]: [i32; 2], timeout: Tick) -> Html {
+    let item = |(nth, (offset, name)): (usize, (i32, String))| {
+        let [card_x, card_y] = [x + offset + 6, y - 4].map(f64::from);
+        let sample = Card { x: card_x, y: card_y, size: 10.0, is_late: nth == 2, arrived: Tick::ZERO };
+        html! { <g>{ card(nth, &sample, nth == 1) }{ text("start soft", [x + offset + 16, y], SMALL, name) }</g> }
+    };
+    let items = [(0, "request".to_owned()), (66, "latest".to_owned()), (122, format!("older than {timeout}"))];
+    items.into_iter().enumerate().map(item).collect()
 }
 
 /// Renders a request. The latest one is round, so that colour is not its only mark.
@@ -220,16 +226,18 @@ fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
         true => (Expression::Good, strings::ana(result)),
         false => (Expression::Bad, strings::ana(result)),
     };
-    let speech = [first.into(), second.into()];
     if is_narrow {
+        let separator = if second.starts_with(char::is_alphabetic) { " " } else { ", " };
+        let speech = [format!("{first}{separator}{second}").into(), AttrValue::default()];
         return html! {
             <>
-                { stroke("", format!("M14 48H6V{}H{}", NARROW.port[1], NARROW.port[0] - 5), Tone::Pen) }
-                { avatar(0, [32, 26], "0.55", expression) }
-                { speech_bubble([146, 28], [140, 44], SpeakerSide::Left, expression, 15, speech) }
+                { stroke("", format!("M16 26H6V{}H{}", NARROW.port[1], NARROW.port[0] - 5), Tone::Pen) }
+                { avatar(0, [28, 14], "0.34", expression) }
+                { speech_bubble([156, 15], [192, 26], SpeakerSide::Left, expression, 15, speech) }
             </>
         };
     }
+    let speech = [first.into(), second.into()];
     let [x, y] = WIDE.port;
     html! {
         <>

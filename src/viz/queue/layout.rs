@@ -56,11 +56,11 @@ const WIDE_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
     ..WIDE
 };
 const NARROW_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
-    size: (358.0, 350.0),
+    size: (358.0, 300.0),
     left: 136.0,
     right: 282.0,
-    top: 130.0,
-    bottom: 330.0,
+    top: 105.0,
+    bottom: 295.0,
     servers: (286.0, 338.0),
     cell: 15.0,
     ..NARROW

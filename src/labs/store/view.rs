@@ -10,7 +10,7 @@ use super::caption::{caption, situation, tally};
 use super::controls::controls;
 use super::exhibit::{Exhibit, use_testing};
 use super::frame::Frame;
-use super::picture::{Input, Picture, Size};
+use super::picture::{Input, Picture};
 use super::playable::Playable;
 use super::playback::use_playback;
 use super::scorecard::{Reveal, scorecard};
@@ -58,10 +58,10 @@ pub fn StoreLab() -> Html {
     let mut current = session.config.clone();
     current.scenario.topology = epoch.cluster.topology().clone();
     let current = session.at_playhead(current, DESIGN_KEYS, on_set);
-    let size = Size::new(layout.viewport, mode.is_scripted() || mode.goal().is_some());
+    let is_narrow = layout.viewport.is_narrow;
     let can_act = !(embed::locks("do") || mode.is_asking() && mode.is_challenges());
     let picture = Picture {
-        size,
+        is_narrow,
         keys: page.scenario_keys(),
         is_asking: mode.is_asking(),
         data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),

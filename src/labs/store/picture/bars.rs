@@ -9,6 +9,8 @@ use crate::labs::store::words;
 use crate::viz::cluster::draw::{coord, hatching};
 use crate::viz::cluster::layout::Rect;
 
+const MARGIN: f64 = 10.0;
+
 /// Returns the stretches of positions in ring order, each with its width and whether it is served.
 fn stretches(Epoch { cluster, faults, .. }: &Epoch, client: Client) -> Vec<(u32, bool)> {
     let mut all: Vec<(u32, bool)> = Vec::new();
@@ -24,8 +26,8 @@ fn stretches(Epoch { cluster, faults, .. }: &Epoch, client: Client) -> Vec<(u32,
 
 pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
     let (font, (width, bottom), ring) = (layout.metrics.font, layout.size, epoch.cluster.topology().positions());
-    let (margin, middle) = (if layout.is_wide() { 16.0 } else { 10.0 }, f64::midpoint(layout.bars_top, bottom));
-    let (left, right) = (margin + font * 7.0, width - margin - font * 6.6);
+    let middle = f64::midpoint(layout.bars_top, bottom);
+    let (left, right) = (MARGIN + font * 7.0, width - MARGIN - font * 6.6);
     let x = |n_positions: f64| left + (right - left) * n_positions / f64::from(ring.count());
     let bar = |client: Client| {
         let (y, stretches) = (middle + (client as u8 as f64 - 0.5) * font * 1.3, stretches(epoch, client));
@@ -52,9 +54,9 @@ pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
         };
         html! {
             <g class={words::operation(client)}>
-                { text("start soft", (margin, y), font, format!("{} can {}", words::client(client), words::operation(client))) }
+                { text("start soft", (MARGIN, y), font, format!("{} can {}", words::client(client), words::operation(client))) }
                 <g>{ marks }</g>
-                { text(if n_served < ring.count() && !is_asking { "end over" } else { "end" }, (width - margin, y), font, format!("{share} of keys")) }
+                { text(if n_served < ring.count() && !is_asking { "end over" } else { "end" }, (width - MARGIN, y), font, format!("{share} of keys")) }
             </g>
         }
     };

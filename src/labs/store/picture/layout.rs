@@ -3,29 +3,7 @@
 
 use faultline_model::store::{Client, Epoch, NewNode, Node, Part};
 
-use crate::ui::viewport::Viewport;
 use crate::viz::cluster::layout::{Point, Rect};
-
-/// The picture's format.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Size {
-    Wide,
-    Medium,
-    /// Several regions have their rings below them, unless the text needs the room.
-    Narrow {
-        is_short: bool,
-    },
-}
-
-impl Size {
-    pub fn new(viewport: Viewport, has_long_text: bool) -> Size {
-        match viewport {
-            Viewport { is_narrow: true, is_medium } => Size::Narrow { is_short: has_long_text || is_medium },
-            Viewport { is_medium: true, .. } => Size::Medium,
-            _ => Size::Wide,
-        }
-    }
-}
 
 /// The measurements of a format. Arrays are indexed by the number of regions, less one.
 pub struct Metrics {
@@ -49,24 +27,11 @@ pub struct Metrics {
 }
 
 const WIDE: Metrics = Metrics {
-    width: 856.0,
-    panel: 268.0,
-    link: 110.0,
-    top: 130.0,
-    bottom: 390.0,
-    titles: (29.0, 19.0),
-    padding: 6.0,
-    gaps: [0.0, 36.0, 16.0],
-    aisles: [84.0, 60.0, 28.0],
-    inset: 46.0,
-    font: 14.0,
-};
-const MEDIUM: Metrics = Metrics {
     width: 686.0,
     panel: 204.0,
     link: 69.0,
     top: 83.0,
-    bottom: 248.0,
+    bottom: 278.0,
     titles: (19.0, 15.0),
     padding: 3.0,
     gaps: [0.0, 26.0, 12.0],
@@ -79,7 +44,7 @@ const NARROW: Metrics = Metrics {
     panel: 0.0,
     link: 69.0,
     top: 83.0,
-    bottom: 262.0,
+    bottom: 260.0,
     titles: (21.0, 15.0),
     padding: 3.0,
     gaps: [0.0, 16.0, 8.0],
@@ -87,9 +52,8 @@ const NARROW: Metrics = Metrics {
     inset: 26.0,
     font: 12.2,
 };
-/// On a phone, the room for one ring beside its region, and for several below theirs.
+/// On a phone, the room for one ring beside its region. Several regions have no rings there.
 pub const RING_BESIDE: f64 = 146.0;
-pub const RING_BELOW: f64 = 108.0;
 
 /// A node's box.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -102,7 +66,7 @@ pub struct NodeBox {
 }
 
 pub struct Layout {
-    pub format: Size,
+    pub is_narrow: bool,
     pub metrics: &'static Metrics,
     pub size: Point,
     /// The upper edge of the bars.
@@ -122,13 +86,13 @@ pub fn column(region: u8, n_regions: u8) -> u8 {
 }
 
 impl Layout {
-    pub fn new(format: Size, epoch: &Epoch, can_join: bool) -> Layout {
+    pub fn new(is_narrow: bool, epoch: &Epoch, can_join: bool) -> Layout {
         let (topology, n_regions) = (epoch.cluster.topology(), epoch.cluster.topology().n_regions());
-        let (metrics, left, below) = match format {
-            Size::Wide => (&WIDE, WIDE.panel + 12.0, 10.0),
-            Size::Medium => (&MEDIUM, MEDIUM.panel + 7.0, 5.0),
-            Size::Narrow { .. } if n_regions == 1 => (&NARROW, RING_BESIDE, 5.0),
-            Size::Narrow { is_short } => (&NARROW, 5.0, if is_short { 5.0 } else { RING_BELOW }),
+        let metrics = if is_narrow { &NARROW } else { &WIDE };
+        let left = match is_narrow {
+            true if n_regions == 1 => RING_BESIDE,
+            true => 5.0,
+            false => WIDE.panel + 7.0,
         };
         let (right, gap, n) =
             (metrics.width - 2.0 * metrics.padding, metrics.gaps[usize::from(n_regions) - 1], f64::from(n_regions));
@@ -138,9 +102,9 @@ impl Layout {
             Rect::new((x, f64::midpoint(metrics.top, metrics.bottom)), (width, metrics.bottom - metrics.top))
         };
         let cut = |region: u8| (region, middle + (f64::from(region) - (n - 2.0) / 2.0) * (width + gap));
-        let bars_top = metrics.bottom + below;
+        let bars_top = metrics.bottom + 5.0;
         let mut layout = Layout {
-            format,
+            is_narrow,
             metrics,
             size: (metrics.width, (bars_top + metrics.font * 2.9).round()),
             bars_top,
@@ -198,10 +162,6 @@ impl Layout {
         }
     }
 
-    pub fn is_wide(&self) -> bool {
-        self.format == Size::Wide
-    }
-
     pub fn node(&self, id: u8) -> Option<&NodeBox> {
         self.nodes.iter().find(|node| node.id == id)
     }
@@ -209,10 +169,7 @@ impl Layout {
     /// Returns where a client's cable begins.
     pub fn client(&self, client: Client) -> Point {
         let Metrics { width, panel, inset, link, .. } = self.metrics;
-        (
-            if client == Client::Writer { panel + inset } else { width - inset },
-            link - if self.is_wide() { 12.0 } else { 9.0 },
-        )
+        (if client == Client::Writer { panel + inset } else { width - inset }, link - 9.0)
     }
 
     /// Returns where a region's coordinator is.

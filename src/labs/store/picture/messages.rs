@@ -28,7 +28,8 @@ fn point_along(route: &[Point], by: f64) -> Point {
 }
 
 pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Html {
-    let (hops, scale) = (playable.run.hops(), if layout.is_wide() { 0.8 } else { 0.66 });
+    let hops = playable.run.hops();
+    let scale = 0.66;
     let recent = hops.partition_point(|hop| hop.sent + TIMEOUT < at)..hops.partition_point(|hop| hop.sent <= at);
     let message = |(key, hop): (usize, &Hop)| {
         let (request, node) = (&playable.run.requests()[hop.request], layout.node(hop.node)?);

@@ -20,7 +20,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::layout::Layout;
-pub use self::layout::Size;
 pub use self::ring::rings;
 use super::caption::caption;
 use super::frame::Frame;
@@ -29,7 +28,6 @@ use super::settings::StoreConfig;
 use crate::platform::browser::IS_BROWSER;
 use crate::ui::format::pluralise;
 use crate::ui::memo::memo;
-use crate::ui::viewport::Viewport;
 use crate::viz::cluster::draw::view_box;
 
 /// How the picture responds to presses.
@@ -45,7 +43,7 @@ pub struct Input {
 /// How to draw a run.
 #[derive(Clone, PartialEq)]
 pub struct Picture {
-    pub size: Size,
+    pub is_narrow: bool,
     pub keys: Rc<[Key]>,
     /// Whether a question is open, whose answer the bars would give away.
     pub is_asking: bool,
@@ -57,7 +55,7 @@ pub struct Picture {
 
 impl Picture {
     fn layout(&self, frame: &Frame) -> Layout {
-        Layout::new(self.size, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
+        Layout::new(self.is_narrow, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
     }
 
     /// Renders the picture on the lab's page.
@@ -103,9 +101,13 @@ impl Picture {
 pub fn still(config: &StoreConfig, is_narrow: bool) -> Html {
     let playable = Playable::new(&config.scenario, config.now() + Tick::SECOND);
     let at = config.at.unwrap_or_else(|| playable.next_result(Client::Reader, config.last_event()));
-    let size = Size::new(Viewport { is_narrow, is_medium: !is_narrow }, false);
-    let picture =
-        Picture { size, keys: config.scenario.keys.as_slice().into(), is_asking: false, data_gb: None, input: None };
+    let picture = Picture {
+        is_narrow,
+        keys: config.scenario.keys.as_slice().into(),
+        is_asking: false,
+        data_gb: None,
+        input: None,
+    };
     let frame = Frame::at(&playable, at);
     let layout = picture.layout(&frame);
     html! {

@@ -10,11 +10,15 @@ use crate::labs::store::words;
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::cluster::draw::card;
 use crate::viz::cluster::labels::{PARTITION, STALE_READ, TIMEOUT, Term, Tone, pill};
-use crate::viz::cluster::layout::Rect;
+use crate::viz::cluster::layout::{Point, Rect};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
 
 const UNAVAILABLE: Term = Term { text: "unavailable", id: "refused-request", tone: Tone::Anomaly };
 const STREAMING: Term = Term { text: "streaming", id: "streaming", tone: Tone::Plain };
+
+const HEAD_Y: i32 = 22;
+const NAME_SIZE: f64 = 13.0;
+const BUBBLE_SIZE: Point = (102.0, 37.0);
 
 /// Returns 1 if a client's bubble is on its right, and −1 otherwise.
 fn side(client: Client) -> f64 {
@@ -22,8 +26,8 @@ fn side(client: Client) -> f64 {
 }
 
 fn bubble_place(client: Client, layout: &Layout) -> Rect {
-    let (gap, y, size) = if layout.is_wide() { (44.0, 36.0, (126.0, 52.0)) } else { (30.0, 22.0, (102.0, 37.0)) };
-    Rect::new((layout.client(client).0 + side(client) * (gap + size.0 / 2.0), y), size)
+    let offset = 30.0 + BUBBLE_SIZE.0 / 2.0;
+    Rect::new((layout.client(client).0 + side(client) * offset, f64::from(HEAD_Y)), BUBBLE_SIZE)
 }
 
 fn status(bubble: &Option<Bubble>) -> Option<Status> {
@@ -38,11 +42,10 @@ pub fn view(frame: &Frame, layout: &Layout) -> Html {
             Some(Status::Ok) => Expression::Good,
             Some(_) => Expression::Bad,
         };
-        let (y, scale, font) = if layout.is_wide() { (40, "0.76", 16.0) } else { (22, "0.48", 13.0) };
         html! {
             <g>
-                { avatar(client as u8, [x as i32, y], scale, expression) }
-                { text("", (x, feet - font * 0.65), font, words::client(client)) }
+                { avatar(client as u8, [x as i32, HEAD_Y], "0.48", expression) }
+                { text("", (x, feet - NAME_SIZE * 0.65), NAME_SIZE, words::client(client)) }
                 <g>{ for bubble.as_ref().map(|bubble| speech(client, bubble, bubble_place(client, layout), expression)) }</g>
             </g>
         }
@@ -79,8 +82,8 @@ fn speech(client: Client, &Bubble { value, result, .. }: &Bubble, place: Rect, e
 pub fn labels(frame: &Frame, layout: &Layout, is_interactive: bool) -> Html {
     let (epoch, metrics) = (&frame.epoch, layout.metrics);
     let label = |term, at| html! { <g>{ pill(term, at, metrics.font, metrics.width, is_interactive) }</g> };
-    // In a small picture of three regions, these labels would cover the buttons that cut the links.
-    let has_room = layout.is_wide() || layout.regions.len() < 3;
+    // With three regions, these labels would cover the buttons that cut the links.
+    let has_room = layout.regions.len() < 3;
     let of_client = |client: Client| {
         let term = match status(&frame.bubbles[client as usize])? {
             Status::Ok => return None,

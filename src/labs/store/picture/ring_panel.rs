@@ -3,7 +3,7 @@
 use faultline_model::store::{Epoch, Key};
 use yew::prelude::*;
 
-use super::layout::{Layout, RING_BELOW, RING_BESIDE, Size, column};
+use super::layout::{Layout, RING_BESIDE, column};
 use super::ring::{RingView, Track, token};
 use super::shapes::{path, rect, text};
 use crate::labs::store::words;
@@ -11,6 +11,8 @@ use crate::viz::cluster::draw::{coord, shorten};
 use crate::viz::cluster::layout::Rect;
 
 const CHIPS_PER_ROW: usize = 4;
+/// The height of one line of the preference list.
+const LINE_HEIGHT: f64 = 21.0;
 
 /// Returns the place of the chip of the key with this index. A phone has no chips.
 pub fn chip(nth: usize, layout: &Layout) -> Option<Rect> {
@@ -23,18 +25,23 @@ pub fn chip(nth: usize, layout: &Layout) -> Option<Rect> {
     (panel > 0.0).then(|| Rect::new(centre, (step - 3.0, height)))
 }
 
-/// Returns the height of one line of the preference list.
-fn line_height(layout: &Layout) -> f64 {
-    if layout.is_wide() { 26.0 } else { 21.0 }
+/// Returns the number of lines of the preference list. Three tracks and a second row of keys leave no room for it.
+fn n_list_lines(layout: &Layout, n_keys: usize) -> u8 {
+    match layout.regions.len() {
+        1 => 1,
+        2 if !layout.is_narrow => 2,
+        3 if !layout.is_narrow && n_keys <= CHIPS_PER_ROW => 3,
+        _ => 0,
+    }
 }
 
 /// Returns each region's track, or none if there is no room for them.
 pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
     let (metrics, n) = (layout.metrics, layout.regions.len());
     if let Some(last_chip) = chip(n_keys - 1, layout) {
-        let n_lines = if layout.is_wide() { n.max(2) } else { usize::from(n == 1) };
-        let (top, bottom) = (last_chip.bottom() + 4.0, metrics.bottom - n_lines as f64 * line_height(layout));
-        let token_radius = if layout.is_wide() { [15.0, 13.0, 11.0] } else { [12.0, 10.5, 9.5] }[n - 1];
+        let (top, bottom) =
+            (last_chip.bottom() + 4.0, metrics.bottom - f64::from(n_list_lines(layout, n_keys)) * LINE_HEIGHT);
+        let token_radius = [12.0, 10.5, 9.5][n - 1];
         let outer = (bottom - top).min(metrics.panel - 16.0) / 2.0 - token_radius - 3.0;
         let track = |region: u8| Track {
             centre: (metrics.panel / 2.0, f64::midpoint(top, bottom)),
@@ -44,12 +51,8 @@ pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
         };
         return (0..n as u8).map(track).collect();
     }
-    let small = |centre, radius| Track { centre, radius, token_radius: 9.5, numbers_at: None };
-    match layout.format {
-        _ if n == 1 => vec![small((RING_BESIDE / 2.0, metrics.top + 64.0), 54.0)],
-        Size::Narrow { is_short: true } => Vec::new(),
-        _ => layout.regions.iter().map(|it| small((it.centre.0, metrics.bottom + RING_BELOW / 2.0), 41.0)).collect(),
-    }
+    let centre = (RING_BESIDE / 2.0, metrics.top + 64.0);
+    if n == 1 { vec![Track { centre, radius: 54.0, token_radius: 9.5, numbers_at: None }] } else { Vec::new() }
 }
 
 pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
@@ -63,7 +66,6 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
     };
     let innermost =
         tracks.iter().map(|it| it.radius - it.token_radius + it.numbers_at.map_or(0.0, |_| -26.0)).fold(45.0, f64::min);
-    let n_hubs = if metrics.panel > 0.0 { 1 } else { tracks.len() };
     let key_chip = |(nth, key): (usize, &Key)| {
         let place = chip(nth, layout)?;
         Some(html! {
@@ -78,17 +80,17 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
             { rect("margin", panel, 4.0) }
             { path("divide", if metrics.panel > 0.0 { format!("M{} 0V{}", coord(metrics.panel), coord(layout.bars_top)) } else { String::new() }) }
             <g>{ for (0..).zip(&tracks).map(|(region, track)| ring.circle(*track, region)) }</g>
-            <g>{ for tracks.iter().take(n_hubs).map(|track| ring.hub(*track, (innermost - 5.0).max(21.0))) }</g>
+            <g>{ for tracks.first().map(|track| ring.hub(*track, (innermost - 5.0).max(21.0))) }</g>
             <g>{ for (0..).zip(&tracks).map(|(region, track)| ring.tokens(*track, region)) }</g>
-            { preference_list(epoch, layout) }
+            { preference_list(epoch, layout, keys.len()) }
             <g>{ for keys.iter().enumerate().filter_map(key_chip) }</g>
         </g>
     }
 }
 
 /// Renders the replicas in the order of the walk, where there is room.
-fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout) -> Html {
-    let (metrics, n_regions, line) = (layout.metrics, layout.regions.len() as u8, line_height(layout));
+fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout, n_keys: usize) -> Html {
+    let (metrics, n_regions, line) = (layout.metrics, layout.regions.len() as u8, LINE_HEIGHT);
     let (radius, n) = (line / 2.0 - 1.5, f64::from(cluster.replication().n));
     let list = |region: u8, (left, y): (f64, f64)| {
         let nodes = cluster.replicas_in(region, key.position).iter().filter_map(|id| cluster.topology().node(*id));
@@ -99,7 +101,7 @@ fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout) 
     let (middle, last) = (metrics.panel.max(RING_BESIDE) / 2.0, metrics.bottom - line / 2.0);
     let row = |region: u8| {
         let column = column(region, n_regions);
-        let (left, y) = (middle + 58.0 - n * line / 2.0, last - f64::from(n_regions - 1 - column) * line);
+        let (left, y) = (middle + 44.0 - n * line / 2.0, last - f64::from(n_regions - 1 - column) * line);
         let place = if column == 0 {
             "outer"
         } else if column + 1 == n_regions {
@@ -109,15 +111,15 @@ fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout) 
         };
         html! { <g>{ text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", words::region(region))) }{ for list(region, (left, y)) }</g> }
     };
-    match layout.format {
-        Size::Medium if n_regions == 1 => {
+    match n_regions {
+        1 if !layout.is_narrow => {
             let left = middle + 30.0 - n * line / 2.0;
             html! { <g>{ text("soft end", (left - 5.0, last), metrics.font, "Stored on") }{ for list(0, (left, last)) }</g> }
         }
-        _ if n_regions == 1 => {
+        1 => {
             let title = text("soft", (middle, last - line), metrics.font * 1.1, format!("“{}” is stored on", key.name));
             html! { <g>{ title }{ for list(0, (middle - n * line / 2.0, last)) }</g> }
         }
-        _ => html! { <g>{ for (0..n_regions).filter(|_| layout.is_wide()).map(row) }</g> },
+        _ => html! { <g>{ for (0..n_list_lines(layout, n_keys)).map(row) }</g> },
     }
 }

@@ -4,7 +4,7 @@ use faultline_model::quorum_system::members;
 use faultline_model::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part, node_name};
 use yew::prelude::*;
 
-use super::layout::{Layout, NodeBox, Size};
+use super::layout::{Layout, NodeBox};
 use super::shapes::{disc, glyph, path, point, rect, rounded, text};
 use crate::labs::store::frame::Frame;
 use crate::labs::store::words;
@@ -105,11 +105,11 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
         Some(rounded(&[from, from_corner, to_corner, to]))
     };
     let middle = f64::midpoint(layout.coordinator(0).0, layout.coordinator(n_regions.min(2) - 1).0);
-    let distance = match layout.format {
+    let distance = match n_regions {
         _ if n_regions == 1 || !epoch.faults.cut().is_empty() => "",
-        Size::Wide | Size::Medium if n_regions > 2 => "82 ms, any pair",
-        Size::Wide | Size::Medium => "82 ms round trip",
-        Size::Narrow { .. } => "82 ms",
+        _ if layout.is_narrow => "82 ms",
+        2 => "82 ms round trip",
+        _ => "82 ms, any pair",
     };
     html! {
         <g>

@@ -26,6 +26,11 @@ pub struct TableArea {
 }
 
 impl TableArea {
+    /// Returns the smallest font size, which is 12 px on screen when the picture is at its smallest.
+    pub fn small_font(self) -> f64 {
+        if self.is_narrow { 13.0 } else { 15.0 }
+    }
+
     pub fn of(layout: &ClusterLayout) -> TableArea {
         let (n, is_narrow) = (layout.servers.len() as f64, layout.is_narrow);
         if is_narrow {
@@ -35,12 +40,13 @@ impl TableArea {
         }
         let top = if layout.clients.len() > 2 { 132.0 } else { 62.0 };
         let row_height = ((layout.size.1 - 8.0 - LEGEND - top) / n).min(72.0);
-        TableArea { left: 472.0, right: 850.0, top, row_height, entries_left: 586.0, is_narrow }
+        TableArea { left: 472.0, right: 850.0, top, row_height, entries_left: 588.0, is_narrow }
     }
 }
 
 fn narrow_row_height(n_servers: f64) -> f64 {
-    (105.0 / n_servers).max(20.0)
+    // Only three rows have room for a second line, which says what an entry does.
+    if n_servers <= 3.0 { 35.0 } else { 17.4 }
 }
 
 /// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
@@ -50,9 +56,9 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
     let slot = |client: u8| {
         let ((x, y), scale, width, font_size) = match is_narrow {
             true => {
-                (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 14.5)
+                (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 15.5)
             }
-            false => (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 17.0),
+            false => (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 18.0),
         };
         let (left, height) = (x + 60.0 * scale, font_size * 2.7);
         let bubble = Bubble::new((left, y - height / 2.0), (width, height), font_size, (left - 7.0, y));
@@ -68,8 +74,8 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
     let (x, radius_x, top, bottom, size) = match is_narrow {
         true if n_servers > 5 => (195.0, 156.0, 52.0 + extra, 220.0 + extra, (56.0, 45.0)),
         // The two upper servers stay below the clients' names.
-        true if n_servers == 5 => (195.0, 150.0, 46.0 + extra, 174.0 + extra, (56.0, 45.0)),
-        true => (195.0, 150.0, 38.0 + extra, 166.0 + extra, (56.0, 45.0)),
+        true if n_servers > 3 => (195.0, 150.0, 46.0 + extra, 168.0 + extra, (56.0, 45.0)),
+        true => (195.0, 150.0, 38.0 + extra, 140.0 + extra, (56.0, 45.0)),
         false if n_servers > 5 => (236.0, 172.0, 104.0, 334.0, (72.0, 58.0)),
         false => (236.0, 172.0, 122.0, 334.0, (72.0, 58.0)),
     };
@@ -80,7 +86,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         (x + radius_x * dx, top + radius_y * (1.0 + dy))
     };
     layout.servers = (0..n_servers).map(|server| Rect::new(centre(server), size)).collect();
-    layout.size = if is_narrow { (390.0, bottom + 50.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
+    layout.size = if is_narrow { (390.0, bottom + 49.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
     for one in 0..n_servers {
         let rect = layout.servers[usize::from(one)];
         let spot = (rect.centre.0, rect.bottom() + if is_narrow { 15.0 } else { 22.0 });

@@ -71,15 +71,16 @@ impl LogTable {
     fn view(&self) -> Html {
         let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
         let bottom = top + row_height * self.servers.len() as f64;
-        let index = |index: u32| text("soft", (self.x(index), top - 6.0), 13.0, index.to_string());
+        let small = self.area.small_font();
+        let index = |index: u32| text("soft", (self.x(index), top - 6.0), small, index.to_string());
         let (card_top, card_bottom) =
             if is_narrow { (top - HEADER, bottom + 2.0) } else { (top - 56.0, bottom + 34.0) };
         let title = (!is_narrow).then(|| {
             html! {
                 <>
                     { text("start", (left + 12.0, top - 32.0), 18.0, "Logs".to_owned()) }
-                    { text("start soft", (left + 60.0, top - 32.0), 14.0, "Each entry shows its term.".to_owned()) }
-                    { legend((left + 12.0, bottom + 17.0)) }
+                    { text("start soft", (left + 60.0, top - 32.0), small, "Each entry shows its term.".to_owned()) }
+                    { legend((left + 12.0, bottom + 17.0), small) }
                 </>
             }
         });
@@ -89,7 +90,7 @@ impl LogTable {
                 <g aria-hidden="true">
                     { rect("card", (left, card_top), (right - left, card_bottom - card_top)) }
                     <g>{ for title }</g>
-                    { text("end soft", (entries_left - 4.0, top - 6.0), 13.0, corner.to_owned()) }
+                    { text("end soft", (entries_left - 4.0, top - 6.0), small, corner.to_owned()) }
                     <g>{ for self.indexes().map(index) }</g>
                 </g>
                 <g>{ for (0..).zip(&self.servers).map(|(server, state)| self.row(server, state)) }</g>
@@ -113,6 +114,7 @@ impl LogTable {
     fn row(&self, server: u8, state: &ServerState) -> Html {
         let TableArea { left, right, top, row_height, is_narrow, .. } = self.area;
         let y = top + row_height * (f64::from(server) + 0.5);
+        let small = self.area.small_font();
         let (class, role) = match state.status {
             Status::Down => ("down", "down".to_owned()),
             Status::Follower { voted_for: Some(other) } if other != server => {
@@ -141,7 +143,7 @@ impl LogTable {
             state.commit_index,
             self.first
         );
-        let height = (row_height - if is_narrow { 4.0 } else { 12.0 }).min(42.0);
+        let height = (row_height - if is_narrow { 3.0 } else { 12.0 }).min(42.0);
         let marker = match state.commit_index + 1 >= self.first && state.commit_index > 0 {
             true => commit_marker((self.x(state.commit_index) + self.pitch() / 2.0, y), height + 2.0),
             false => String::new(),
@@ -162,7 +164,7 @@ impl LogTable {
             text(
                 "start soft",
                 (self.area.entries_left + 6.0, y + 5.0),
-                14.0,
+                small,
                 format!("… ends at index {}", state.log_len),
             )
         });
@@ -172,11 +174,11 @@ impl LogTable {
             <g class={classes!("log-row", class)} role="img" aria-label={label}>
                 { rect("band", (left + 3.0, y - row_height / 2.0 + 1.0), (right - left - 6.0, row_height - 2.0)) }
                 { text("", (left + 16.0, y + 6.0), if is_narrow { 16.0 } else { 19.0 }, name(server).to_owned()) }
-                { text("start role", (left + 30.0, y + 5.0), if is_narrow { 13.0 } else { 14.5 }, role) }
+                { text("start role", (left + 30.0, y + 5.0), small, role) }
                 <g>{ for entries.map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
                 <g>{ for earlier }</g>
                 <path class="commit-marker" d={marker} />
-                <g>{ for overwritten.map(|entry| overwritten_mark(entry, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
+                <g>{ for overwritten.map(|entry| overwritten_mark(entry, small, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
                 <g>{ for term }</g>
             </g>
         }
@@ -192,24 +194,25 @@ impl LogTable {
         // Without its key if the whole command is too long.
         let what = if what.len() > 4 { what.rsplit(['=', ' ']).next().unwrap_or(what) } else { what };
         let what: String = what.chars().take(if height > 30.0 && width > 28.0 { 4 } else { 0 }).collect();
-        let size = (width * 0.9).min(if what.is_empty() { height * 0.8 } else { height * 0.52 }).min(19.0);
+        let small = self.area.small_font();
+        let size = (width * 0.9).min(if what.is_empty() { height * 0.8 } else { height * 0.52 }).clamp(small, 19.0);
         let term_y = if what.is_empty() { y + size * 0.35 } else { y - 0.5 };
         html! {
             <g {class}>
                 { rect("", (x - width / 2.0, y - height / 2.0), (width, height)) }
                 { text("", (x, term_y), size, term) }
-                { text("command", (x, y + height / 2.0 - 4.0), 13.0, what) }
+                { text("command", (x, y + height / 2.0 - 4.0), small, what) }
             </g>
         }
     }
 }
 
 /// Renders the term of an overwritten entry, struck out.
-fn overwritten_mark(entry: &Overwritten, (x, y): Point) -> Html {
+fn overwritten_mark(entry: &Overwritten, font_size: f64, (x, y): Point) -> Html {
     html! {
         <g class={classes!("overwritten", entry.was_acknowledged.then_some("lost"))}>
             { rect("", (x - 8.0, y - 8.0), (16.0, 16.0)) }
-            { text("", (x, y + 4.5), 13.0, entry.term.to_string()) }
+            { text("", (x, y + font_size * 0.35), font_size, entry.term.to_string()) }
             <path d={format!("M{} {}l16-16", coord(x - 8.0), coord(y + 8.0))} />
         </g>
     }
@@ -219,13 +222,13 @@ fn commit_marker((x, y): Point, height: f64) -> String {
     format!("M{} {}v{}l-3 4h6l-3-4", coord(x), coord(y - height / 2.0), coord(height - 2.0))
 }
 
-fn legend((x, y): Point) -> Html {
+fn legend((x, y): Point, font_size: f64) -> Html {
     let key = |class: &'static str, x: f64| html! { <g {class}>{ rect("", (x, y - 8.0), (15.0, 15.0)) }</g> };
-    let label = |x: f64, label: &str| text("start soft", (x, y + 4.0), 13.0, label.to_owned());
+    let label = |x: f64, label: &str| text("start soft", (x, y + 4.0), font_size, label.to_owned());
     html! {
         <g>
             { key("log-entry committed", x) }{ label(x + 20.0, "known committed") }
-            { key("log-entry", x + 166.0) }{ label(x + 186.0, "stored") }
+            { key("log-entry", x + 158.0) }{ label(x + 178.0, "stored") }
             <path class="commit-marker" d={commit_marker((x + 246.0, y - 1.0), 16.0)} />{ label(x + 253.0, "commit index") }
         </g>
     }

@@ -29,23 +29,25 @@ pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
 
 /// Like [`clients`], for values of any type.
 pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html {
+    // A wide picture is scaled down further than a narrow one.
+    let name_size_min = if layout.is_narrow { 14.0 } else { 15.0 };
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     html! {
         <g>
             { for slots.map(|(client, slot)| {
                 let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
-                memo((client, slot, layout.size.1, utterance), |(client, slot, max_y, utterance)| {
-                    client_avatar(*client, *slot, *max_y, utterance)
+                memo((client, slot, name_size_min, layout.size.1, utterance), |(client, slot, name_size_min, max_y, utterance)| {
+                    client_avatar(*client, *slot, *name_size_min, *max_y, utterance)
                 })
             }) }
         </g>
     }
 }
 
-fn client_avatar(client: u8, slot: ClientSlot, max_y: f64, utterance: &Utterance) -> Html {
+fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, utterance: &Utterance) -> Html {
     let speech = utterance.speech;
     let ((x, y), scale) = (slot.at, slot.scale);
-    let name_size = (16.0 * scale).max(14.0);
+    let name_size = (16.0 * scale).max(name_size_min);
     let below = y + 47.0 * scale + name_size;
     // Above the head if the picture ends below it.
     let name_y = if below + 2.0 > max_y { y - 45.0 * scale } else { below };

@@ -18,7 +18,7 @@ pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
     if is_tall {
         let width = if n <= 3 { 150.0 } else { 370.0 / n_below - 8.0 };
         let step = if n <= 3 { 190.0 } else { 370.0 / n_below };
-        layout.size = (390.0, if n <= 3 { 324.0 } else { 346.0 });
+        layout.size = (390.0, if n <= 3 { 302.0 } else { 324.0 });
         layout.clients = vec![
             Some(ClientSlot {
                 at: (42.0, 46.0),
@@ -32,14 +32,14 @@ pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
             }),
         ];
         layout.servers.push(Rect::new((195.0, 60.0), (128.0, 78.0)));
-        let below = |node: u8| (195.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 270.0);
+        let below = |node: u8| (195.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 248.0);
         layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 78.0))));
         for node in 1..n {
             let (x, from) = (
                 layout.servers[usize::from(node)].centre.0,
                 170.0 + 50.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
             );
-            let curve = [(from, 99.0), (from, 150.0), (x, 190.0), (x, 231.0)];
+            let curve = [(from, 99.0), (from, 150.0), (x, 178.0), (x, 209.0)];
             layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
         }
         if leader != 0 {
@@ -52,15 +52,15 @@ pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
                 [(312.0, 52.0), (295.0, 52.0), (275.0, 52.0), (259.0, 52.0)],
             ),
             _ => (
-                [(20.0, 158.0), (20.0, 200.0), (to.0 - 30.0, 190.0), (to.0 - 30.0, 231.0)],
-                [(370.0, 158.0), (370.0, 200.0), (to.0 + 30.0, 190.0), (to.0 + 30.0, 231.0)],
+                [(20.0, 158.0), (20.0, 188.0), (to.0 - 30.0, 178.0), (to.0 - 30.0, 209.0)],
+                [(370.0, 158.0), (370.0, 188.0), (to.0 + 30.0, 178.0), (to.0 + 30.0, 209.0)],
             ),
         };
         layout.add_link(ana, Participant::Server(leader), left, false);
         layout.add_link(ben, Participant::Server(leader), right, false);
     } else {
-        let (width, step) = if n <= 3 { (250.0, 320.0) } else { (880.0 / n_below - 16.0, 880.0 / n_below) };
-        layout.size = (900.0, 392.0);
+        let (width, step) = if n <= 3 { (250.0, 320.0) } else { (836.0 / n_below - 16.0, 836.0 / n_below) };
+        layout.size = (856.0, 392.0);
         layout.clients = vec![
             Some(ClientSlot {
                 at: (96.0, 176.0),
@@ -68,35 +68,35 @@ pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
                 bubble: Bubble::new((16.0, 36.0), (160.0, 72.0), 23.0, (96.0, 122.0)),
             }),
             Some(ClientSlot {
-                at: (804.0, 176.0),
+                at: (760.0, 176.0),
                 scale: 1.15,
-                bubble: Bubble::new((724.0, 36.0), (160.0, 72.0), 23.0, (804.0, 122.0)),
+                bubble: Bubble::new((680.0, 36.0), (160.0, 72.0), 23.0, (760.0, 122.0)),
             }),
         ];
-        layout.servers.push(Rect::new((450.0, 76.0), (250.0, 88.0)));
-        let below = |node: u8| (450.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 312.0);
+        layout.servers.push(Rect::new((428.0, 76.0), (250.0, 88.0)));
+        let below = |node: u8| (428.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 312.0);
         layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 88.0))));
         for node in 1..n {
             let (x, from) = (
                 layout.servers[usize::from(node)].centre.0,
-                400.0 + 100.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
+                378.0 + 100.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
             );
             // The outer links end short of the clients' names.
-            let x = if (x - 450.0).abs() > 300.0 { x + (width / 2.0 - 8.0).copysign(450.0 - x) } else { x };
+            let x = if (x - 428.0).abs() > 285.0 { x + (width / 2.0 - 8.0).copysign(428.0 - x) } else { x };
             let curve = [(from, 120.0), (from - 10.0, 180.0), (x, 200.0), (x, 268.0)];
             layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
         }
-        layout.ports = vec![(162.0, 180.0), (738.0, 180.0)];
+        layout.ports = vec![(162.0, 180.0), (694.0, 180.0)];
         let to = layout.servers[leader_index].centre;
         let (left, right) = match leader {
             0 => (
-                [(162.0, 180.0), (240.0, 180.0), (240.0, 76.0), (325.0, 76.0)],
-                [(738.0, 180.0), (660.0, 180.0), (660.0, 76.0), (575.0, 76.0)],
+                [(162.0, 180.0), (230.0, 180.0), (230.0, 76.0), (303.0, 76.0)],
+                [(694.0, 180.0), (626.0, 180.0), (626.0, 76.0), (553.0, 76.0)],
             ),
             // They pass below the handles of A's links.
             _ => (
                 [(162.0, 180.0), (230.0, 220.0), (to.0 - 70.0, 215.0), (to.0 - 70.0, 268.0)],
-                [(738.0, 180.0), (670.0, 220.0), (to.0 + 70.0, 215.0), (to.0 + 70.0, 268.0)],
+                [(694.0, 180.0), (626.0, 220.0), (to.0 + 70.0, 215.0), (to.0 + 70.0, 268.0)],
             ),
         };
         layout.add_link(ana, Participant::Server(leader), left, false);

@@ -101,7 +101,7 @@ pub struct Geometry {
 
 impl Geometry {
     pub fn new(scene: &Scene, is_narrow: bool) -> Geometry {
-        let (size, left, top, radius) = if is_narrow { ([360, 264], 14, 50, 10) } else { ([760, 310], 30, 54, 14) };
+        let (size, left, top, radius) = if is_narrow { ([360, 264], 14, 50, 10) } else { ([740, 310], 30, 54, 14) };
         let n_processes = scene.diagram.processes().len() as i32;
         let n_chars = (0..n_processes).map(|it| scene.process_name(it as usize).chars().count()).max().unwrap_or(1);
         // A phone has no room for a margin, so it turns long names on their side.

@@ -73,8 +73,7 @@ impl Scene {
         } else {
             let top = (vm.ends[0].1 - above).min(0);
             let height = height_min.max(vm.height - top);
-            // Scale a tall diagram down a little, so that its working stays in view.
-            let width = width_min.max(vm.width + ana).max(if is_narrow { 0 } else { (height * 3).min(1_150) });
+            let width = width_min.max(vm.width + ana);
             [(vm.width - ana - width) / 2, top, width, height]
         };
         Scene { vm, is_narrow, view }

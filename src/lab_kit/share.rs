@@ -8,6 +8,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::frame::{close_menu, menu_keys};
 use super::guest::RunHandle;
 use super::setting::FINGERPRINT_KEY;
 use crate::platform::query::with_value;
@@ -30,9 +31,14 @@ pub fn share_button(run: &RunHandle) -> Html {
     let link = |run: &RunHandle| browser::absolute_url(&run.layout.site.href(&Route::lab(run.layout.lab), &query(run)));
     let onclick = {
         let run = run.clone();
-        Callback::from(move |_| run.layout.site.share.emit(request(&run)))
+        Callback::from(move |_| {
+            close_menu();
+            run.layout.site.share.emit(request(&run));
+        })
     };
-    let button = html! { <button type="button" class="quiet take" aria-haspopup="dialog" {onclick}>{ SHARE }</button> };
+    // Events in a portal do not reach the menu around it.
+    let onkeydown = menu_keys();
+    let button = html! { <button type="button" class="flat take" aria-haspopup="dialog" {onclick} {onkeydown}>{ SHARE }</button> };
     html! {
         <div class="take" hidden=true>
             { for run.layout.share_hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }

@@ -89,7 +89,7 @@ async function measure(site, { path, presses, starts }, note) {
     return [await page.evaluate(...call), (await cpuMs()) - before];
   };
   await page.goto(`${site}labs/${path}`);
-  await page.locator(".drawers").waitFor();
+  await page.locator(".drawers").waitFor({ state: "attached" });
   await sleep(SETTLE_MS);
   if (starts) await page.click(starts);
   for (const rate of SLOWDOWNS) {

@@ -174,7 +174,7 @@ function moved(page, path, heading) {
         dispatchEvent(new PopStateEvent("popstate"));
       }
       const isThere = () =>
-        document.querySelector(".lab-head h1")?.textContent.includes(heading) && document.querySelector(".living .play");
+        document.querySelector(".lab-head h1")?.textContent.includes(heading) && document.querySelector(".living");
       while (!isThere()) await new Promise((resolve) => requestAnimationFrame(resolve));
       return performance.now() - start;
     },
@@ -233,7 +233,7 @@ async function call() {
 /** Opens the tab and the folded tables that hold an element, unless it is visible already. What is in a closed tab renders late. */
 async function reveal(page, locator) {
   const id = await locator.first().evaluate((element) => element.closest(".drawer:not(.open)")?.id);
-  if (id) await page.click(`[aria-controls=${id}]`);
+  if (id) await page.click(`[data-drawer=${id}]`);
   const summary = page.locator(".fold:not([open])", { has: locator }).locator("> summary");
   if (await summary.count()) await summary.click();
 }
@@ -247,7 +247,7 @@ async function quorumLab(address) {
   await reveal(page, page.locator(".staleness"));
   await slide(page, "n", [9]);
   await page.waitForFunction(() => document.body.textContent.includes("100,000 trials"));
-  await page.click(".drawer-names [aria-expanded=true]");
+  await page.click("[data-drawer=tab-guide]");
   await page.evaluate(() => scrollTo(0, 0));
   await slide(page, "n", [given]);
   return { page, given };
@@ -329,7 +329,7 @@ async function timeouts() {
 async function settled(address) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   await page.goto(address);
-  await page.waitForSelector(".drawers");
+  await page.waitForSelector(".drawers", { state: "attached" });
   await page.waitForTimeout(REST_MS);
   return page;
 }
@@ -382,13 +382,13 @@ async function pressAndWait(control, selector) {
 
 async function search() {
   const page = await settled(target);
-  await page.click("[aria-controls=tab-run]");
+  await page.click("[data-drawer=tab-run]");
   await pressAndWait(page.locator(".verdicts > li", { hasText: new RegExp(subject) }).locator(".find"), ".found-run li");
 }
 
 async function trials() {
   const page = await settled(target);
-  await page.click("[aria-controls=tab-run]");
+  await page.click("[data-drawer=tab-guide]");
   await page.locator(".trials-said").waitFor();
   await page.locator("main progress").waitFor({ state: "detached" });
   await pressAndWait(page.getByLabel("The term and vote survive a crash"), ".trials-said.lost");
@@ -445,7 +445,7 @@ async function live() {
   const page = await settled(target);
   for (const slowdown of SLOWDOWNS) {
     await slow(page, slowdown);
-    await page.waitForSelector(".living .play[aria-label=Pause]");
+    await page.waitForSelector(".player .play[aria-label=Pause]");
     const { intervals } = await page.evaluate(frames, PLAY_MS);
     const total = intervals.reduce((sum, interval) => sum + interval, 0);
     console.log(`${name}-frames-${slowdown}x ${(1000 * intervals.length) / total}`);

@@ -255,6 +255,28 @@ fn the_source_follows_the_architecture_rules() {
     assert!(report.is_empty(), "{} violations\n{report}", report.lines().count());
 }
 
+/// The classes of the frame's parts, and the attributes that tell its layout or its host.
+const FRAME_SELECTORS: &str = ".frame .bench .lab-bar .lab-head .lab-menu .modes .stage .canvas .strip .caption-row \
+    .stage-caption .player .timeline .story-steps .beside .panel-body .guide .moves .controls .control .selection .lab-result \
+    .drawer .drawers .drawer-names [data-room [data-tab [data-embed [data-presented";
+
+/// Returns the parts of the frame that a style sheet selects.
+fn frame_parts_in(css: &str) -> Vec<&'static str> {
+    let is_in_name = |next: char| next.is_alphanumeric() || next == '-';
+    let is_selected = |part: &&str| css.split(part).skip(1).any(|after| !after.starts_with(is_in_name));
+    FRAME_SELECTORS.split_whitespace().filter(is_selected).collect()
+}
+
+#[test]
+fn no_lab_styles_a_part_of_the_frame() {
+    assert_eq!(frame_parts_in(".raft .beside>.stages, [data-presented] .log-guide {}"), [".beside", "[data-presented"]);
+    for lab in faultline::content::LABS {
+        let path = format!("src/labs/{}/style.css", lab.id);
+        let css = std::fs::read_to_string(project::root().join(&path)).expect("every lab has a style sheet");
+        assert_eq!(frame_parts_in(&css), [""; 0], "{path}: change static/css/frame/ for all labs instead");
+    }
+}
+
 #[test]
 fn getrandom_is_called_in_one_place() {
     let files = project::files();

@@ -1,6 +1,5 @@
 //! The bar: the title, the modes and the menu. On a lab's page, it takes the place of the site's header.
 
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::lab_kit::layout::LabLayout;
@@ -11,6 +10,8 @@ use crate::platform::{browser, embed};
 use crate::ui::brand::logo;
 use crate::ui::icon::{self, icon};
 use crate::ui::theme::ThemePicker;
+
+const OPEN_MENU: &str = ".lab-menu[open]";
 
 /// What the page around a lab puts in the bar, as a context. Without it, there is no bar.
 #[derive(Clone, PartialEq)]
@@ -36,20 +37,7 @@ pub struct BarProps {
 #[component]
 pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> Html {
     let site = use_site();
-    let menu = use_node_ref();
     let Some(heading) = use_context::<Heading>() else { return Html::default() };
-    let node = menu.clone();
-    let close = Callback::from(move |()| {
-        browser::focus(".lab-menu > summary");
-        node.cast::<Element>().map(|menu| menu.remove_attribute("open"));
-    });
-    let on_chosen = close.reform(|_: MouseEvent| ());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            event.stop_propagation();
-            close.emit(());
-        }
-    });
     html! {
         <header class="lab-bar">
             <Link to={Route::Home} class="brand site-links if-wide">{ logo() }<span class="hidden-name">{ "Faultline" }</span></Link>
@@ -60,10 +48,10 @@ pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> 
             <nav class="site-links if-roomy" aria-label="Shortcuts">{ for [Route::Labs, Route::Quiz].map(link) }{ heading.main_link }</nav>
             <div class="if-roomy" ref={in_bar}></div>
             { children.clone() }
-            <details class="lab-menu" ref={menu} {onkeydown}>
-                <summary class="quiet">{ icon(icon::MENU) }<span class="hidden-name">{ "Menu" }</span></summary>
+            <details class="lab-menu" onkeydown={menu_keys()}>
+                <summary class="flat">{ icon(icon::MENU) }<span class="hidden-name">{ "Menu" }</span></summary>
                 <div>
-                    <nav aria-label="This lab" onclick={on_chosen}>
+                    <nav aria-label="This lab">
                         <div class="site-links">{ heading.links }</div>
                         <div ref={in_menu}></div>
                         { for embed::is_in_frame().then(|| whole_page_link(&site)) }
@@ -76,6 +64,25 @@ pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> 
                 </div>
             </details>
         </header>
+    }
+}
+
+/// Returns the key handler with which Escape closes the menu.
+pub fn menu_keys() -> Callback<KeyboardEvent> {
+    Callback::from(|event: KeyboardEvent| {
+        if event.key() == "Escape" && browser::exists(OPEN_MENU) {
+            event.stop_propagation();
+            close_menu();
+        }
+    })
+}
+
+/// Closes the menu if it is open, and returns the focus to its button.
+pub fn close_menu() {
+    if let Some(menu) = browser::document().and_then(|document| document.query_selector(OPEN_MENU).ok()?) {
+        browser::focus(".lab-menu > summary");
+        // Cannot fail for a valid name.
+        let _ = menu.remove_attribute("open");
     }
 }
 

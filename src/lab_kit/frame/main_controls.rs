@@ -8,7 +8,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::platform::query::differing_keys;
+use crate::platform::query::{QueryParams, differing_keys};
 use crate::ui::memo::Memo;
 
 /// The number of main controls, unless a step or a goal needs more.
@@ -123,6 +123,13 @@ fn needed_keys(layout: &LabLayout) -> Vec<String> {
     let changed = |exercise: &Exercise| {
         let start = &exercise.scene.query;
         let mut keys = differing_keys(start, exercise.solution.as_ref().unwrap_or(start));
+        // A live run's solution changes its settings at a time, as in `set=180ms acks=1`.
+        let timed = exercise
+            .solution
+            .as_ref()
+            .and_then(|solution| QueryParams::parse(solution).take_text("set"))
+            .unwrap_or_default();
+        keys.extend(timed.split([' ', ';']).filter_map(|word| Some(word.split_once('=')?.0.to_owned())));
         keys.extend(exercise.controls.iter().cloned());
         keys
     };

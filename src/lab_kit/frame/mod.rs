@@ -19,7 +19,7 @@ mod stage;
 
 use yew::prelude::*;
 
-pub use self::bar::{Bar, Heading};
+pub use self::bar::{Bar, Heading, close_menu, menu_keys};
 pub use self::main_controls::Controls;
 pub use self::room::{Room, use_room};
 use self::shown::Shown;
@@ -95,10 +95,10 @@ impl LabLayout {
                     <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
                         onkeydown={self.room.on_escape()}>
                         <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
+                        { panel::tab_list(self, &page) }
                         { panel::panel(self, &page, shown) }
                         { stage::stage(self, &page, shown) }
                         { player::player(self, &page, shown) }
-                        { panel::tab_list(self, &page) }
                         { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }
                     </div>
                 </div>

@@ -22,19 +22,19 @@ pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html
         Move::Redo
     });
     let redo = layout.can_redo.then(|| {
-        html! { <button type="button" class="quiet" aria-label="Redo" title="Redo" onclick={on_redo}>{ icon(icon::REDO) }</button> }
+        html! { <button type="button" class="flat" aria-label="Redo" title="Redo" onclick={on_redo}>{ icon(icon::REDO) }</button> }
     });
     let (name, onclick) = last_button(layout, page, shown).unzip();
     html! {
         <div class="player" role="group" aria-label="Player">
-            <button type="button" class="quiet undo" aria-disabled={(!layout.can_undo).to_string()}
+            <button type="button" class="flat undo" aria-disabled={(!layout.can_undo).to_string()}
                 onclick={layout.can_undo.then(|| layout.on_move.reform(|_| Move::Undo))}>
                 { icon(icon::UNDO) }<span>{ "Undo" }</span>
             </button>
             <span>{ for redo }</span>
             <div class={classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"))} hidden={steps.is_none()}>{ for steps }</div>
             <div class="player-clock" hidden={clock.is_none()}>{ for clock }</div>
-            <button type="button" class="quiet restart" hidden={name.is_none()} {onclick}>
+            <button type="button" class="flat restart" hidden={name.is_none()} {onclick}>
                 { dynamic_text(name.unwrap_or_default()) }
             </button>
         </div>

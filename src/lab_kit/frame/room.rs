@@ -9,8 +9,9 @@ use crate::ui::viewport::Viewport;
 /// The narrowest stage for a wide drawing, and for the widest ones, in pixels.
 const WIDE_MIN: f64 = 600.0;
 const WIDEST_MIN: f64 = 800.0;
-/// The lowest stage that has room for a picture, a strip and a caption, in pixels.
-const STRIP_MIN: f64 = 480.0;
+/// The height of a picture with its caption in pixels, and that of a strip as a share of its width.
+const PICTURE_HEIGHT: f64 = 372.0;
+const STRIP_SHAPE: f64 = 0.15;
 
 /// Escape closes these before it closes a tab.
 const POPUPS: &str = "dialog[open], .term-popup";
@@ -32,7 +33,7 @@ struct Fit {
 impl Fit {
     fn new([width, height]: [f64; 2]) -> Fit {
         let viewport = Viewport { is_narrow: width < WIDE_MIN, is_medium: width < WIDEST_MIN };
-        Fit { viewport, has_strip: height >= STRIP_MIN }
+        Fit { viewport, has_strip: height >= PICTURE_HEIGHT + STRIP_SHAPE * width }
     }
 
     /// Guesses from the window, so that the first render seldom has to be repeated.

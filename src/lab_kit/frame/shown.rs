@@ -1,6 +1,7 @@
 //! Decides which parts of the frame a mode shows.
 
 use crate::lab_kit::page_state::Mode;
+use crate::platform::embed;
 
 /// The parts of the frame that come and go with the mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,8 +17,10 @@ pub struct Shown {
 
 impl Shown {
     pub fn new(mode: &Mode, is_editing: bool) -> Shown {
-        let picture = !mode.is_text_only();
         let is_asking = mode.is_asking();
+        // An embed's preset shows its picture only with the answer.
+        let is_withheld = is_asking && embed::is_in_frame() && embed::preset().is_some();
+        let picture = !mode.is_text_only() && !is_withheld;
         let invites_changes = match mode {
             Mode::Summary | Mode::ChallengeList => false,
             Mode::Challenge { .. } => !mode.is_prediction(),

@@ -44,7 +44,7 @@ pub(super) fn stage(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html 
             <div class="strip" hidden={strip.is_none()}>{ for strip }</div>
             <div class="caption-row" hidden={!has_run}>
                 <div>{ for has_run.then(|| page.caption.clone()) }</div>
-                <button type="button" class="quiet enlarge" aria-label={format!("{name} the picture")}
+                <button type="button" class="flat enlarge" aria-label={format!("{name} the picture")}
                     onclick={room.toggle(Expanded::Picture)}>
                     { icon(path) }<span class="if-roomy">{ dynamic_text(name) }</span>
                 </button>

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the alerting lab: the tabs below the visualisation.
+//! Lazy-loaded chunk of the alerting lab: the tabs.
 
 use std::rc::Rc;
 

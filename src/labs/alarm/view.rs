@@ -1,4 +1,4 @@
-//! Page component of the alerting lab: the timeline, with the story and main controls beside it and the tabs below.
+//! Page component of the alerting lab: the timeline, with the story and main controls beside it and the tabs.
 
 use std::rc::Rc;
 

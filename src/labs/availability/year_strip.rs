@@ -53,7 +53,7 @@ pub fn year_clock(context: &EditorContext, run: &AvailabilityRun) -> Html {
     };
     html! {
         <div class="year year-clock" data-key="seed">
-            <button type="button" class="quiet" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
+            <button type="button" class="flat" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
             <p class="if-roomy">{ with_terms(&tally) }</p>
         </div>
     }
@@ -110,12 +110,12 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
             && only.n_not_kept() > 0
         {
             let baseline = top + (row_height + size - 5) / 2;
-            labels.push(text("count", (left + 12, baseline), 13, strings::too_many_to_draw(only)));
+            labels.push(text("count", (left + 12, baseline), size, strings::too_many_to_draw(only)));
         }
     }
     for (nth, month) in (0..).zip(MONTHS) {
         let name = if is_narrow { &month[..1] } else { month };
-        labels.push(text("", (left + 6 + span * nth / 12, 15), 13, name.to_owned()));
+        labels.push(text("", (left + 6 + span * nth / 12, 15), size, name.to_owned()));
     }
     html! {
         <svg role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the load-balancing lab: the tabs below the visualisation.
+//! Lazy-loaded chunk of the load-balancing lab: the tabs.
 
 use faultline_model::queueing::BalancingPolicy;
 use faultline_model::queueing::rate_limit::Limiter;

@@ -1,5 +1,5 @@
 //! Page component of the caching lab: the visualisation and its timeline, with the story and main controls beside it
-//! and the tabs below.
+//! and the tabs.
 
 use faultline_model::caching::cold_start::ColdStartOutcome;
 use faultline_model::tick::Tick;
@@ -141,19 +141,21 @@ fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
         View::Steps => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
     };
     let mut controls = service_inputs::service_controls(session, keys);
-    controls.settings = derived_traffic(session, run);
+    controls.result = derived_traffic(session, run);
     controls
 }
 
 /// Points out a traffic that depends on the cache size, and offers to hold it at that of `run`.
-fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Html {
+fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
     let (None, &CacheRun::ColdStart(ColdStartOutcome { rate, .. })) = (session.config.rate(), run) else {
-        return placeholder();
+        return None;
     };
     let is_locked = embed::locks("traffic") || embed::locks("busy");
     let (note, session) = (strings::traffic_follows(&session.config, rate), session.clone());
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
-    html! { <div><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div> }
+    Some(html! {
+        <div class="working"><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div>
+    })
 }
 
 /// Renders the Zipf slider, which needs its own control because it counts steps while the URL holds a decimal.

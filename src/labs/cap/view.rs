@@ -1,4 +1,4 @@
-//! The CAP lab's page: the systems side by side with a shared playhead, and the tabs below.
+//! The CAP lab's page: the systems side by side with a shared playhead, and the tabs.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the two-phase commit lab: the tabs below the visualisation.
+//! Lazy-loaded chunk of the two-phase commit lab: the tabs.
 
 use faultline_model::two_phase_commit::{InDoubtPolicy, Plan};
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! Page component of the two-phase commit lab: the picture, with the story and controls beside it and the tabs below.
+//! Page component of the two-phase commit lab: the picture, with the story and controls beside it and the tabs.
 
 use yew::prelude::*;
 

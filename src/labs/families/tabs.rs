@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the lab: the property checks, the action menu and the tabs below the picture.
+//! Lazy-loaded chunk of the lab: the property checks, the action menu and the tabs.
 
 use std::rc::Rc;
 

@@ -1,5 +1,4 @@
-//! Page component of the lab: the three lanes with the scorecard, the story and controls beside them, and the tabs
-//! below.
+//! Page component of the lab: the three lanes with the scorecard, the story and controls beside them, and the tabs.
 
 use std::rc::Rc;
 
@@ -31,7 +30,7 @@ use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{button, select};
 use crate::viz::fault_menu::{ControlsState, Selection};
-use crate::viz::playback::transport::{Progress, finite_transport, transport};
+use crate::viz::playback::transport::finite_transport;
 use crate::viz::playback::{Playhead, animated};
 
 lazy_view! { static TABS: FamiliesTabProps = families_tabs::load_tabs(tabs::render_tabs); }
@@ -82,7 +81,7 @@ pub fn FamiliesLab() -> Html {
         fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
         picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
         caption: caption_view(comparison, &playhead, layout.is_asking()),
-        clock: Some(clock(&playhead)),
+        clock: Some(finite_transport(&playhead, &[])),
         selection: (can_act && props.selection.is_open()).then(|| action_menu.render(&props)),
         playhead: Some(playhead),
         controls: controls(&current, case_list, fault_button),
@@ -143,13 +142,6 @@ fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool
         memo(text, |text| with_terms(text))
     });
     caption_of(text, !playhead.is_playing)
-}
-
-fn clock(playhead: &Playhead) -> Html {
-    match playhead.is_open_ended() {
-        true => transport(playhead, Progress::Tally(Html::default()), Callback::noop()),
-        false => finite_transport(playhead, &[]),
-    }
 }
 
 /// Renders the button for the faults that the picture does not offer.

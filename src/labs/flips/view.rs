@@ -1,5 +1,4 @@
-//! Page component of the error-codes lab: the bits and each code's verdict, with the story beside them and the tabs
-//! below.
+//! Page component of the error-codes lab: the bits and each code's verdict, with the story beside them and the tabs.
 
 use faultline_model::error_codes::N_BITS;
 use yew::prelude::*;

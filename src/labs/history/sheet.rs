@@ -119,7 +119,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let tools = html! {
         <div class="sheet-row sheet-tools whole-row">{ add_buttons(history, selected, on_edit.as_ref()) }{ props.open_button.clone() }</div>
     };
-    let mut controls = Controls::default().with("tools", tools);
+    let mut controls = Controls::default().with("h", tools);
     controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));
     let inspector = inspector(history, selected, on_edit.as_ref());
     let selection = selected.map(|_| inspector.clone());

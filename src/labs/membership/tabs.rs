@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the failure-detector lab: the verdicts, the action menu and the tabs below the visualisation.
+//! Lazy-loaded chunk of the failure-detector lab: the verdicts, the action menu and the tabs.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews};

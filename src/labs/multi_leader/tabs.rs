@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the multi-leader lab: the verdicts, the action menu and the tabs below the visualisation.
+//! Lazy-loaded chunk of the multi-leader lab: the verdicts, the action menu and the tabs.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Page component of the multi-leader lab: the data centres, with the main controls beside them and the tabs below.
+//! Page component of the multi-leader lab: the data centres, with the main controls beside them and the tabs.
 
 use std::rc::Rc;
 

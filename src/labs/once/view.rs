@@ -1,5 +1,5 @@
 //! Page component of the delivery semantics lab: the picture, with the story and step controls beside it
-//! and the tabs below.
+//! and the tabs.
 
 use faultline_model::delivery_semantics::table;
 use yew::prelude::*;

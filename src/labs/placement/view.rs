@@ -1,4 +1,4 @@
-//! The lab's page: the picture of the example or of a large run, the story and controls beside it, and the tabs below.
+//! The lab's page: the picture of the example or of a large run, the story and controls beside it, and the tabs.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the queueing lab: the tabs below the visualisation.
+//! Lazy-loaded chunk of the queueing lab: the tabs.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The quorum lab's page: the cluster view, the sliders next to it, and the tabs below.
+//! The quorum lab's page: the cluster view, the sliders next to it, and the tabs.
 
 use yew::prelude::*;
 

@@ -13,26 +13,14 @@ use crate::platform::query_values::{Choices, choice_name};
 use crate::ui::widgets::select;
 
 pub fn controls(session: &Session<LogConfig>) -> Controls {
-    let LogConfig { format, is_upgraded, .. } = session.config;
-    let version = choice(session, ["version", strings::VERSION_LABEL], VERSIONS, is_upgraded, strings::version);
+    let versions: Vec<(&str, &str)> = VERSIONS.iter().map(|(word, value)| (*word, strings::version(*value))).collect();
+    let current = choice_name(session.config.is_upgraded, VERSIONS);
+    let version = setting_switch(session, ["version", strings::VERSION_LABEL], &versions, current);
     Controls::default()
-        .with("log", choice(session, ["log", strings::FORMAT_LABEL], LOG_FORMATS, format, strings::format_button))
-        .basic_fields(session, &["lag"])
+        .basic_fields(session, &["log", "lag"])
         .with("examples", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
         // `log=upgrade` sets the version too, so a lock on `log` covers it.
         .with("version", html! { <fieldset disabled={embed::locks("log")}>{ version }</fieldset> })
-}
-
-/// Renders a setting as a row of buttons.
-fn choice<T: Copy + PartialEq>(
-    session: &Session<LogConfig>,
-    key_and_label: [&'static str; 2],
-    choices: Choices<T>,
-    current: T,
-    name: fn(T) -> &'static str,
-) -> Html {
-    let options: Vec<(&str, &str)> = choices.iter().map(|(word, value)| (*word, name(*value))).collect();
-    setting_switch(session, key_and_label, &options, choice_name(current, choices))
 }
 
 /// Renders the list of example scripts.

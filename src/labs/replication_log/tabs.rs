@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the replication log lab: the tabs below the picture.
+//! Lazy-loaded chunk of the replication log lab: the tabs.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Page component of the crash recovery lab: the picture, with the story and controls beside it and the tabs below.
+//! Page component of the crash recovery lab: the picture, with the story and controls beside it and the tabs.
 
 use std::rc::Rc;
 
@@ -95,7 +95,7 @@ fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
     });
     html! {
         <div role="group" aria-label={strings::ARRIVED_LABEL}>
-            <button type="button" class="quiet outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
+            <button type="button" class="flat outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
                 { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
             </button>
         </div>

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the single-leader lab: the verdicts, the action menu and the tabs below the visualisation.
+//! Lazy-loaded chunk of the single-leader lab: the verdicts, the action menu and the tabs.
 
 use faultline_model::history::Command;
 use faultline_model::tick::Tick;

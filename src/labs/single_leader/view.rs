@@ -1,4 +1,4 @@
-//! Page component of the single-leader lab: the cluster, with the main controls beside it and the tabs below.
+//! Page component of the single-leader lab: the cluster, with the main controls beside it and the tabs.
 
 use yew::prelude::*;
 

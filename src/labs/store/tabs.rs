@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the lab: the tabs below the picture, and the open brief.
+//! Lazy-loaded chunk of the lab: the tabs, and the open brief.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the retry storm lab: the tabs below the visualisation.
+//! Lazy-loaded chunk of the retry storm lab: the tabs.
 
 use std::rc::Rc;
 

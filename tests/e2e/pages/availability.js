@@ -15,15 +15,15 @@ export function availabilityLab(page) {
     /** A component while a story's task is to crash one. It is then a button instead of a tree item. */
     crashButton: (name) => lab.stage.getByRole("button", { name: new RegExp(`^${name}, .*: crash it$`) }),
     /** The strip of outages under the diagram. */
-    year: lab.stage.locator(".year.strip"),
+    year: lab.stage.locator(".year-chart"),
     /** The formulas under the diagram. */
     calculation: page.getByRole("region", { name: "Working" }),
     percent: page.getByLabel("Availability in percent"),
     result: page.getByRole("region", { name: "Result" }),
     text: page.getByLabel("The same diagram as text"),
     selected: tree.getByRole("treeitem", { selected: true }),
-    /** Any button on the sheet: in the toolbar, behind its "…", or under the simulated year. */
-    tool: (name) => lab.stage.getByRole("button", { name, exact: true }),
+    /** A button in the toolbar, behind its "…", beside the caption or in the player. */
+    tool: (name) => page.locator("#picture, .selection, .player").getByRole("button", { name, exact: true }),
     /** Selects a block and opens its fields. */
     async openFields(name) {
       await block(name).click();

@@ -389,11 +389,11 @@ function share(page) {
       return text;
     }, name);
   const panel = page.getByRole("dialog", { name: "Share" });
+  const shareButton = page.getByRole("button", { name: "Share", exact: true });
   const pressShare = async () => {
     await page.locator(".lab-menu .take").waitFor({ state: "attached" });
-    const button = page.getByRole("button", { name: "Share", exact: true });
-    if (!(await button.isVisible())) await page.locator(".lab-menu > summary").click();
-    await button.click();
+    if (!(await shareButton.isVisible())) await page.locator(".lab-menu > summary").click();
+    await shareButton.click();
   };
   const open = async (output) => {
     if (!(await panel.isVisible())) await pressShare();
@@ -417,6 +417,7 @@ function share(page) {
     close,
     /** Presses the button in the bar or, in a small frame, in the menu. */
     press: pressShare,
+    button: shareButton,
     copyLinkButton,
     copyReportButton,
     printButton: page.getByRole("button", { name: "Print this run instead" }),

@@ -18,7 +18,7 @@ export function storyEditor(page) {
     happened: page.locator(".happened"),
     async start(lab, title) {
       await open(page, `labs/${lab}/`);
-      await page.locator(".drawer-names").getByRole("button", { name: "Share" }).click();
+      await page.locator(".lab-bar").getByRole("button", { name: "Share" }).click();
       await page.getByRole("link", { name: "Make your own story" }).click();
       await this.title.fill(title);
       await expect(form).toBeVisible();

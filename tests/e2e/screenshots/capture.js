@@ -60,7 +60,7 @@ export async function captureLab(browser, site, lab, screen) {
 async function followTour(driver, tour, shots) {
   const states = tour.states(driver);
   for (let state = await withTimeout(states.next()); !state.done; state = await withTimeout(states.next())) {
-    shots.push(await withTimeout(takeShot(driver.page, driver.screen, state.value, tour.part)));
+    shots.push(await withTimeout(takeShot(driver.page, driver.screen, state.value)));
   }
 }
 
@@ -68,19 +68,16 @@ async function followTour(driver, tour, shots) {
  * @param {Page} page
  * @param {Screen} screen
  * @param {string} label
- * @param {string} [part]
  * @returns {Promise<Shot>}
  */
-async function takeShot(page, screen, label, part) {
-  const { top, height } = await page.evaluate((part) => {
+async function takeShot(page, screen, label) {
+  const height = await page.evaluate(() => {
     scrollTo({ top: 0, left: 0, behavior: "instant" });
-    const box = document.querySelector(part ?? ".drawer-names")?.getBoundingClientRect() ?? new DOMRect();
-    const top = part ? Math.floor(box.top) : 0;
-    return { top, height: Math.ceil(part ? box.bottom : Math.max(box.bottom, innerHeight)) - top };
-  }, part);
-  const problems = await findTextProblems(page, part ?? "body");
-  const image = await page.screenshot({ fullPage: true, clip: { x: 0, y: top, width: screen.width, height }, caret: "initial" });
-  return { label, png: image.toString("base64"), top, height, problems };
+    return Math.max(document.documentElement.scrollHeight, innerHeight);
+  });
+  const problems = await findTextProblems(page, "body");
+  const image = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: screen.width, height }, caret: "initial" });
+  return { label, png: image.toString("base64"), top: 0, height, problems };
 }
 
 /**

@@ -7,14 +7,13 @@ import { labChecks } from "../support/lab-checks.js";
  * @typedef {object} Tour
  * @property {string} name Its name in file names.
  * @property {(driver: LabDriver) => AsyncGenerator<string>} states
- * @property {string} [part] A selector for the part to capture. By default, a shot shows the page down to its tabs.
  */
 
 /** @type {Tour[]} */
 export const TOURS = [
   { name: "story", states: storySteps },
   { name: "challenges", states: challenges },
-  { name: "tabs", states: tabs, part: ".drawers" },
+  { name: "tabs", states: tabs },
   { name: "play", states: playSettings },
 ];
 
@@ -26,7 +25,7 @@ export const TOURS = [
 async function* storySteps(driver) {
   const { page } = driver;
   await driver.open("step=1");
-  const steps = page.locator(".story .story-steps button");
+  const steps = page.locator(".story-steps button");
   const moves = page.locator(".story .moves > button");
   const firstChoice = page.locator(".story .guess").first();
   const count = await steps.count();
@@ -84,7 +83,7 @@ async function* challenges(driver) {
  */
 async function* tabs(driver) {
   await driver.open("mode=play");
-  for (const tab of await driver.page.locator(".drawer-names li:not(.take) button").all()) {
+  for (const tab of await driver.page.locator(".drawer-names > :not(:first-child, [hidden])").all()) {
     await driver.press(tab);
     yield `Tab: ${await tab.evaluate((button) => button.firstChild?.textContent)}`;
     const details = driver.page.locator(".drawer.open .theory-details > summary");

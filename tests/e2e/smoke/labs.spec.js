@@ -46,7 +46,7 @@ test.describe("with reduced motion", () => {
       await expect(story.onwardLink).toBeVisible();
       await challenges.open();
       await challenges.button("Start with the first").click();
-      await expect(challenges.button("Restart challenge")).toBeVisible();
+      await expect(challenges.button("All challenges")).toBeVisible();
     });
   }
 

@@ -107,7 +107,7 @@ test("the protocol editor reports an error at its line and stops an endless loop
 
 for (const [name, path, landmark] of [
   ["the home page", "", (page) => page.getByRole("heading", { name: "CAP theorem" })],
-  ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").tabs.tab("Share")],
+  ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").share.button],
   ["a card", CHOICE_CARD.path, (page) => cardPage(page).question],
 ]) {
   test(`${name} has no accessibility violations`, async ({ page }) => {

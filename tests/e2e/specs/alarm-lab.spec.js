@@ -19,6 +19,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
   await expect(story.verdict).toHaveText("You predicted it: “An hour”.");
   await lab.tabs.open("This run");
   await expect(lab.verdicts.violated("The alert resets within 30 minutes")).toBeVisible();
+  await lab.tabs.open("Guide");
   await story.follow("Add a short window");
   await expect(lab.setting("Check a short window too")).toBeChecked();
   await expect(lab.caption).toContainText("reset 4.9 min after the errors");

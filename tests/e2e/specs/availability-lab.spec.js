@@ -153,15 +153,13 @@ test("the diagram is edited by pointer", async ({ page }) => {
     await step("Undo", "(b_2 99% | b 99%) > a 99%");
   });
 
-  await test.step("the toolbar is in view, points at the selected block and covers nothing", async () => {
+  await test.step("the toolbar is in view and covers nothing", async () => {
     await lab.reopen("d=a 99% > (b 99% | c 99% | d 99%)");
     const before = await lab.calculation.boundingBox();
     await lab.block("b, 99 %").click();
     await expect(lab.toolbar).toBeInViewport({ ratio: 1 });
-    const [toolbar, lowest] = [await lab.toolbar.boundingBox(), await lab.block("d, 99 %").boundingBox()];
-    expect(toolbar.y).toBeGreaterThan(lowest.y + lowest.height);
-    expect(toolbar.x + toolbar.width).toBeGreaterThan(lowest.x + lowest.width / 2);
-    expect(toolbar.y + toolbar.height).toBeLessThan(before.y);
+    const [toolbar, stage] = [await lab.toolbar.boundingBox(), await lab.stage.boundingBox()];
+    expect(toolbar.x).toBeGreaterThan(stage.x + stage.width);
     expect(await lab.calculation.boundingBox()).toEqual(before);
   });
 
@@ -214,6 +212,7 @@ test("the diagram is navigated and edited by keyboard", async ({ page }) => {
     await expect(selected).toHaveCount(1);
     await expect(tree.getByRole("treeitem", { name, selected: true })).toBeFocused();
   };
+  await lab.tabs.showOne();
   const isInTree = () => tree.evaluate((element) => element.contains(document.activeElement));
   for (let stops = 0; stops < 40 && !(await isInTree()); stops += 1) await page.keyboard.press("Tab");
   await expect(lab.block("a, 99 %")).toBeFocused();

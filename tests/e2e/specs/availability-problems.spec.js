@@ -9,6 +9,7 @@ async function play(page, query) {
   const lab = availabilityLab(page);
   await lab.open(query);
   const panel = async (name) => {
+    await lab.tabs.open("Working");
     await lab.button(name, { exact: true }).click();
     return page.getByRole("group", { name: `Panel: ${name}` });
   };
@@ -17,7 +18,7 @@ async function play(page, query) {
 
 test("three failure rates in series give R(t), the MTTF and the time to a target", async ({ page }) => {
   const lab = await play(page, "d=a 99% > b 99% > c 99%");
-  await lab.button(/^Without repair/).click();
+  await lab.button("Stays down").click();
   for (const [name, life] of Object.entries({ a: "0.0002/h", b: "2000", c: "1e-4/h" })) {
     await lab.block(new RegExp(`^${name}, `)).click();
     await page.getByLabel("MTTF, or a failure rate").fill(life);
@@ -39,7 +40,7 @@ test("a bridge is built with one press, and its steps and cut sets act on the di
   await lab.tool("Make it a bridge").click();
   await expect(lab.result).toContainText(/97\.848\s%/);
 
-  const working = await lab.panel("Working");
+  const working = await lab.panel("Steps");
   await working.getByRole("button", { name: /^If a5 has failed/ }).focus();
   await expect(lab.lit).toHaveCount(1);
   await expect(lab.calculation).toContainText("= 0.9639");
@@ -60,14 +61,15 @@ test("a cold spare adds a lifetime, and a common cause is refused with it", asyn
   await expect(lab.result).toContainText(/3,000\sh/);
 
   await lab.reopen("d=a 99% | b 99%&beta=5");
-  await lab.button(/^Without repair/).click();
+  await lab.button("Stays down").click();
   await expect(lab.stage).toContainText("a common cause cannot be combined with a mission");
 });
 
 test("an example is solved for one component on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const lab = await play(page, "mode=play");
-  await lab.stage.getByLabel("Examples").selectOption("Composite SLA of a web app");
+  await lab.tabs.open("Settings");
+  await page.getByLabel("Examples").selectOption("Composite SLA of a web app");
   const solve = await lab.panel("Solve");
   await solve.getByLabel("Target availability").fill("99.97");
   await expect(solve).toContainText("8 min 38.7 s over");

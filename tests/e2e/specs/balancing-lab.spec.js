@@ -8,7 +8,7 @@ test("the story and the settings drive the picture and the tables", async ({ pag
   const lab = await openLab(page, "balancing");
   const rule = lab.controls.getByRole("combobox", { name: "Algorithm" });
   await lab.story.follow("Let the servers take turns", "Compare two servers each time");
-  await expect(rule).toHaveValue("two");
+  await expect(lab.setting("Algorithm").first()).toHaveValue("two");
   await expect(lab.picture).toContainText("? ms");
   await expect(lab.stage).not.toContainText("301");
   await expect(lab.picture).toHaveAccessibleName(/before any request is shown/);
@@ -32,7 +32,7 @@ test("each press of Next request shows the balancer's next decision", async ({ p
   await lab.waitUntilLoaded();
   const turn = lab.picture.getByText(/It is the turn of server/);
   const first = await turn.textContent();
-  const next = lab.stage.getByRole("button", { name: "Next request" });
+  const next = lab.button("Next request");
   await next.click();
   await expect(turn).not.toHaveText(first);
   await next.press("Enter");

@@ -54,13 +54,3 @@ test("a smaller cache keeps the traffic once it is held, and an embed can lock i
   await lab.open("embed=1&traffic=1040&lock=traffic");
   await lab.embed.expectLocked("Traffic (requests/s)");
 });
-
-test("the story does not cover a picture that is computed late", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const lab = await openLab(page, "cache", "step=4");
-  await lab.waitUntilLoaded();
-  await expect(async () => {
-    const [picture, story] = await Promise.all([lab.picture.boundingBox(), page.locator(lab.story.selector).boundingBox()]);
-    expect(picture.y + picture.height).toBeLessThanOrEqual(story.y);
-  }).toPass({ timeout: 10_000 });
-});

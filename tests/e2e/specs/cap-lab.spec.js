@@ -70,7 +70,7 @@ test("a partition costs CP availability and AP consistency, until it heals", asy
   await radio("AP").check();
   await stepUntilLost("Consistency: lost: Ben got a stale value");
   await expect(lab.working).toContainText("C lost");
-  await radio("Side by side").check();
+  await radio("Both").check();
   await expect(corners(lab, "Partition: the network is split")).toHaveCount(2);
 
   await radio("Connected").click();
@@ -84,7 +84,7 @@ test("the bank is under Settings, and says why it declines Ben", async ({ page }
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Example" }).selectOption("bank");
   await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/]);
-  await page.getByRole("radio", { name: "Side by side" }).check();
+  await page.getByRole("radio", { name: "Both" }).check();
   await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/, /^AP bank/]);
   await lab.open("live=on&at=110ms");
   await expect(lab.caption).toContainText("declined Ben (only 20 left)");

@@ -40,10 +40,10 @@ test("a shorter counterexample is announced, and played only on request", async 
 
 test("a solved challenge offers the search for a shorter run", async ({ page }) => {
   const lab = await openLab(page, "multi_leader", "challenge=lose-a-write-to-another");
-  const { region: card, showSolution, reached } = lab.challenges;
+  const { showSolution, reached } = lab.challenges;
   await showSolution();
   await expect(reached).toBeVisible();
-  await card.getByRole("button", { name: "Is there a shorter one?" }).click();
+  await lab.controls.getByRole("button", { name: "Is there a shorter one?" }).click();
   await expect(card.locator(lab.verdicts.counterexample)).toContainText("is violated in 2 steps", SEARCH);
 });
 
@@ -52,5 +52,5 @@ test("a counterexample for AP says that CP keeps the guarantee", async ({ page }
   await lab.tabs.open("This run");
   await lab.button("Find a counterexample for AP (No stale read, AP)").click();
   await expect(lab.verdicts.counterexample).toContainText("In the same run, CP does not violate this guarantee.", SEARCH);
-  await expect(lab.region("More about this lab").locator(lab.verdicts.violated("No stale read"))).toHaveCount(1);
+  await expect(lab.tabs.panel("This run").locator(lab.verdicts.violated("No stale read"))).toHaveCount(1);
 });

@@ -44,7 +44,7 @@ test("a course link resumes a half-played story at its step", async ({ page }) =
   await expect(page).toHaveURL(/step=2/);
   await open(page, link);
   await page.getByRole("link", { name: /^Continue ?: Week 6/ }).click();
-  await expect(page.locator(".story [aria-current=step]")).toHaveAccessibleName("Step 2");
+  await expect(page.locator(".story-steps [aria-current=step]")).toHaveAccessibleName("Step 2");
   for (const name of ["The latest value", "Set R to 2"]) await labPage(page, "quorum").story.follow(name);
   await expect(page).toHaveURL(/step=3/);
   await page.getByRole("button", { name: "Step 1", exact: true }).click();

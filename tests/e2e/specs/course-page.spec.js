@@ -15,43 +15,26 @@ const column = (baseURL, width, html) =>
 test.describe("without motion", () => {
   test.use({ ...STILL, viewport: COLUMN });
 
-  test("More covers the sheet with the tabs, and Escape closes it", async ({ page }) => {
+  test("the menu has Share and the link to the whole page, and Escape closes one thing at a time", async ({ page }) => {
     const lab = await openLab(page, "quorum", "embed=1");
     await lab.waitUntilLoaded();
     await expectNoViolations(page);
     const whole = page.getByRole("link", { name: "Open in Faultline" });
-    await expect(whole).toBeHidden();
-    await lab.button("More", { exact: true }).click();
+    await lab.tabs.open("Theory");
     await expect(lab.tabs.chapters.first()).toBeInViewport();
-    await expect(whole).toBeInViewport();
-    await expect(lab.story.next).toBeHidden();
-    await lab.button(/^Share/).click();
+    await lab.share.press();
     await page.getByRole("dialog").press("Escape");
-    await expect(lab.button(/^Share/), "Escape closes the dialogue first").toBeFocused();
+    await expect(lab.menu).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(whole).toBeInViewport();
     await page.keyboard.press("Escape");
-    await expect(lab.button("More", { exact: true })).toBeFocused();
-    await expect(lab.story.next).toBeInViewport();
+    await expect(whole).toBeHidden();
+    await expect(lab.tabs.selected).toHaveText("Theory");
 
     await lab.open("embed=1&hide=panels");
+    await expect(lab.tabs.tab("Theory")).toBeHidden();
+    await lab.menu.click();
     await expect(whole).toBeInViewport();
-    await expect(lab.button("More", { exact: true })).toBeHidden();
-  });
-
-  test("controls that do not fit the row open upwards, by a press or by the keyboard", async ({ page }) => {
-    const lab = await openLab(page, "raft", "embed=1&mode=play");
-    const [further, last] = [lab.button(/more controls/), lab.controls.getByRole("checkbox").last()];
-    await expect(further).toContainText(/\+\d/);
-    await expect(last).not.toBeInViewport();
-    await further.click();
-    await last.uncheck();
-    await expect(last).toBeInViewport({ ratio: 1 });
-    await expect(lab.caption).toBeInViewport({ ratio: 1 });
-    await last.press("Escape");
-    await expect(further).toBeFocused();
-    await expect(last).not.toBeInViewport();
-    await page.keyboard.press("Shift+Tab");
-    await expect(last).toBeFocused();
-    await expect(last).toBeInViewport({ ratio: 1 });
   });
 
   test("a goal has its own controls in the row", async ({ page }) => {
@@ -64,22 +47,22 @@ test.describe("without motion", () => {
 
   test("the control that a goal needs comes into the row", async ({ page }) => {
     const lab = await openLab(page, "cache", "embed=1&challenge=cache-back-without-refusing");
-    await expect(lab.controls.locator("[data-promoted] input").first()).toBeInViewport({ ratio: 1 });
+    await expect(lab.controls.locator("[data-setting=late] input, [data-setting=each] input").first()).toBeInViewport({ ratio: 1 });
   });
 
   test("a wrong value keeps its field and its message in view", async ({ page }) => {
     const lab = await openLab(page, "balancing", "embed=1&mode=play");
-    const field = lab.controls.getByRole("textbox");
+    await lab.tabs.open("Settings");
+    const field = page.getByRole("textbox").first();
     await field.fill("abc");
     await field.press("Enter");
     for (const part of [field, lab.button(/^Restore/)]) await expect(part).toBeInViewport({ ratio: 1 });
   });
 
-  test("the site has the same sheet on a tablet, with the tabs below it", async ({ page }) => {
+  test("the site has the same sheet on a tablet", async ({ page }) => {
     await page.setViewportSize({ width: 768, height: 900 });
     const lab = await openLab(page, "cap", "step=6");
-    for (const part of [lab.story.caption, lab.story.next, lab.button(/^Theory/)]) await expect(part).toBeInViewport();
-    await expect(lab.button("More", { exact: true })).toBeHidden();
+    for (const part of [lab.story.caption, lab.story.next, lab.tabs.tab("Theory")]) await expect(part).toBeInViewport();
     const [cp, ap] = await Promise.all([0, 1].map((nth) => lab.stage.locator(".people-picture").nth(nth).boundingBox()));
     expect(ap.y).toBe(cp.y);
     expect(ap.height).toBeGreaterThan(250);
@@ -119,7 +102,7 @@ test.describe("without motion", () => {
   test("`cards` chooses a handful from several topics", async ({ page }) => {
     await open(page, `cards/?embed=1&cards=number-parallel,${RUN_CARD}`);
     await expect(page.getByText("1 of 2")).toBeVisible();
-    await page.getByRole("button", { name: "Next card" }).click();
+    await page.getByRole("button", { name: "Skip this card" }).click();
     await expect(page.getByText("2 of 2")).toBeVisible();
     await page.getByRole("button", { name: "The old 1" }).click();
     await page.getByRole("button", { name: "Finish" }).click();
@@ -128,7 +111,7 @@ test.describe("without motion", () => {
 
   test("a locked scenario waits at its start", async ({ page }) => {
     const lab = await openLab(page, "quorum", "embed=1&lock=r&r=1&do=0 write c0 x=1;20 crash r2;45 read c1 x");
-    await expect(lab.stage.getByRole("slider")).toHaveAttribute("aria-valuetext", /^0(\.0)?\b/);
+    await expect(lab.playback.playhead).toHaveAttribute("aria-valuetext", /^0(\.0)?\b/);
   });
 
   test("the host's page does not move between the steps of a story", async ({ page, baseURL, host }) => {
@@ -183,7 +166,7 @@ test("an embed that is out of view stops, and goes on when it is back", async ({
 test("a challenge still opens after the window has been widened", async ({ page }) => {
   await page.setViewportSize({ width: 688, height: 600 });
   await open(page, "labs/cap/?mode=play");
-  await expect(page.getByRole("button", { name: /^Challenges \d/ })).toBeVisible();
+  await labPage(page, "cap").waitUntilLoaded();
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByRole("button", { name: /^Challenges/ }).click();
   await page.getByRole("button", { name: /^Refuse a write/ }).click();

@@ -43,6 +43,7 @@ test("a page of another origin shows three frames, each as it was asked for", as
   await expect(sliderOf(quorum, "w")).toBeEnabled();
   await expect(quorum.getByRole("heading", { level: 1 })).toHaveCount(0);
   await expect(quorum.getByRole("banner").or(quorum.getByRole("navigation"))).toHaveCount(0);
+  await labPage(quorum, "quorum").menu.click();
   const whole = quorum.getByRole("link", { name: "Open in Faultline" });
   await expect(whole).toHaveAttribute("href", `${baseURL}labs/quorum/?n=3&r=2&w=2`);
 
@@ -50,7 +51,7 @@ test("a page of another origin shows three frames, each as it was asked for", as
   const card = await frameOf(page, "#b");
   await expect(card.locator("html")).toHaveAttribute("data-theme", "dark");
   await expect(card.getByRole("article")).toHaveCount(1);
-  await expect(card.getByRole("button", { name: "Next card" })).toHaveCount(0);
+  await expect(card.getByRole("button", { name: /^(Next|Skip this) card$/ })).toHaveCount(0);
 
   await page.locator("#c").scrollIntoViewIfNeeded();
   const goal = await frameOf(page, "#c");
@@ -188,10 +189,10 @@ test("hiding the sidebar leaves the challenges, and hiding the panels leaves the
   await expect(lab.challenges.text).toBeVisible();
 
   await lab.open("embed=1&hide=panels");
+  await expect(lab.sliderOf("n")).toBeVisible();
   await lab.story.goToSummary();
   await expect(lab.story.summary).toBeVisible();
-  await expect(lab.sliderOf("n")).toBeVisible();
-  const hidden = [lab.tabs.tab("Share"), lab.modes.button("Challenges")];
+  const hidden = [lab.share.button, lab.modes.button("Challenges")];
   for (const part of hidden) await expect(part).toBeHidden();
   // The summary offers nothing that is hidden.
   await expect(lab.story.moves).toHaveText(["Try five cards", "Next: CAP"]);
@@ -276,6 +277,7 @@ test("in a sandbox without an origin a lab works, and its links leave the sandbo
 
   await test.step("a link out of a sandbox opens a page that stands in none", async () => {
     const opened = context.waitForEvent("page");
+    await labPage(lab, "quorum").menu.click();
     await lab.getByRole("link", { name: "Open in Faultline" }).click();
     const whole = await opened;
     await expect(whole).toHaveURL(`${address}labs/quorum/?n=5&w=4`);
@@ -530,7 +532,7 @@ for (const [name, path] of [
   test(`${name} is accessible in an embed, in every theme and on a phone`, async ({ page }) => {
     await open(page, `${path}&theme=projector`);
     await expect(page.locator("html")).toHaveAttribute("data-theme", "projector");
-    await expect(page.getByRole("link", { name: "Open in Faultline" })).toBeVisible();
+    await expect(page.locator("footer.embed-foot a, .lab-menu:has(.embed-foot) > summary")).toBeVisible();
     if (path.includes("goal=")) await expect(page.getByRole("region", { name: "Goal" })).toBeVisible();
     const check = async () => {
       for (const theme of ["projector", "light", "dark"]) {
@@ -567,7 +569,7 @@ test.describe("in a course page's frame", () => {
 
   test("Undo is in view in Play", async ({ page }) => {
     const lab = await openLab(page, "queues", "busy=50&embed=1");
-    const undo = lab.region("Play").getByRole("button", { name: "Undo" });
+    const undo = lab.undo;
     await lab.sliderOf("n").press("ArrowRight");
     await expect(lab.sliderOf("n")).toHaveAttribute("aria-valuetext", "2");
     await expect(undo).toBeInViewport();

@@ -17,6 +17,7 @@ async function answer(page, text) {
 
 test("a teacher's diagram is answered part by part, and then run with the student's cut set", async ({ page }) => {
   const lab = await openLab(page, "availability", "d=lb 99% > (a 90% | b 80%)&month=30d");
+  await lab.tabs.open("Working");
   await button(page, "Make an exam problem from these settings").click();
   await expect(page.getByRole("button", { name: "Challenges" })).toHaveCount(0);
   await expect(page.getByRole("region", { name: "The problem" })).not.toContainText("0.98");
@@ -48,6 +49,7 @@ test("a teacher's diagram is answered part by part, and then run with the studen
 
 test("leaving a generated problem returns to the student's own scene", async ({ page }) => {
   const lab = await openLab(page, "quorum", "votes=2 1 1&r=2&w=3");
+  await lab.challenges.open();
   await button(page, "Try an exam problem").click();
   await expect(page).toHaveURL(/\?exam=\d+&back=/);
   await page.getByRole("link", { name: "Another problem" }).click();

@@ -30,7 +30,7 @@ async function decodeQrCode(page, svg) {
 test("the image dialog works by keyboard, is accessible and returns the focus", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "quorum");
   const { dialog, pictures } = imageDialog(lab);
-  await lab.tabs.tab("Share").press("Enter");
+  await lab.share.button.press("Enter");
   await expect(dialog.getByRole("radio", { name: "Link" })).toBeFocused();
   for (const output of ["Present", "Embed", "Picture"]) {
     await page.keyboard.press("ArrowRight");
@@ -44,7 +44,7 @@ test("the image dialog works by keyboard, is accessible and returns the focus", 
   expect(await violations(page, { within: "dialog" })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
-  await expect(lab.tabs.tab("Share")).toBeFocused();
+  await expect(lab.share.button).toBeFocused();
 });
 
 test("a PNG has twice the resolution, and images are on white unless the page's theme is chosen", async ({ page }) => {
@@ -67,12 +67,12 @@ test("in a tall embed the dialog opens in view, and the image links to the full 
   const frame = page.frameLocator("iframe");
   const lab = labPage(frame, "quorum");
   await frame.locator("html[data-app=ready]").waitFor({ state: "attached" });
-  await lab.button("More", { exact: true }).click();
+  await lab.tabs.open("Theory");
   const images = imageDialog(lab);
   await images.open();
   await expect(images.dialog.getByRole("button", { name: "Save as SVG" })).toBeInViewport();
   const { bytes } = await images.save("SVG");
-  expect(bytes.toString(), "the picture under More is saved too").toMatch(/<svg (?![^>]*visibility="hidden")[^>]* x="/);
+  expect(bytes.toString(), "the picture is saved while a tab is open").toMatch(/<svg (?![^>]*visibility="hidden")[^>]* x="/);
   const [link] = (await inspectSvg(page, bytes)).links;
   expect(new URL(link).searchParams.get("n")).toBe("5");
   expect(link).not.toContain("embed");
@@ -88,7 +88,7 @@ test("the browser's own print shows no buttons, and a missing export script is r
   await expect(lab.picture).toBeVisible();
   await expect(lab.sliderOf("n")).toBeVisible();
   await expect(lab.verdicts.named("Linearizab")).toBeVisible();
-  for (const button of [lab.playback.play, lab.tabs.tab("Share")]) {
+  for (const button of [lab.playback.play, lab.share.button]) {
     await expect(button).toBeHidden();
   }
 

@@ -43,7 +43,7 @@ test("on a phone, a prediction's verdict comes into view, and Play has the messa
   await expect(lab.button("Next challenge")).toBeInViewport({ ratio: 0.9 });
   await lab.button("Next challenge").click();
   await expect(page.locator(".challenge-host .say")).toBeInViewport({ ratio: 1 });
-  await expect(lab.button("Story")).not.toBeInViewport();
+  await expect(lab.picture).toBeInViewport({ ratio: 0.99 });
 
   await lab.reopen("mode=play");
   const message = page.getByRole("textbox", { name: "Message" });

@@ -14,7 +14,7 @@ test("dragging a bar, or moving it with the keys, changes the verdict, and undo 
   await page.mouse.move(bar.x - bar.width, bar.y + bar.height / 2, { steps: 4 });
   await page.mouse.up();
   await expect(lab.caption).toContainText(/^Linearizable\./);
-  await lab.button("Undo edit").click();
+  await lab.undo.click();
   await expect(lab.caption).toContainText("Not linearizable.");
   await lab.button(/^Ben: R/).focus();
   for (let n = 0; n < 3; n++) await page.keyboard.press("ArrowLeft");
@@ -62,7 +62,7 @@ test("Share offers no link for a history that does not fit one", async ({ page }
   const rows = Array.from({ length: 201 }, (_, at) => `a,write,${at},${at},${at}`);
   await openFile(page, lab, "long.csv", ["client,op,value,start,end", ...rows].join("\n"));
   await expect(lab.caption).toContainText(/^Linearizable\./);
-  await lab.tabs.open("Share");
+  await lab.share.press();
   await expect(page.getByText("This history does not fit a link.")).toBeVisible();
   await expect(lab.button("Copy link")).toBeHidden();
 });

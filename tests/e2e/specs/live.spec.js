@@ -107,7 +107,8 @@ test("the goals lead from a stale read to R = 2, and are counted", async ({ page
   await expect(challenges.reached).toBeHidden();
   await sliderOf("r").press("ArrowRight");
   await expect(challenges.reached).toBeVisible({ timeout: 30_000 });
-  await expect(modes.button("Challenges")).toContainText("3/");
+  await modes.open("Challenges");
+  await expect(challenges.region).toContainText("3 of 8 solved");
 });
 
 test("the keyboard crashes and restarts a server, inspects the history and undoes", async ({ page }) => {
@@ -162,6 +163,7 @@ test("a running run keeps its results during a look at the challenges", async ({
   await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
   await lab.challenges.open();
   await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
+  await lab.modes.open("Play");
   await expect(lab.live.tally).toContainText("timeout");
 });
 

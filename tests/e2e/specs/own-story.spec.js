@@ -85,7 +85,7 @@ test("a draft survives a reload and a second tab, and an unfinished step stops S
 
 test("a step whose picture is replaced waits for its author's check, and so does the next one", async ({ page }) => {
   const editor = await makeAvailabilityStory(page);
-  const slider = page.getByRole("slider", { name: /every component/ });
+  const slider = page.getByRole("slider", { name: "Component availability" });
   await editor.add("Sentence");
   await page.reload();
   await editor.steps.first().click();

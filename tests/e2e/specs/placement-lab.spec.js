@@ -53,7 +53,7 @@ test("dragging a boundary and across keys follows the story, and a drag is one u
   await expect(lab.story.currentStep).toHaveText("4");
   await lab.story.follow("Query a range of names");
   await expect(lab.picture).toHaveAccessibleName(/Once you have answered/);
-  await expect(lab.button("Key range", { exact: true })).toBeDisabled();
+  await expect(lab.button("Key range", { exact: true, includeHidden: true })).toBeDisabled();
   await lab.story.follow("All four");
   await key(lab, "ben").click();
   await expect(lab.story.currentStep).toHaveText("6");
@@ -84,7 +84,7 @@ test("keys are chosen by keyboard and by touch, and Settings opens a large run",
 
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Keys in the picture" }).selectOption("off");
-  await lab.stage.getByRole("button", { name: "Data" }).click();
+  await lab.controls.getByRole("button", { name: "Data" }).click();
   await expect(lab.caption).toContainText(/nearly even.*of the data/);
 });
 
@@ -104,7 +104,7 @@ test("a large run’s strategies, servers and salting are changed by keyboard", 
   await lab.slider("Servers").press("ArrowRight");
   await expect(chart(lab, "Random")).toHaveAccessibleName(/reads 8\.00\s× the fair share on all/);
   await lab.expectParameter("nodes", "8");
-  await lab.region("Play").getByRole("button", { name: "Undo" }).click();
+  await lab.undo.click();
   await expect(chart(lab, "Random")).not.toHaveAccessibleName(/reads 8\.00/);
 
   await test.step("a phone shows one measure at a time", () =>

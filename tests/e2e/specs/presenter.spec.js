@@ -7,7 +7,7 @@ test("the audience votes, and the run gives the answer", async ({ page }) => {
   const lab = await openLab(page, "quorum", "present=1");
   const { story } = lab;
   const { next, pollOptions, correctOption } = presenter(lab);
-  await expect(page.getByRole("banner")).toBeHidden();
+  await expect(page.locator(".lab-bar")).toBeHidden();
   await expect(next).toBeFocused();
   await expect(next).not.toHaveText("Skip", { timeout: 15_000 });
   await page.keyboard.press("PageDown");
@@ -50,7 +50,7 @@ test("a remote pauses a run, rewinds it and blanks the screen", async ({ page })
   await expect(story.region).toBeVisible();
   await expect(story.currentStep).toHaveText("1");
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("banner")).toBeVisible();
+  await expect(page.locator(".lab-bar")).toBeVisible();
   expect(parameter(page, "present")).toBeNull();
 });
 
@@ -177,7 +177,7 @@ test("a custom run with its own question, and live mode, can be presented", asyn
   await page.keyboard.press("PageDown");
   await expect(next).toHaveText("Resume");
   await lab.button("End (Escape)").click();
-  await expect(page.getByRole("banner")).toBeVisible();
+  await expect(page.locator(".lab-bar")).toBeVisible();
 });
 
 test("predictions and challenges can be presented, and no answer shows before its run", async ({ page }) => {

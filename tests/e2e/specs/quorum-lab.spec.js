@@ -34,7 +34,7 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
     const solved = challenges.reached;
     await lab.reopen("challenge=catalogue");
     // Restarting an unsolved challenge once left it unjudged.
-    await challenges.button("Restart challenge").click();
+    await page.getByRole("button", { name: "Start again" }).click();
     await expect(lab.slider(/\(W\)$/)).toHaveValue("3");
     await expect(solved).toBeHidden();
     await lab.slider(/\(N\)$/).fill("4");

@@ -60,7 +60,7 @@ test("sets are typed, and an error gives its place", async ({ page }) => {
 
 test("a refusal on Riak leads to the same steps in the simulator", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
-  await lab.tabs.open("On a real system");
+  await lab.tabs.open("Theory");
   const section = page.getByRole("region", { name: "On a real system" });
   await expect(section.locator("[aria-current=step]")).toContainText("PW-value unsatisfied");
   await section.getByRole("link", { name: "Simulate the same steps" }).click();

@@ -96,12 +96,3 @@ test("the run goes on while the pointer rests on a label", async ({ page }) => {
   await page.locator("#picture .term-label", { hasText: "crash fault" }).hover();
   await expect(lab.terms.inPicture("leader-election").first()).toBeVisible({ timeout: 30_000 });
 });
-
-test("on a phone, a link to a step shows the caption above the story", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const lab = await openLab(page, "raft", "step=4");
-  await expect(async () => {
-    const [caption, panel] = await Promise.all([lab.stage.locator(".caption").boundingBox(), lab.story.region.boundingBox()]);
-    expect(caption.y + caption.height).toBeLessThanOrEqual(panel.y);
-  }).toPass({ timeout: 5_000 });
-});

@@ -1,4 +1,4 @@
-// The tab "On a real system", and the named configurations.
+// The section "On a real system", and the named configurations.
 import { openLab } from "../pages/lab.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
@@ -38,9 +38,9 @@ test("a named configuration sets the lab's settings, and follows them", async ({
   await lab.expectParameter("sticky", "on");
   await page.getByRole("checkbox", { name: /Pre-vote/ }).uncheck();
   await expect(named).toHaveValue("with your own settings");
-  await lab.tabs.open("On a real system");
-  await expect(lab.tabs.panel("On a real system")).toContainText("Cleo’s read of x from A returned 1");
-  await lab.tabs.panel("On a real system").getByRole("link", { name: "Open this run as a history" }).click();
+  await lab.tabs.open("Theory");
+  await expect(lab.tabs.panel("Theory")).toContainText("Cleo’s read of x from A returned 1");
+  await lab.tabs.panel("Theory").getByRole("link", { name: "Open this run as a history" }).click();
   await expect(lab.heading).toHaveText("Consistency models");
   await lab.expectParameter("h", expect.stringMatching(/W\(x\)2\?.*R\(x\)1/s));
 });

@@ -19,12 +19,12 @@ test("a step's result appears once it has played, and again after Replay", async
   await story.goTo(3);
   await story.follow("The old 1");
   await expect(result).toBeVisible(STEP);
-  await story.follow("Replay");
+  await page.getByRole("button", { name: "Replay", exact: true }).click();
   await expect(result).toBeHidden();
   await expect(result).toBeVisible(STEP);
 
   await test.step("Skip to the result does not wait for the run", async () => {
-    await story.follow("Replay");
+    await page.getByRole("button", { name: "Replay", exact: true }).click();
     await expect(story.verdict).toHaveText("You said “The old 1”.");
     await story.skip.click();
     await expect(result).toBeVisible({ timeout: 1_000 });
@@ -61,7 +61,7 @@ test("a definition opens, playback waits for it, and Escape returns the focus", 
 for (const id of ["storm", "healing"]) {
   test(`${id}: a change in the first step leaves the story and plays to the end`, async ({ page }) => {
     const lab = await openLab(page, id);
-    await expect(lab.story.button("Replay")).toBeVisible();
+    await expect(lab.replay).toBeVisible();
     await lab.controls.locator("input, select").first().press("ArrowDown");
     await expect(lab.story.button("Back to the story")).toBeVisible();
     const { playhead } = lab.playback;

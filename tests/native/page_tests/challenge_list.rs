@@ -48,7 +48,7 @@ fn the_list_and_its_score_have_only_the_listed_challenges() {
         let is_on_page = page.text_of(&["listing"]).contains(&challenge.title);
         assert_eq!(is_on_page, exercises.listed().contains(challenge), "{}", challenge.id);
     }
-    assert!(page.shows(&["challenge-host"], "0/8"));
+    assert!(page.shows(&["challenge-host"], "0 of 8 solved"));
 }
 
 #[test]

@@ -271,7 +271,11 @@ fn a_read_that_is_only_not_linearizable_is_marked() {
 #[test]
 fn routine_messages_count_as_something_happening() {
     let (_, answered) = prediction::<membership::Spec>("all-watch-all");
-    assert!(answered.text_of(&["caption"]).contains("Only routine messages"), "{}", answered.text_of(&["caption"]));
+    assert!(
+        answered.text_of(&["stage-caption"]).contains("Only routine messages"),
+        "{}",
+        answered.text_of(&["stage-caption"])
+    );
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn s3_sees_nothing_of_the_other_side() {
     let page = Page::new(&open::<cap::Spec>("step=2"));
     assert_eq!(page.texts_of_each("held"), ["", "", "1"]);
     assert_eq!(page.texts_of_each("bubble"), ["?"]);
-    assert!(!page.text_of(&["caption"]).contains("Ana"));
+    assert!(!page.text_of(&["stage-caption"]).contains("Ana"));
 }
 
 #[test]

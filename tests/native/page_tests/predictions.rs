@@ -9,7 +9,7 @@ use super::page::{Page, open, press};
 use crate::evidence::presets;
 
 const STAGE: &[&str] = &["stage"];
-const CAPTION: &[&str] = &["caption", "stage-caption"];
+const CAPTION: &[&str] = &["stage-caption"];
 
 pub fn check<C: Config>() {
     let exercises = content::exercises(C::LAB);

@@ -6,7 +6,7 @@ use faultline::platform::query::encode_query;
 
 use super::page::{Page, open};
 
-const CAPTION: &[&str] = &["caption", "stage-caption"];
+const CAPTION: &[&str] = &["stage-caption"];
 
 /// Checks that an element with one of the `classes` shows each expected text. `query` is not encoded.
 #[track_caller]

@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, path::Path};
 
 const BUDGET_MS: f64 = 50.0;
 /// Selects the switch that turns repair off, or on again.
-const REPAIR: &str = "#picture .play-bar [aria-pressed=false]";
+const REPAIR: &str = ".play-bar [aria-pressed=false]";
 
 /// A label and a query for each diagram of 12 components.
 const DIAGRAMS: [(&str, &str); 2] = [

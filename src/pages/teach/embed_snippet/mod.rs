@@ -48,7 +48,7 @@ const TASK_HEIGHT: u32 = 900;
 
 /// Elements that can be hidden in every lab. They are listed before the lab's own.
 const SHARED_HIDEABLE: [EmbedOption; 3] =
-    [("title", "Title and question"), ("panels", "All below the picture"), ("open", "The link to the whole page")];
+    [("title", "Title and question"), ("panels", "Tabs and challenges"), ("open", "The link to the whole page")];
 
 /// Colour theme of an embed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -98,7 +98,7 @@ fn edit_button(site: &Site, lab: &'static Lab, story: &Story, draft: Option<Stri
     let story = story.clone();
     let onclick =
         site.push.reform(move |_| edit_location(lab.id, &draft.clone().unwrap_or_else(|| save_as_draft(&story))));
-    html! { <button type="button" class="quiet" {onclick}>{ icon(icon::PEN) }{ name }</button> }
+    html! { <button type="button" class="flat" {onclick}>{ icon(icon::PEN) }{ name }</button> }
 }
 
 fn heading(lab: &'static Lab, story: &'static OwnStory, edit_button: Html) -> Heading {

@@ -53,7 +53,8 @@ pub const ETCD: NamedConfig = NamedConfig {
 pub const TEXTBOOK_LEADERLESS: NamedConfig = NamedConfig {
     name: "like a textbook",
     settings: &[("repair", "off"), ("hints", "off"), ("sloppy", "off"), ("detect", "off"), ("causal", "off")],
-    description: "The coordinator asks every replica, and waits for a quorum or its timeout. Nothing repairs a replica.",
+    description: "The coordinator asks every replica, and waits for a quorum or its timeout. There is no read repair \
+                  and no hinted handoff.",
 };
 pub const RIAK: NamedConfig = NamedConfig {
     name: "like Riak",

@@ -183,7 +183,7 @@ pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
 /// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
     match n {
-        0 => "No bank waits for the coordinator, wherever it crashes".to_owned(),
-        n => format!("A bank waits for the coordinator at no more than {n} crash points"),
+        0 => "No bank waits at any crash point, whichever way B votes".to_owned(),
+        n => format!("A bank waits at no more than {n} crash points, whichever way B votes"),
     }
 }

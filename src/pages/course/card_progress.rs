@@ -88,16 +88,19 @@ fn breakdown(CardCounts { n_cards, n_answered, n_known }: CardCounts) -> [usize;
 
 fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
     let topic_row = |topic: &'static Topic| {
-        let counts = breakdown(progress.count(content::card_ids(topic.id).iter().copied()));
+        let counts = breakdown(progress.count(content::essential_cards(topic).iter().copied()));
+        let extra = progress.count(content::extra_cards(topic).iter().copied());
+        let mut cells = counts.map(|n| text(n.to_string())).to_vec();
+        cells.push(text(format!("{} of {}", extra.n_known, extra.n_cards)));
         let (route, query) = cards_location(topic);
         let name = html! { <Link to={route} {query}>{ topic.title }</Link> };
-        Row { name, cells: counts.map(|n| text(n.to_string())).to_vec(), ..Row::default() }
+        Row { name, cells, ..Row::default() }
     };
-    let columns = head(&["Topic", "Cards", "Learning", "Known", "New"]);
+    let columns = head(&["Topic", "Essential", "Learning", "Known", "New", "Extra known"]);
     html! {
         <>
             { table("Cards by topic", &columns, topics.iter().map(|topic| topic_row(topic)).collect()) }
-            { hint("The table includes extra practice. A card that you know comes back shortly before you would forget it.") }
+            { hint("A card that you know comes back shortly before you would forget it.") }
         </>
     }
 }

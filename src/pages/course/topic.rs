@@ -49,6 +49,9 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                         <p>
                             { format!("{} essential questions on this topic, and {} more for extra practice. ", topic.n_essential, content::extra_cards(topic).len()) }
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
+                            if let Some(first) = content::extra_cards(topic).first() {
+                                { " " }<Link to={Route::TopicCards(topic)} query={format!("card={first}")} class="button">{ "Extra practice" }</Link>
+                            }
                         </p>
                     </section>
                     <p class="onward">{ next_link(&Route::Topic(topic)) }</p>

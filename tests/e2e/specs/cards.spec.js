@@ -65,10 +65,10 @@ test("the cards go forward and back, by buttons and by the browser", async ({ pa
   const question = card(page).getByRole("heading");
   const first = await question.textContent();
   await expect(page.getByRole("button", { name: "Previous" })).toBeDisabled();
-  await page.getByRole("button", { name: "Next card" }).click();
+  await page.getByRole("button", { name: "Skip this card" }).click();
   await expect(question).not.toHaveText(first);
   const second = await question.textContent();
-  await page.getByRole("button", { name: "Next card" }).click();
+  await page.getByRole("button", { name: "Skip this card" }).click();
   await expect(question).not.toHaveText(second);
   await page.getByRole("button", { name: "Previous" }).click();
   await expect(question).toHaveText(second);
@@ -89,7 +89,7 @@ test("every next card starts at its top with the focus in it", async ({ page }) 
   await expect(page.getByRole("status").filter({ hasText: "there is no card no-such here" })).toBeVisible();
   await expect(card(page)).toHaveAccessibleName(/^Card 1 of/);
   for (const place of ["2 of", "3 of", "4 of"]) {
-    const next = page.getByRole("button", { name: "Next card" });
+    const next = page.getByRole("button", { name: "Skip this card" });
     await next.scrollIntoViewIfNeeded();
     await next.click();
     await expect(card(page)).toHaveAccessibleName(new RegExp(place));

@@ -194,6 +194,8 @@ impl Player {
             (handle.round.previous(at), handle.round.next(at), handle.round.answers[at].is_some());
         let name = match (next, kind) {
             (None, _) => "Finish",
+            // Revealing an answer records nothing until the student has rated it.
+            (_, RoundKind::Cards) if !is_answered => "Skip this card",
             (_, RoundKind::Cards) => "Next card",
             (_, RoundKind::Problems(_)) => "Next problem",
         };

@@ -81,6 +81,7 @@ fn key_terms(results: &[(&str, bool)]) -> Html {
     html! {
         <div class="key-terms">
             <h3>{ "Terms to take away" }</h3>
+            <p class="hint">{ "A tick marks a term that you knew, and a cross one to revise." }</p>
             <ul>{ for terms.into_iter().map(entry) }</ul>
         </div>
     }

@@ -263,7 +263,8 @@ test("the progress page shows what was done, what is to come and how much is kno
   await expect(page.getByRole("img", { name: /Reviews a day since .*: 3 on 3 of \d+ days, most on 21 Nov \(1\)/ })).toBeVisible();
   await expect(page.getByRole("img", { name: /cards due in the next 30 days, 1 of them today/ })).toBeVisible();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
-  await expect(row.getByRole("cell").nth(2)).toHaveText("2");
+  await expect(row.getByRole("cell").nth(2), "essential cards known").toHaveText("1");
+  await expect(row.getByRole("cell").nth(4), "extra cards known").toHaveText(/^1 of \d+$/);
   await expect(page.getByText(/^You have started 1 of \d+ essential cards\. You know 1, and are still learning 0\.$/)).toBeVisible();
   await expect(page.getByText("Today: 1 due · 0 new.")).toBeVisible();
   await page.getByText("Show as a table").first().click();

@@ -8,6 +8,7 @@ use super::lesson_text::blocks;
 use super::myths::myth_view;
 use crate::content::lesson::{minutes, sections};
 use crate::content::{self, Block, Texts, Topic, plain};
+use crate::pages::quiz::cards::card_query;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
@@ -50,7 +51,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                             { format!("{} essential questions on this topic, and {} more for extra practice. ", topic.n_essential, content::extra_cards(topic).len()) }
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
                             if let Some(first) = content::extra_cards(topic).first() {
-                                { " " }<Link to={Route::TopicCards(topic)} query={format!("card={first}")} class="button">{ "Extra practice" }</Link>
+                                { " " }<Link to={Route::TopicCards(topic)} query={card_query(first)} class="button">{ "Extra practice" }</Link>
                             }
                         </p>
                     </section>

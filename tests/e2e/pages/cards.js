@@ -20,7 +20,7 @@ export function cardPage(root) {
     /** A choice or a rating. */
     button: (name) => card.getByRole("button", { name }),
     reveal: card.getByRole("button", { name: "Reveal the answer" }),
-    next: root.getByRole("button", { name: /^(Next|Skip this) card$/ }),
+    next: root.getByRole("button", { name: "Next card" }),
     /** The run beside the question, and the sentence under it. */
     picture: card.locator(".card-run svg").first(),
     caption: card.locator(".card-caption p"),

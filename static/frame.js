@@ -1,6 +1,6 @@
 // A page of Faultline in another site's page: loaded by theme.js where the query has `embed=1`, and nowhere else.
 //
-// It dresses the page for the frame (hides, locks, a goal, a link to the whole page), announces the height, and speaks
+// It dresses the page for the frame (hides, a link to the whole page), announces the height, and speaks
 // with the host. EMBEDDING.md describes the parameters and the messages; src/embed.rs is the program's side. Only
 // messages of the host are heard, and only those of a known shape; what they and the address say reaches the page as
 // text or as one of a few known names.
@@ -39,10 +39,6 @@
   const SHEET = { lab: 600, wideLab: 650, narrowCore: 620, narrowLab: 720, card: 540 };
   /** The keys that change a slide, with the matching method of reveal.js. */
   const PAGING = { PageDown: "next", PageUp: "prev", ArrowRight: "right", ArrowLeft: "left" };
-  const CONTROLS = "input, select, textarea, button";
-  /** Where the steps of a run are given by acting on the picture. */
-  const DEEDS = ".deeds-of-lab, .act, .deeds";
-  const LOCKED = "Fixed by the page that shows this";
   /** What WordPress has hung on the address of a page that it embeds, and wants to hear with each message. */
   const SECRET = /^#\?secret=(\w+)$/.exec(location.hash)?.[1];
 
@@ -63,9 +59,8 @@
   let query = ownQuery(location.search);
   /** Whether another page is on its way, which will have the result. */
   let isLeaving = false;
-  /** The keys that are locked, and the labels of their controls. */
+  /** The keys that are locked. */
   let locked = [];
-  let lockedLabels = [];
 
   // ---- The host ----
 
@@ -254,7 +249,7 @@
     return { keys: new Map(of("key")), parts: new Map([...of("part"), ...of("retired")].map(([name]) => [name, `.${name}`])) };
   }
 
-  /** The lab's presets or conditions, as name and label. */
+  /** The lab's presets, as name and label. */
   async function listed(kind) {
     const lines = lab ? await wordsOf(`lab-${lab}.txt`) : [];
     return lines.filter((line) => line[0] === kind).map((line) => line.slice(1));
@@ -288,18 +283,15 @@
     const { keys, parts } = lab ? await knobs() : { keys: new Map(), parts: new Map() };
     const all = new Map([...Object.entries(PARTS), ...Object.entries(isTask ? PARTS_OF_TASK : {}), ...parts]);
     locked = knownNames("lock", [...keys.keys()]);
-    lockedLabels = locked.map((key) => keys.get(key));
     if (all.has("beside")) all.set("beside", SIDEBAR);
     const hidden = knownNames("hide", [...all.keys()]).map((name) => all.get(name));
     if (hidden.includes(PARTS.open)) root.dataset.noLink = "";
     if (hidden.includes(PARTS.panels)) root.dataset.noTabs = "";
     if (hidden.includes(SIDEBAR)) root.dataset.noSidebar = "";
     if (hidden.includes(".act")) hidden.push(".menu", ".deeds-of-lab");
-    // The questions open states of their own, which locks would bend. So do numbers that take the place of locked settings.
-    if (locked.length) hidden.push(".own-numbers-begin", ".predictions");
     hide(hidden);
     hiddenParts = hidden.join();
-    if (asked.has("goal")) await readGoals();
+    if (asked.has("goal") && !lab) note("goal", "only labs have goals");
   }
 
   /** The selectors of what the host has hidden. */
@@ -313,70 +305,6 @@
       const hasControls = button.dataset.drawer === "tab-settings" && document.querySelector(".more-controls .control");
       if (parts.length) button.hidden = !hasControls && parts.every((part) => part.matches(hiddenParts));
     }
-  }
-
-  /** Disables the controls of locked settings, also those that were drawn since. The program holds their values. */
-  function lock() {
-    if (!locked.length) return;
-    for (const field of document.querySelectorAll("#app .field")) {
-      const name = field.querySelector("label") ?? field.querySelector("span");
-      if (!lockedLabels.includes(name?.textContent.trim())) continue;
-      disable(field);
-      // A button beside it draws another value.
-      if (field.parentElement.matches(".seed, .inline")) disable(field.parentElement);
-    }
-    for (const group of document.querySelectorAll("#app [aria-label]")) {
-      if (lockedLabels.includes(group.getAttribute("aria-label"))) disable(group);
-    }
-    for (const control of document.querySelectorAll("#app [data-key]")) {
-      if (locked.includes(control.dataset.key)) disable(control);
-    }
-    if (locked.includes("do")) document.querySelectorAll(DEEDS).forEach(disable);
-  }
-
-  function disable(group) {
-    group.dataset.locked = "";
-    for (const control of group.matches(CONTROLS) ? [group] : group.querySelectorAll(CONTROLS)) {
-      if (control.disabled || control.closest(".tools")) continue;
-      control.disabled = true;
-      control.title = LOCKED;
-    }
-  }
-
-  // ---- The goal ----
-
-  let isReached;
-  /** Conditions that the lab's own challenges have, one for each name, to show how they are written. */
-  let conditions = [];
-
-  async function readGoals() {
-    if (!lab) return note("goal", "only labs have goals");
-    const written = await listed("condition");
-    const examples = new Map(written.map(([name, value]) => [name, `${name}:${value.split(",")[0].trim()}`]));
-    conditions = [...examples.values()];
-  }
-
-  /** Shows the host's goal above the lab, from what the lab marks among its challenges. */
-  function showGoal() {
-    const marked = document.querySelector(".host-goal");
-    if (!marked) return;
-    const items = [...marked.querySelectorAll("li")];
-    const met = items.map((item) => [item.textContent, item.className]);
-    const reached = marked.classList.contains("won");
-    const state = JSON.stringify([met, reached]);
-    const box = document.querySelector(".embed-goal");
-    if (box.dataset.state === state) return;
-    box.dataset.state = state;
-    const strange = names("goal").filter((name) => !items.some((item) => item.dataset.condition === name));
-    if (strange.length) addNote("goal", noSuch(strange, conditions));
-    if (!met.length) return;
-    show(box);
-    // The picture may be at any moment of the run.
-    box.querySelector("strong").textContent = document.querySelector(".player .timeline") ? "Goal for the whole run" : "Goal";
-    box.querySelector("ul").replaceChildren(...met.map(([text, name]) => element("li", name, text)));
-    box.querySelector("p").textContent = reached ? "✓ Goal reached." : "";
-    if (reached !== isReached) tell("goal", { goal: asked.get("goal"), reached });
-    isReached = reached;
   }
 
   // ---- A preset ----
@@ -518,12 +446,7 @@
     const notice = element("div", "notice", element("strong", "", "Not everything in this link could be used"));
     notice.setAttribute("role", "status");
     notice.append(element("div", "", element("ul", "")));
-    const goal = element("section", "embed-goal", element("strong", "", "Goal"), element("ul", ""));
-    goal.setAttribute("aria-label", "Goal");
-    const reached = element("p", "");
-    reached.setAttribute("role", "status");
-    goal.append(reached);
-    const head = element("aside", "embed-head", element("div", "embed-notes", notice), goal);
+    const head = element("aside", "embed-head", element("div", "embed-notes", notice));
     head.setAttribute("aria-label", "About this frame");
     for (const part of [head, ...head.children]) part.hidden = true;
     document.body.prepend(head);
@@ -536,10 +459,8 @@
   }
 
   function look() {
-    lock();
     nameCard();
     hideEmptyDrawers();
-    showGoal();
     announceHeight();
     tellState();
   }

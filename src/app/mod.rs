@@ -21,6 +21,7 @@ use crate::pages::teach::own::{self, OwnPageProps};
 use crate::pages::teach::share;
 use crate::platform::loader::LoadState;
 use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
+use crate::platform::query::Query;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::platform::{attachment, browser, embed};
@@ -284,7 +285,7 @@ fn Page(props: &PageProps) -> Html {
     let site = use_site();
     let loading = use_route_deps(route);
     use_prefetch(route);
-    let is_own = site.location.query.split('&').any(attachment::is_own);
+    let is_own = Query::new(&site.location.query).pairs().any(attachment::is_own);
     let own_page = use_lazy_if(&OWN_PAGE, is_own);
     let page = match RouteDeps::for_route(route).are_loaded() {
         true if is_own => {

@@ -22,6 +22,7 @@ pub use faultline_content::types::{
     Misconception, Myth, Numeric, Passage, Picture, Place, Predict, Target, Term, Texts, TimedOperation, Tolerance,
     Unit, plain, quoted,
 };
+pub use faultline_content::view_option::ViewOption;
 
 pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_names, prompts, term, terms};
 pub use self::card_tiers::{essential_cards, extra_cards, is_in_edition};

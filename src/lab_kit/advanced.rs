@@ -19,7 +19,7 @@ pub fn advanced_with<C: Config>(session: &Session<C>, panels: impl FnOnce() -> H
     let is_inside = |row: &&Setting<C>| !matches!(row.prominence, Prominence::Shown | Prominence::InOptionalSection);
     let open = C::SETTINGS.iter().filter(is_inside).any(|row| session.reveals(row.key));
     let field = |(key, part): (&'static str, &'static str)| {
-        html! { <div {key} class={part} data-key={key} hidden={session.is_brought(key)}>{ advanced_field(session, key) }</div> }
+        html! { <div {key} class={part} hidden={session.is_brought(key)}>{ advanced_field(session, key) }</div> }
     };
     client_only(|| {
         html! {

@@ -69,10 +69,10 @@ impl Arrivals {
         let units = ["second", "minute"].map(|unit| (unit.to_owned(), unit.to_owned()));
         html! {
             <>
-                <InlineInput {name} setting={LOAD} quantity={Quantity::Rate} decimals={u32::from(DECIMALS)}
+                <InlineInput {name} quantity={Quantity::Rate} decimals={u32::from(DECIMALS)}
                     range={RANGE_HUNDREDTHS} number={self.hundredths} on_change={on_number} />
                 { if self.hundredths == 100 { " request a " } else { " requests a " } }
-                <select aria-label={UNIT_NAME} data-key={LOAD} onchange={on_unit}>{ select_options(units.into(), unit) }</select>
+                <select aria-label={UNIT_NAME} onchange={on_unit}>{ select_options(units.into(), unit) }</select>
             </>
         }
     }

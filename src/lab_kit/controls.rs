@@ -9,6 +9,7 @@ use super::advanced::ADVANCED;
 use super::page_state::Move;
 use super::session::Session;
 use super::setting::{Config, Control, Setting};
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::ui::format::format_thousands;
@@ -79,7 +80,7 @@ fn place<C: Config>(
 }
 
 fn wrapper(key: &'static str, class: Classes, control: Html) -> Html {
-    html! { <div {key} {class} data-setting={key}>{ control }</div> }
+    html! { <Lockable {key} setting={key}><div {class} data-setting={key}>{ control }</div></Lockable> }
 }
 
 /// The controls that the open goal brings beside the picture. Their usual places are empty meanwhile.

@@ -85,9 +85,10 @@ pub fn use_exam<C: ExamConfig>(
                 editor.edit(scene);
                 setter.set(Some((number, choice)));
             });
+            let can_go = !session.access.locks("exam");
             let session = session.clone();
             let on_go = Callback::from(move |to| session.change(false, move |config| *config.exam_mut() = to));
-            Some(panel(number, question, choice, &on_choose, &on_go))
+            Some(panel(number, question, choice, &on_choose, can_go.then_some(&on_go)))
         }
     };
     Exam { open: (*question).clone().filter(|_| choice.is_none()), is_asking: number > 0 && choice.is_none(), panel }
@@ -98,7 +99,7 @@ fn panel<C>(
     question: &Question<C>,
     choice: Option<usize>,
     on_choose: &Callback<usize>,
-    on_go: &Callback<u32>,
+    on_go: Option<&Callback<u32>>,
 ) -> Html {
     let button = |(nth, text): (usize, &String)| {
         html! { <button key={text.clone()} type="button" class="guess" onclick={on_choose.reform(move |_| nth)}>{ text }</button> }
@@ -116,7 +117,7 @@ fn panel<C>(
             </>
         }
     });
-    let go = |to: u32| (!embed::locks("exam")).then(|| on_go.reform(move |()| to));
+    let go = |to: u32| on_go.map(|on_go| on_go.reform(move |()| to));
     let (class, next) = if choice.is_some() { ("primary", "Next question") } else { ("plain", "Skip this question") };
     html! {
         <div class="exam-question">
@@ -132,6 +133,7 @@ fn panel<C>(
 
 /// Renders the button that asks a random question. An embed with locks has none, because a question replaces the run.
 pub fn exam_button<C: ExamConfig>(session: &Session<C>) -> Html {
+    let is_offered = session.access.can_replace_scene;
     let session = session.clone();
     let start = Callback::from(move |()| {
         let number = browser::new_seed().unwrap_or_default() as u32 + 1;
@@ -140,5 +142,5 @@ pub fn exam_button<C: ExamConfig>(session: &Session<C>) -> Html {
         scene.clear_fingerprint();
         session.play(scene);
     });
-    action_button("exam-start", "Try exam questions", (!embed::has_locks()).then_some(start))
+    action_button("exam-start", "Try exam questions", is_offered.then_some(start))
 }

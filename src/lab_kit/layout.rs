@@ -10,7 +10,7 @@ use super::challenges::OwnGoal;
 use super::controls::BroughtControls;
 use super::frame::{Room, use_room};
 use super::guest::{Guest, RunHandle};
-use super::page_state::{Cause, Mode, Move};
+use super::page_state::{Access, Cause, Mode, Move};
 use super::problem::entry::ProblemButtons;
 use super::session::Session;
 use super::setting::Config;
@@ -31,6 +31,7 @@ pub struct LabLayout {
     pub viewport: Viewport,
     pub room: Room,
     pub mode: Mode,
+    pub access: Rc<Access>,
     pub on_move: Callback<Move>,
     pub is_presented: bool,
     pub exercises: &'static LabExercises,
@@ -71,6 +72,8 @@ pub struct LabLayout {
     pub(super) share_hosts: [NodeRef; 2],
     /// The element among the main controls that takes a goal's own.
     pub(super) goal_host: NodeRef,
+    /// The element above the frame that takes the goal of an embed's host.
+    pub(super) banner_host: NodeRef,
 }
 
 /// Creates a lab's layout state. All tabs start closed, so that they cost nothing until they are wanted.
@@ -88,6 +91,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         viewport: room.viewport(),
         room,
         mode: state.mode().clone(),
+        access: session.access.clone(),
         on_move: session.on_move(),
         is_presented: state.is_presented,
         exercises: state.exercises(),
@@ -113,6 +117,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         challenge_host: use_node_ref(),
         share_hosts: [use_node_ref(), use_node_ref()],
         goal_host: use_node_ref(),
+        banner_host: use_node_ref(),
     }
 }
 

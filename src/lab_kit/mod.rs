@@ -43,6 +43,7 @@ pub mod key_import_field;
 pub mod last_result;
 pub mod layout;
 pub mod live;
+pub mod lockable;
 pub mod page_state;
 pub mod presenter;
 pub mod problem;

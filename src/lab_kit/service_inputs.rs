@@ -15,6 +15,7 @@ use super::arrivals::Arrivals;
 use super::frame::Controls;
 use super::session::Session;
 use super::setting::{Config, Lens};
+use crate::lab_kit::lockable::lockable;
 use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryParams;
@@ -107,6 +108,8 @@ pub fn own_numbers<C: Config>(session: &Session<C>) -> Html {
     let Some(inputs) = C::SERVICE_INPUTS else { return placeholder() };
     let parts = match (inputs.is_active)(&session.config) {
         true => vec![hint(ACTIVE_HINT)],
+        // The form's numbers would take the place of locked settings.
+        false if !session.access.can_replace_scene => return placeholder(),
         false => vec![hint(INACTIVE_HINT), activate_button(session, inputs)],
     };
     client_only(|| panel("own-service", SUMMARY, parts))
@@ -137,9 +140,10 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
         SentencePart::Arrivals(lens) => {
             let Some(arrivals) = (lens.get)(&session.config) else { return placeholder() };
             let session = session.clone();
-            arrivals.inputs(Callback::from(move |(arrivals, is_gesture)| {
+            let on_change = Callback::from(move |(arrivals, is_gesture)| {
                 session.change(is_gesture, move |config| (lens.set)(config, Some(arrivals)));
-            }))
+            });
+            lockable(LOAD, arrivals.inputs(on_change))
         }
         SentencePart::Input(NumberInput { key, range, get, set }) => {
             let (number, session) = (get(&session.config), session.clone());
@@ -152,7 +156,7 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
                 }
                 _ => "",
             };
-            html! { <InlineInput name={name(key)} setting={*key} {unit} range={*range} {number} {on_change} /> }
+            lockable(key, html! { <InlineInput name={name(key)} {unit} range={*range} {number} {on_change} /> })
         }
         SentencePart::Duration { key, range_ms, lens } => {
             let (us, session) = ((lens.get)(&session.config).0 as u32, session.clone());
@@ -160,16 +164,17 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
                 session.change(is_gesture, move |config| (lens.set)(config, Tick(us.into())));
             });
             let range = range_ms.map(|ms| ms * 1_000);
-            html! {
-                <InlineInput name={name(key)} setting={*key} quantity={Quantity::Duration} decimals=3 {range} number={us}
-                    {on_change} />
-            }
+            lockable(
+                key,
+                html! { <InlineInput name={name(key)} quantity={Quantity::Duration} decimals=3 {range} number={us}
+                {on_change} /> },
+            )
         }
     };
     let DerivedMetrics { headline, is_bad, detail } = (inputs.result)(&session.config);
     html! {
         <section class="own-numbers" aria-label={LABEL}>
-            <p class="blanks">{ for inputs.sentence.iter().enumerate().map(part) }</p>
+            <div class="blanks">{ for inputs.sentence.iter().enumerate().map(part) }</div>
             <p class="follows" aria-live="polite">
                 <strong class={is_bad.then_some("bad")}>{ dynamic_text(headline) }</strong>{ " " }{ dynamic_text(detail) }
             </p>

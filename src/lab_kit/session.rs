@@ -10,8 +10,9 @@ use yew::prelude::*;
 use super::address_bar::{remember_latest, use_address_bar};
 use super::guest::Guest;
 use super::layout::reveal_picture;
-use super::page_state::{Action, Cause, HostOptions, Mode, Move, PageState, scene};
+use super::page_state::{Access, Action, Cause, HostOptions, Mode, Move, PageState, scene};
 use super::setting::Config;
+use crate::content::ViewOption;
 use crate::platform::embed;
 use crate::platform::navigation::use_site;
 use crate::study::progress::activity::{self, Kind};
@@ -42,6 +43,7 @@ pub struct Session<C: Config> {
     /// The scene on screen.
     pub config: C,
     pub state: Rc<PageState<C>>,
+    pub access: Rc<Access>,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
@@ -103,7 +105,7 @@ impl<C: Config> Session<C> {
         });
         let (highlighted, brought) = (self.highlighted.join(" "), self.mode().brought_controls().join(" "));
         let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
-        let view = self.mode().shown().or(step).map(|shown| shown.view.join(" ")).unwrap_or_default();
+        let view = self.mode().shown().or(step).map(|shown| ViewOption::write_all(&shown.view)).unwrap_or_default();
         let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
         let locked = self.mode().locked().join(" ");
         let revealed = self.state.revealed().join(" ");
@@ -217,6 +219,7 @@ pub fn use_session<C: Config>() -> Session<C> {
     let steps = step.into_iter().chain(next);
     Session {
         config: state.scene().clone(),
+        access: Rc::new(state.access()),
         can_undo: state.can_undo(),
         can_redo: state.can_redo(),
         is_user_edit: state.cause == Cause::Edit,
@@ -234,6 +237,7 @@ fn host_options(guest: Option<Guest>) -> HostOptions {
     let own_story = if let Some(Guest::Story(story)) = guest { Some(story) } else { None };
     HostOptions {
         is_embedded: embed::is_embedded(),
+        is_in_frame: embed::is_in_frame(),
         replaces_story: !embed::allows_story() && own_story.is_none(),
         locked_keys: embed::locked_keys(),
         preset: embed::preset(),

@@ -31,5 +31,5 @@ pub fn setting_switch<C: Config>(
     let session = session.clone();
     let on_choose =
         Callback::from(move |nth: usize| session.set(key, InputValue { text: values[nth].clone(), is_gesture: false }));
-    html! { <div {class} data-setting={key} data-key={key}>{ switch_field(label, &names, current, on_choose) }</div> }
+    html! { <div {class} data-setting={key}>{ switch_field(label, &names, current, on_choose) }</div> }
 }

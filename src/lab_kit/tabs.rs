@@ -208,10 +208,9 @@ impl LabLayout {
         let share = self.editor.is_none().then(|| share_button(&run));
         let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
         let contents = |tab: Option<Tab>| {
-            // The theory would solve a story's task, whereas the run only shows the attempt.
             let is_withheld = match tab {
-                Some(Tab::Theory) => self.mode.awaits_answer(),
-                Some(Tab::Run) => self.is_asking(),
+                Some(Tab::Theory) => !self.access.shown.theory,
+                Some(Tab::Run) => !self.access.shown.run,
                 _ => false,
             };
             if is_withheld {

@@ -8,7 +8,7 @@
 //! It travels in the fragment, which is never sent to the host. The router treats it as part of the page's query, as
 //! the single-file build must. Its value always has a dot, which tells it from a setting with the same key.
 
-use super::query::value_of;
+use super::query::{Query, value_of};
 
 pub const STORY: &str = "story";
 pub const DECK: &str = "deck";
@@ -36,24 +36,24 @@ pub fn is_own(pair: &str) -> bool {
 
 /// Returns the value of the attachment or the draft with this key.
 pub fn value<'a>(query: &'a str, key: &str) -> Option<&'a str> {
-    query.split('&').filter(|pair| is_own(pair)).find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+    Query::new(query).pairs().filter(|pair| is_own(pair)).find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
 }
 
 /// Splits a query into the page's own pairs and the attachments.
 pub fn split(query: &str) -> [String; 2] {
-    let (attached, page): (Vec<&str>, Vec<&str>) = query.split('&').partition(|pair| is_attached(pair));
-    [page.join("&"), attached.join("&")]
+    let [attached, page] = Query::new(query).partition(&is_attached);
+    [page, attached]
 }
 
 /// Returns `query` with the attachments and the draft of `from`.
 pub fn carried_over(from: &str, query: String) -> String {
-    from.split('&').filter(|pair| is_own(pair)).fold(query, appended)
+    Query::new(from).pairs().filter(|pair| is_own(pair)).fold(query, appended)
 }
 
 /// Returns `query` with the attachments in a URL's fragment. One that was cut off before its dot gets a dot, so that
 /// it is reported and not ignored. So does the course of a quiz link that has lost its whole fragment.
 pub fn with_fragment(query: String, fragment: &str) -> String {
-    let pairs = fragment.split('&').filter(|pair| key_and_value(pair).is_some());
+    let pairs = Query::new(fragment).pairs().filter(|pair| key_and_value(pair).is_some());
     let query = pairs.fold(query, |query, pair| appended(query, pair) + if pair.contains('.') { "" } else { "." });
     let lacks_course = value_of(&query, UP_TO).is_some() && value(&query, COURSE).is_none();
     if lacks_course { format!("{query}&{COURSE}=.") } else { query }

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Standalone pages need almost none of this, so most of it is in `static/frame.js`, which loads only if the query has
-//! `embed=1`. That script hides and locks elements, reports the height and talks to the host. This module does the
+//! `embed=1`. That script hides elements, reports the height and talks to the host. This module does the
 //! rest. It separates the embed options from the page's query while keeping them in the URL, restores locked settings
 //! ([`apply_locks`]), adds the host's goal, and sends events to the script ([`post_to_host`]).
 
@@ -16,7 +16,7 @@ use wasm_bindgen::JsValue;
 
 use crate::content::{Answer, Exercise, Requirement};
 use crate::platform::browser;
-use crate::platform::query::QueryParams;
+use crate::platform::query::{Query, QueryParams, key_of};
 
 /// The query keys of the embed options, in documentation order.
 pub const KEYS: [&str; 11] =
@@ -34,15 +34,14 @@ thread_local! {
 
 /// Splits a query into the page's query and the embed options. Without `embed=1`, the only embed option is `preset`.
 pub fn split(query: &str) -> (String, String) {
-    let is_pair = |pair: &&str| !pair.is_empty();
-    let pairs = || query.split('&').filter(is_pair);
-    let is_embedded = pairs().any(|pair| pair == "embed=1");
+    let query = Query::new(query);
+    let is_embedded = query.pairs().any(|pair| pair == "embed=1");
     // At `embed/`, which names a lab, the preset is one of the choices in the Share dialogue.
-    let has_preset = !pairs().any(|pair| key_of(&pair) == "lab");
+    let has_preset = !query.has("lab");
     let is_embed_option =
-        |pair: &&str| if is_embedded { KEYS.contains(&key_of(pair)) } else { has_preset && key_of(pair) == PRESET };
-    let (options, page): (Vec<&str>, Vec<&str>) = pairs().partition(is_embed_option);
-    (page.join("&"), options.join("&"))
+        |pair: &str| if is_embedded { KEYS.contains(&key_of(pair)) } else { has_preset && key_of(pair) == PRESET };
+    let [options, page] = query.partition(&is_embed_option);
+    (page, options)
 }
 
 /// Stores the embed options of the initial URL.
@@ -67,22 +66,12 @@ pub fn allows_story() -> bool {
 
 /// Returns whether the host has hidden this section with `hide=`.
 pub fn hides(section: &str) -> bool {
-    lists("hide", section)
+    option("hide").is_some_and(|names| names.split(',').any(|name| name == section))
 }
 
 /// Returns whether the embed shows one card, without a way to the next.
 pub fn is_single_card() -> bool {
     is_embedded() && (browser::root_attribute("data-single").is_some() || hides("moves"))
-}
-
-/// Returns whether the host has locked this setting with `lock=`.
-pub fn locks(key: &str) -> bool {
-    lists("lock", key)
-}
-
-/// Returns whether the comma-separated option `key` contains `name`.
-fn lists(key: &str, name: &str) -> bool {
-    option(key).is_some_and(|names| names.split(',').any(|other| other == name))
 }
 
 /// Returns whether the page runs inside an LMS package.
@@ -118,11 +107,6 @@ pub fn preset() -> Option<String> {
     option(PRESET)
 }
 
-/// Returns whether the host has locked any settings.
-pub fn has_locks() -> bool {
-    option("lock").is_some()
-}
-
 /// Returns the keys of the settings that the host has locked, separated by commas.
 pub fn locked_keys() -> Option<String> {
     option("lock")
@@ -131,9 +115,14 @@ pub fn locked_keys() -> Option<String> {
 /// Merges two queries, taking the settings with the comma-separated `keys` from `before` and all others from `next`.
 pub fn apply_locks(keys: &str, next: &str, before: &str) -> String {
     let is_locked = |pair: &&str| keys.split(',').any(|key| key == key_of(pair));
-    let locked = before.split('&').filter(is_locked);
-    let unlocked = next.split('&').filter(|pair| !is_locked(pair));
-    locked.chain(unlocked).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&")
+    let locked = Query::new(before).pairs().filter(is_locked);
+    let unlocked = Query::new(next).pairs().filter(|pair| !is_locked(pair));
+    locked.chain(unlocked).collect::<Vec<_>>().join("&")
+}
+
+/// Returns the host's goal as it was written.
+pub fn goal_text() -> Option<String> {
+    option("goal")
 }
 
 /// Returns the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, as an exercise.
@@ -142,7 +131,7 @@ pub fn goal() -> Option<Exercise> {
         let (name, value) = text.split_once(':')?;
         Some(Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false })
     };
-    let requirements = option("goal")?.split(',').filter_map(requirement).collect();
+    let requirements = goal_text()?.split(',').filter_map(requirement).collect();
     Some(Exercise { answer: Answer::Requirements(requirements), ..Exercise::default() })
 }
 
@@ -151,11 +140,6 @@ pub fn goal() -> Option<Exercise> {
 pub fn post_to_host(kind: &str, values: &[(&str, JsValue)]) {
     let kind = [("type", JsValue::from_str(kind))];
     browser::dispatch(EVENT_NAME, kind.iter().chain(values).cloned());
-}
-
-/// Returns the key of a `key=value` pair. The keys used here need no decoding.
-fn key_of<'a>(pair: &&'a str) -> &'a str {
-    pair.split('=').next().unwrap_or(pair)
 }
 
 #[cfg(test)]
@@ -225,7 +209,7 @@ mod tests {
         fn splitting_a_query_loses_no_pair(query in "([a-z]{1,6}=[^&]{0,5}|embed=1|lock=n|&){0,6}") {
             let (page, options) = split(&query);
             let sorted = |text: &str| {
-                let mut pairs: Vec<String> = text.split('&').map(str::to_owned).filter(|it| !it.is_empty()).collect();
+                let mut pairs: Vec<String> = Query::new(text).pairs().map(str::to_owned).collect();
                 pairs.sort();
                 pairs
             };

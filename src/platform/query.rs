@@ -31,9 +31,51 @@ pub fn is_tracking(key: &str) -> bool {
     TRACKING_PREFIXES.iter().any(|start| key.starts_with(start))
 }
 
+/// A query string as it is spelt, for taking it apart without decoding it. [`QueryParams`] reads its values.
+#[derive(Debug, Clone, Copy)]
+pub struct Query<'a>(&'a str);
+
+impl<'a> Query<'a> {
+    /// Wraps a query, with or without its question mark.
+    pub fn new(text: &'a str) -> Query<'a> {
+        Query(text.strip_prefix('?').unwrap_or(text))
+    }
+
+    /// Returns each `key=value` pair.
+    pub fn pairs(self) -> impl Iterator<Item = &'a str> {
+        self.0.split('&').filter(|pair| !pair.is_empty())
+    }
+
+    /// Returns each key with its value, which may be empty.
+    pub fn entries(self) -> impl Iterator<Item = (&'a str, &'a str)> {
+        self.pairs().map(|pair| pair.split_once('=').unwrap_or((pair, "")))
+    }
+
+    pub fn has(self, key: &str) -> bool {
+        self.entries().any(|(other, _)| other == key)
+    }
+
+    /// Returns the query of the pairs that match, and that of the others.
+    pub fn partition(self, matches: &dyn Fn(&str) -> bool) -> [String; 2] {
+        let (matching, others): (Vec<&str>, Vec<&str>) = self.pairs().partition(|pair| matches(pair));
+        [matching.join("&"), others.join("&")]
+    }
+
+    /// Returns the query without the pairs that match.
+    pub fn without(self, matches: &dyn Fn(&str) -> bool) -> String {
+        let [_, others] = self.partition(matches);
+        others
+    }
+}
+
+/// Returns the key of a `key=value` pair.
+pub fn key_of(pair: &str) -> &str {
+    pair.split_once('=').map_or(pair, |(key, _)| key)
+}
+
 /// Returns the value of a key, as the query spells it.
 pub fn value_of<'a>(query: &'a str, key: &str) -> Option<&'a str> {
-    query.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+    Query::new(query).pairs().find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
 }
 
 /// Returns whether a lab's query describes a live run.
@@ -43,7 +85,7 @@ pub fn is_live(query: &str) -> bool {
 
 /// Returns a query in which `key` has `value`, or is left out if that is `None`.
 pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
-    let others = query.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(key));
+    let others = Query::new(query).pairs().filter(|pair| key_of(pair) != key);
     others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
 }
 
@@ -73,12 +115,7 @@ pub fn write(pairs: &[(&str, String)]) -> String {
 ///
 /// In the input, `%` and `+` are literal and only `&` separates parameters.
 pub fn encode_query(query: &str) -> String {
-    let pairs: Vec<_> = query
-        .split('&')
-        .filter(|pair| !pair.is_empty())
-        .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
-        .map(|(key, value)| (key, value.to_owned()))
-        .collect();
+    let pairs: Vec<_> = Query::new(query).entries().map(|(key, value)| (key, value.to_owned())).collect();
     write(&pairs)
 }
 
@@ -103,8 +140,7 @@ impl QueryParams {
             params.warn("link", format!("it is longer than {QUERY_MAX} characters and was not read"));
             return params;
         }
-        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+        for (key, value) in Query(query).entries() {
             let (key, value) = (decode(key), decode(value));
             if is_tracking(&key) {
                 continue;
@@ -212,7 +248,7 @@ pub fn truncate(text: &str) -> String {
 
 /// Returns the keys that have different values in two queries, or that only one of them has.
 pub fn differing_keys(one: &str, other: &str) -> Vec<String> {
-    let keys = one.split('&').chain(other.split('&')).filter_map(|pair| Some(pair.split_once('=')?.0));
+    let keys = Query::new(one).pairs().chain(Query::new(other).pairs()).map(key_of);
     keys.filter(|key| value_of(one, key) != value_of(other, key)).map(str::to_owned).collect()
 }
 

@@ -14,9 +14,6 @@ use crate::platform::number::Quantity;
 pub struct InlineInputProps {
     /// Accessible name, unique on the page.
     pub name: &'static str,
-    /// The setting's key, if an embedding page can lock it.
-    #[prop_or_default]
-    pub setting: Option<&'static str>,
     /// What the field holds. A duration is shown in milliseconds.
     #[prop_or_default]
     pub quantity: Quantity,
@@ -36,7 +33,7 @@ pub struct InlineInputProps {
 /// A number field within a sentence.
 #[component]
 pub fn InlineInput(props: &InlineInputProps) -> Html {
-    let InlineInputProps { name, setting, quantity, unit, decimals, range, number, .. } = *props;
+    let InlineInputProps { name, quantity, unit, decimals, range, number, .. } = *props;
     let format = Format { quantity, decimals, range };
     let validate: Validator = Rc::new(move |text| {
         let number = format.parse(text).filter(|number| (range[0]..=range[1]).contains(number));
@@ -51,7 +48,7 @@ pub fn InlineInput(props: &InlineInputProps) -> Html {
     let id: String = name.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
     html! {
         <TextField id={format!("inline-{id}")} label={name} value={format.write(number)} {validate} {on_input} {quantity}
-            {unit} {setting} is_live=true is_inline=true />
+            {unit} is_live=true is_inline=true />
     }
 }
 

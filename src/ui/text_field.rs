@@ -55,9 +55,6 @@ pub struct TextFieldProps {
     /// Whether the field is part of a sentence, and so has no visible label.
     #[prop_or_default]
     pub is_inline: bool,
-    /// The key by which an embedding page locks an inline field.
-    #[prop_or_default]
-    pub setting: Option<&'static str>,
     /// Ignored by numeric fields, because a truncated number is a different number.
     #[prop_or(60)]
     pub chars_max: u32,
@@ -247,8 +244,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         html! {
             <input ref={input} {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off" {maxlength}
                 {inputmode} {size} {value} {readonly} {oninput} {onchange} {onblur} aria-invalid={aria_invalid}
-                aria-describedby={described_by} aria-label={props.is_inline.then(|| props.label.clone())}
-                data-key={props.setting} />
+                aria-describedby={described_by} aria-label={props.is_inline.then(|| props.label.clone())} />
         }
     };
     let rejected = is_rejected.then_some("rejected");

@@ -150,6 +150,11 @@ const RULES: &[Rule] = &[
         forbidden: &["lab_kit", "labs"],
     },
     Rule {
+        reason: "a view asks `Access` what is locked, so that the locks of hosts and of goals both count",
+        applies_to: |path| path.starts_with("src/labs/"),
+        forbidden: &["locked_keys"],
+    },
+    Rule {
         reason: "the content security policy blocks inline styles; use a class",
         applies_to: |path| path.starts_with("src/"),
         forbidden: &["style="],
@@ -275,6 +280,16 @@ fn no_lab_styles_a_part_of_the_frame() {
         let css = std::fs::read_to_string(project::root().join(&path)).expect("every lab has a style sheet");
         assert_eq!(frame_parts_in(&css), [""; 0], "{path}: change static/css/frame/ for all labs instead");
     }
+}
+
+#[test]
+fn queries_are_split_in_one_place() {
+    let files = project::files();
+    let splitters = files.iter().filter(|file| file.path.starts_with("src/") && file.text.contains("split('&')"));
+    let mut paths: Vec<&str> = splitters.map(|file| file.path.as_str()).collect();
+    paths.sort_unstable();
+    // The Anki importer splits HTML at its entities.
+    assert_eq!(paths, ["src/platform/query.rs", "src/study/decks/import/anki.rs"], "use `Query`");
 }
 
 #[test]

@@ -17,6 +17,7 @@ use crate::schema::*;
 use crate::story::N_STEPS_MAX;
 use crate::term_links::split_terms;
 use crate::types::{Block, Evidence, Inline, Target};
+use crate::view_option::ViewOption;
 
 /// Runs all checks that deserialisation cannot make, and records their errors.
 pub(crate) fn check(root: &Path, content: &Content, diagnostics: &mut Diagnostics) {
@@ -213,6 +214,7 @@ impl<'a> Checker<'a, '_> {
                 self.term_links(&at, text);
             }
             for (nth, step) in (1..).zip(&story.steps) {
+                self.view_options(&at, &step.view);
                 if !step.choices.is_empty() {
                     self.question(&at, nth, story);
                     continue;
@@ -271,6 +273,7 @@ impl<'a> Checker<'a, '_> {
         let n_next = story.steps.get(nth).map_or(0, |next| complete_outcomes(next).len());
         for outcome in &outcomes {
             self.term_links(at, &outcome.then);
+            self.view_options(at, outcome.view.as_deref().unwrap_or_default());
             if outcome.shows.is_empty() && outcome.never_shows.is_empty() {
                 self.error(at, format!("has an outcome without assertions in step {nth}: add `shows`"));
             }
@@ -445,6 +448,7 @@ impl<'a> Checker<'a, '_> {
 
     fn preset(&mut self, at: &SourceSpan, preset: &Preset) {
         self.lab_or_first(at, preset.lab.as_deref());
+        self.view_options(at, &preset.view);
         if !(2..=4).contains(&preset.choices.len()) || preset.correct >= preset.choices.len() {
             self.error(at, "needs two to four choices, and `correct` is the index of one of them, from 0");
         }
@@ -461,6 +465,12 @@ impl<'a> Checker<'a, '_> {
             && !self.known.myths.contains(id.as_str())
         {
             self.reference(at, "doubt or misconception", id, |known| &known.misconceptions);
+        }
+    }
+
+    fn view_options(&mut self, at: &SourceSpan, words: &str) {
+        for word in words.split_whitespace().filter(|word| ViewOption::parse(word).is_none()) {
+            self.error(at, format!("has the unknown `view` option `{word}`; docs/content.md lists the options"));
         }
     }
 

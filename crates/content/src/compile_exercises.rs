@@ -4,6 +4,7 @@ use crate::compile_story::{one_line, prose, requirements, scene, story_steps, wo
 use crate::exercise::{Answer, Exercise, LabExercises, Scene};
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset};
+use crate::view_option::ViewOption;
 
 /// Returns a lab's exercises.
 pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
@@ -51,7 +52,7 @@ fn prediction(preset: &Preset, content: &Content) -> Exercise {
             mistakes: (0..preset.choices.len()).map(mistake).collect(),
         },
         takeaway: prose(&preset.claim),
-        view: words(&preset.view),
+        view: ViewOption::parse_all(&preset.view),
         is_text_only: preset.text_only,
         ..Exercise::default()
     }

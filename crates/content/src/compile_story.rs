@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::exercise::{Answer, Exercise, Outcome, Requirement, Scene};
 use crate::outcomes::complete_outcomes;
 use crate::story::{AnswerKind, Count, NumberAnswer, StepOutcome, Story, StoryStep};
+use crate::view_option::ViewOption;
 
 /// Returns an exercise for each of a story's steps.
 pub fn story_steps(story: &Story) -> Vec<Exercise> {
@@ -33,7 +34,7 @@ fn story_step(step: &StoryStep, query: &str) -> Exercise {
         takeaway: prose(&step.then),
         next: prose(&step.next),
         outcomes: outcomes.into_iter().map(outcome).collect(),
-        view: words(&step.view),
+        view: ViewOption::parse_all(&step.view),
         caption: prose(&step.caption),
         table: step.table.clone(),
         opened_by: step.opened_by.clone(),
@@ -72,7 +73,7 @@ fn outcome(outcome: StepOutcome) -> Outcome {
         prompt: text(outcome.say),
         takeaway: prose(&outcome.then),
         next: text(outcome.next),
-        view: words(&outcome.view.unwrap_or_default()),
+        view: ViewOption::parse_all(&outcome.view.unwrap_or_default()),
         caption: text(outcome.caption),
         table: outcome.table,
         ..Exercise::default()

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::term_links::strip_terms;
+use crate::view_option::ViewOption;
 
 /// Something that a lab shows or asks.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -35,8 +36,8 @@ pub struct Exercise {
     pub next: String,
     /// What a story step shows for each answer. Without any, the next step answers its question.
     pub outcomes: Vec<Outcome>,
-    /// Options for the lab's picture and controls, such as `no-rule`.
-    pub view: Vec<String>,
+    /// Options for the lab's picture and controls.
+    pub view: Vec<ViewOption>,
     /// Whether it is a prediction that opens without the picture, because that does not show its answer.
     pub is_text_only: bool,
     /// Replaces the picture's caption, unless it is empty.
@@ -177,8 +178,8 @@ impl Exercise {
     }
 
     /// Returns whether `view` has this option.
-    pub fn has_view(&self, option: &str) -> bool {
-        self.view.iter().any(|other| other == option)
+    pub fn has_view(&self, option: ViewOption) -> bool {
+        self.view.contains(&option)
     }
 
     /// Returns whether the student must bring about a run.

@@ -25,6 +25,7 @@ pub mod outcomes;
 pub mod story;
 pub mod term_links;
 pub mod types;
+pub mod view_option;
 
 #[cfg(feature = "compile")]
 mod bundles;

@@ -72,7 +72,7 @@ impl GoalView<'_> {
     fn buttons(&self) -> Vec<Html> {
         let GoalView { layout, goal, help, is_reached, .. } = *self;
         // An embed's locks would bend the goal's own start and solution.
-        let loading = |name, to| (!embed::has_locks()).then(|| layout.move_button("", name, to));
+        let loading = |name, to| layout.access.can_replace_scene.then(|| layout.move_button("", name, to));
         let first = match help {
             _ if is_reached => onward(layout, goal),
             Help::None if !goal.hint.is_empty() => Some(layout.move_button("", HINT, Move::Hint)),

@@ -15,13 +15,13 @@ const NEXT: &str = "Next challenge";
 const UNSAVED: &str = "This embed saves nothing, so your ticks last only until you close or reload the page.";
 
 /// Returns the challenges that the page offers. Live goals and predictions need scenes that an embed's locks would bend.
-fn offered(lab: &str) -> Vec<&'static Exercise> {
+fn offered(layout: &LabLayout) -> Vec<&'static Exercise> {
     let is_offered = |challenge: &&Exercise| match challenge.answer {
         Answer::Requirements(_) => !embed::hides("challenges"),
-        Answer::Count { .. } => !embed::hides("challenges") && !embed::has_locks(),
-        _ => !embed::hides("predictions") && !embed::has_locks(),
+        Answer::Count { .. } => !embed::hides("challenges") && layout.access.can_replace_scene,
+        _ => !embed::hides("predictions") && layout.access.can_replace_scene,
     };
-    let exercises = content::exercises(lab);
+    let exercises = content::exercises(layout.lab);
     let listed: Vec<&Exercise> = exercises.listed().iter().filter(is_offered).collect();
     if listed.is_empty() {
         // Locks rule out the whole list of a lab whose listed goals are all live.
@@ -42,7 +42,7 @@ impl<'a> ChallengeList<'a> {
             layout.solved.iter().any(|solved| solved.id == challenge.id)
                 || saved.contains(Kind::of_challenge(challenge), layout.lab, &challenge.id)
         };
-        let entries = offered(layout.lab).into_iter().map(|challenge| (challenge, is_solved(challenge))).collect();
+        let entries = offered(layout).into_iter().map(|challenge| (challenge, is_solved(challenge))).collect();
         ChallengeList { layout, entries }
     }
 
@@ -99,7 +99,7 @@ pub fn heading(layout: &LabLayout, challenge: &Exercise) -> Html {
 
 /// Renders the main button after a challenge: to the next one, or to the list after the last or an unlisted one.
 pub fn onward(layout: &LabLayout, challenge: &Exercise) -> Option<Html> {
-    match offered(layout.lab).into_iter().skip_while(|other| other.id != challenge.id).nth(1) {
+    match offered(layout).into_iter().skip_while(|other| other.id != challenge.id).nth(1) {
         // The host has asked for this one question.
         _ if embed::preset().is_some() => None,
         Some(next) => Some(layout.move_button("primary", NEXT, Move::OpenChallenge(next))),

@@ -4,6 +4,7 @@
 //! `goal` is judged on the lab's run by a [`Judge`], and so is the goal of a `story_step`.
 
 mod goal;
+mod host_goal;
 mod judge;
 mod list;
 mod panel;

@@ -7,6 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::goal::{GoalView, goal_controls};
+use super::host_goal::use_host_goal;
 use super::judge::{Condition, Judge, Judgement};
 use super::list::ChallengeList;
 use super::prediction::prediction_panel;
@@ -73,7 +74,11 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         }
     });
     let host_goal = use_memo((), |()| embed::goal());
-    let host_judgement = use_judgement(judge, host_goal.as_ref().as_ref().filter(|_| !layout.is_asking()), status);
+    // A host's conditions are about finished runs.
+    let can_judge = matches!(judge, Judge::Finished { .. }) && !layout.is_asking() && !status.is_stale;
+    let host_goal = if can_judge { host_goal.as_ref().as_ref() } else { None };
+    let host_judgement = use_judgement(judge, host_goal, status);
+    let banner = use_host_goal(layout, host_goal.and(Some(host_judgement)));
     // The sidebar's elements exist only after the first render.
     use_is_mounted();
     let is_pending = status.is_stale || status.is_estimating || status.is_playing;
@@ -119,7 +124,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             { for portal(content, &layout.challenge_host) }
             { for portal(controls, &layout.goal_host) }
             { for portal(step_extras, &layout.step_host) }
-            { for (host_goal.is_some() && !layout.is_asking() && !status.is_stale).then(|| report_to_host(judge, &host_judgement)) }
+            { for portal(banner, &layout.banner_host) }
         </>
     }
 }
@@ -131,21 +136,4 @@ fn use_judgement(judge: &Judge, goal: Option<&Exercise>, status: RunStatus) -> R
     let evaluate = || goal.map(|goal| judge.judge(goal)).unwrap_or_default();
     let cached = use_memo((memo_key.clone(), goal.map(|goal| goal.answer.clone()), status.is_stale), |_| evaluate());
     if memo_key.is_some() { cached } else { Rc::new(evaluate()) }
-}
-
-/// Renders the judgement of an embed's `goal=`, which `static/frame.js` shows above the lab and posts to the host.
-fn report_to_host(judge: &Judge, judgement: &Judgement) -> Html {
-    let item = |(requirement, Condition { text, is_met }): &(Requirement, Condition)| {
-        let (class, sign) = if *is_met { ("met", "✓") } else { ("open", "○") };
-        html! { <li {class} data-condition={requirement.to_option()}>{ format!("{sign} {text}") }</li> }
-    };
-    match judge {
-        Judge::Finished { .. } => html! {
-            <ul class={classes!("host-goal", judgement.is_met().then_some("won"))} hidden=true>
-                { for judgement.conditions.iter().map(item) }
-            </ul>
-        },
-        // Conditions are about finished runs.
-        Judge::Live { .. } => placeholder(),
-    }
 }

@@ -32,11 +32,12 @@ use super::controls::field;
 use super::frame::{Controls, PageSlots};
 use super::layout::{LabLayout, use_layout};
 use super::live::{LiveLab, n_user_actions, use_live_run};
-use super::page_state::{Mode, Move};
+use super::page_state::{FAULTS_KEY, Mode, Move};
 use super::session::{Session, use_session};
 use super::sim::finite::FiniteRun;
 use super::sim::live_params::{CHANGES_MAX, config_at};
 use super::sim::page::{LivePart, SimPage, fork_at_playhead};
+use crate::lab_kit::lockable::lockable;
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::use_stable_callback;
@@ -125,10 +126,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         selection: selection.clone(),
         shows_routine,
     });
-    let can_act = !embed::locks("do") && (live.is_some() || !(embed::hides("deeds-of-lab") || embed::hides("act")));
-    let can_act = can_act && !layout.mode.locks("do");
-    // A fault would answer another question than the one that is asked.
-    let can_act = can_act && !(layout.is_asking() && layout.mode.is_challenges());
+    let is_menu_hidden = live.is_none() && (embed::hides("deeds-of-lab") || embed::hides("act"));
+    let can_act = layout.access.can_inject_faults && !is_menu_hidden;
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
     let with_rule = |stage: Stage, scrubber| (C::RULE.map(|rule| stage.rule(rule)), stage.slots(scrubber));
@@ -165,7 +164,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         playhead: Some(playhead.clone()),
         play_prompt: live.is_none().then_some(FINITE_PROMPT),
         controls,
-        selection: menu,
+        selection: menu.map(|menu| lockable(FAULTS_KEY, menu)),
         tabs: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
         ..stage
     };

@@ -12,7 +12,8 @@ use crate::lab_kit::challenges::Judge;
 use crate::lab_kit::guest::Shared;
 use crate::lab_kit::history_link;
 use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report, unaided_counts};
-use crate::lab_kit::page_state::scene;
+use crate::lab_kit::lockable::lockable;
+use crate::lab_kit::page_state::{FAULTS_KEY, scene};
 use crate::lab_kit::sim::page::{LivePart, SimPage};
 use crate::lab_kit::sim::panels::stored_details;
 use crate::lab_kit::sim::scenario::{SimConfig, missing_replica_warnings};
@@ -30,8 +31,6 @@ use crate::viz::replica_table::replica_table;
 use crate::viz::space_time::space_time;
 use crate::viz::strings::summary_at;
 
-/// The key of the setting that holds the steps.
-const STEPS_KEY: &str = "do";
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
 /// The width of a space-time diagram in a wide and in a narrow panel.
@@ -230,16 +229,16 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the step editor in its tab, unless the open goal has brought it.
     fn steps(&self) -> Html {
-        let editor = (!self.session.is_brought(STEPS_KEY)).then(|| self.steps_editor());
+        let editor = (!self.session.is_brought(FAULTS_KEY)).then(|| self.steps_editor());
         editor.map_or_else(placeholder, |editor| panel("steps-panel", strings::STEPS, vec![editor]))
     }
 
     /// Renders the step editor below a goal that needs it.
     fn brought_steps(&self) -> Html {
-        let editor = (self.session.is_brought(STEPS_KEY) && self.live.is_none()).then(|| self.steps_editor());
+        let editor = (self.session.is_brought(FAULTS_KEY) && self.live.is_none()).then(|| self.steps_editor());
         editor.map_or_else(placeholder, |editor| {
             html! {
-                <details class="steps-panel" data-setting={STEPS_KEY} aria-label={strings::STEPS}>
+                <details class="steps-panel" data-setting={FAULTS_KEY} aria-label={strings::STEPS}>
                     <summary>{ "Edit the requests and faults" }</summary>
                     { editor }
                 </details>
@@ -257,7 +256,7 @@ impl<C: SimConfig> SimPage<C> {
         let names = Names::of(self.systems[0].index.recording());
         let [first, second] = [0, 1].map(|server| names.server(server));
         let key = format!("Times are in ms. c0 is Ana and c1 is Ben; r0 is server {first}, r1 is {second}, and so on.");
-        html! { <>{ hint(key) }{ steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps) }</> }
+        html! { <>{ hint(key) }{ lockable(FAULTS_KEY, steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps)) }</> }
     }
 
     /// Renders `part` for each system, under the system's name if there are several.

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::content::Exercise;
 use crate::lab_kit::controls::{basic_field, field};
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
@@ -40,6 +41,12 @@ struct Item {
     view: Html,
     /// Whether the open story never uses it.
     is_unused: bool,
+}
+
+impl Item {
+    fn changes(&self, key: &str) -> bool {
+        self.keys.split(' ').any(|own| own == key)
+    }
 }
 
 impl Controls {
@@ -95,16 +102,21 @@ impl Controls {
 
     /// Renders the main controls, if the guide `has_main` ones, and the others.
     pub(super) fn split(&self, layout: &LabLayout, has_main: bool) -> [Vec<Html>; 2] {
-        let needed = needed_keys(layout);
-        let is_needed = |item: &Item| item.keys.split(' ').any(|key| needed.iter().any(|other| other == key));
-        let brought = layout.brought.keys();
-        let items = self.items.iter().filter(|item| !brought.contains(&item.keys));
-        let n_taken = brought.len() + items.clone().filter(|item| is_needed(item)).count();
         // In a small frame, the text of a step or a goal has the room of the controls that it does not need.
         let is_crowded = layout.viewport.is_medium
             && layout.own_story.is_none()
             && layout.mode != Mode::Play
             && layout.room.tab().is_none();
+        let mut needed = needed_keys(layout);
+        // A step that asks for nothing gets just one.
+        if is_crowded && layout.mode.goal().is_none() && layout.mode.task().is_none() {
+            needed.retain(|key| self.items.iter().any(|item| item.changes(key)));
+            needed.truncate(1);
+        }
+        let is_needed = |item: &Item| needed.iter().any(|key| item.changes(key));
+        let brought = layout.brought.keys();
+        let items = self.items.iter().filter(|item| !brought.contains(&item.keys));
+        let n_taken = brought.len() + items.clone().filter(|item| is_needed(item)).count();
         let mut n_free = self.n_main.unwrap_or(if is_crowded { 0 } else { N_MAIN }).saturating_sub(n_taken);
         let mut main = Vec::new();
         let mut others = Vec::new();
@@ -112,7 +124,7 @@ impl Controls {
             let fills = !is_needed(item) && !item.is_unused && !layout.mode.locks(item.keys) && n_free > 0;
             n_free -= usize::from(fills);
             let list = if has_main && (fills || is_needed(item)) { &mut main } else { &mut others };
-            list.push(html! { <div key={item.keys} class="control">{ item.view.clone() }</div> });
+            list.push(html! { <div key={item.keys} class="control">{ lockable(item.keys, item.view.clone()) }</div> });
         }
         [main, others]
     }

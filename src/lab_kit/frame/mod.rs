@@ -1,4 +1,4 @@
-//! The frame of every lab. A lab supplies [`PageSlots`], and `static/css/frame.css` gives each part its place.
+//! The frame of every lab. A lab supplies [`PageSlots`], and `static/css/frame/` gives each part its place.
 //!
 //! ```text
 //! Stacked    Side by side
@@ -14,23 +14,24 @@ mod main_controls;
 mod panel;
 mod player;
 mod room;
-mod shown;
 mod stage;
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
 pub use self::bar::{Bar, Heading, close_menu, menu_keys};
 pub use self::main_controls::Controls;
 pub use self::room::{Room, use_room};
-use self::shown::Shown;
 pub use self::stage::{CANVAS_ID, STAGE_ID, caption, caption_of, squared};
 use super::controls::undo_keys;
 use super::layout::LabLayout;
-use super::page_state::Mode;
+use super::page_state::{Access, Mode};
 use super::presenter::PresenterMode;
 use super::session::Session;
 use super::setting::Config;
 use super::share::fingerprint_notice;
+use crate::content::ViewOption;
 use crate::ui::notice::query_warnings;
 use crate::viz::playback::Playhead;
 
@@ -80,17 +81,18 @@ impl LabLayout {
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
     fn frame(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
         self.playhead.replace(page.playhead.clone());
-        let shown = Shown::new(&self.mode, self.is_editing());
+        let shown = self.access.shown;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
-        let view = self.mode.shown().map(|shown| shown.view.join(" "));
-        html! {
+        let options = self.mode.shown().map(|shown| ViewOption::write_all(&shown.view));
+        let view = html! {
             <div class={classes!("lab-view", page.class)} data-mode={self.mode_name()}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
                 data-stale={page.is_stale.then_some("")} data-text-only={(!shown.picture).then_some("")}
-                data-view={view.filter(|view| !view.is_empty())} onkeydown={undo_keys(&self.on_move)}>
+                data-view={options.filter(|options| !options.is_empty())} onkeydown={undo_keys(&self.on_move)}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice.clone() }
+                <div ref={&self.banner_host}></div>
                 <div class="frame">
                     <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
                         onkeydown={self.room.on_escape()}>
@@ -104,7 +106,8 @@ impl LabLayout {
                 </div>
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>
-        }
+        };
+        html! { <ContextProvider<Rc<Access>> context={&self.access}>{ view }</ContextProvider<Rc<Access>>> }
     }
 
     /// Returns the value of `data-mode`.

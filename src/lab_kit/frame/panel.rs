@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use super::PageSlots;
 use super::room::Expanded;
-use super::{PageSlots, Shown};
 use crate::lab_kit::challenges::RunStatus;
 use crate::lab_kit::layout::LabLayout;
-use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::page_state::{Mode, Shown};
 use crate::lab_kit::presenter;
 use crate::lab_kit::story::story_panel;
 use crate::lab_kit::tabs::{OpenTab, Tab, withheld};

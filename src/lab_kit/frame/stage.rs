@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
+use super::PageSlots;
 use super::room::Expanded;
-use super::{PageSlots, Shown};
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::page_state::Shown;
 use crate::ui::icon::{self, icon};
 use crate::ui::size_watch::SizeWatch;
 use crate::ui::term::with_terms;

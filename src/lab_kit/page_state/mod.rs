@@ -3,6 +3,7 @@
 //! [`PageState::reduce`] is the only way to change it, and uses no browser API. The mode is never inferred from the
 //! scene: a press names the mode, and the mode brings its scene. `url` maps the state to the query string and back.
 
+mod access;
 mod mode;
 mod moves;
 mod revealed;
@@ -11,6 +12,7 @@ mod url;
 
 use std::rc::Rc;
 
+pub use self::access::{Access, FAULTS_KEY, Shown};
 pub use self::mode::{Help, Mode, Move, Phase};
 pub use self::url::{KEYS, scene_in_link, scene_query};
 use super::setting::Config;
@@ -25,6 +27,8 @@ const UNDO_MAX: usize = 200;
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct HostOptions {
     pub is_embedded: bool,
+    /// Whether the page is in an iframe. A standalone page with a preset counts as embedded too.
+    pub is_in_frame: bool,
     /// Whether the host has asked for something that replaces the story: a lock, a goal or a preset.
     pub replaces_story: bool,
     /// The keys of the locked settings, separated by commas.
@@ -158,6 +162,10 @@ impl<C: Config> PageState<C> {
 
     pub fn scene(&self) -> &C {
         &self.screen().scene
+    }
+
+    pub fn access(&self) -> Access {
+        Access::new(self.mode(), &self.host)
     }
 
     pub fn can_undo(&self) -> bool {

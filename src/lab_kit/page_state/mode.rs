@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use crate::content::{Answer, Exercise, Outcome};
+use crate::content::{Answer, Exercise, Outcome, ViewOption};
 use crate::lab_kit::setting::Config;
 
 /// The part of a lab that is open.
@@ -133,7 +133,7 @@ impl Mode {
     }
 
     /// Returns whether the exercise on screen has this option for the picture and the controls.
-    pub fn has_view(&self, option: &str) -> bool {
+    pub fn has_view(&self, option: ViewOption) -> bool {
         self.shown().is_some_and(|shown| shown.has_view(option))
     }
 

@@ -22,7 +22,7 @@ use super::{Cause, Help, History, HostOptions, Mode, PageState, Phase, Screen, s
 use crate::content::{Exercise, LabExercises};
 use crate::lab_kit::setting::Config;
 use crate::platform::attachment;
-use crate::platform::query::{self, DEFAULT_SCENE, QueryParams, QueryWarning};
+use crate::platform::query::{self, DEFAULT_SCENE, Query, QueryParams, QueryWarning};
 use crate::ui::presenter_link;
 
 /// The query keys that name the mode. No lab may use one for a setting.
@@ -44,11 +44,9 @@ enum Target {
 
 /// Splits a query into the pairs that name the mode and those that describe the scene.
 fn split(query: &str) -> [String; 2] {
-    let is_foreign = |pair: &str| pair.is_empty() || query::is_tracking(pair) || attachment::is_own(pair);
-    let pairs = query.trim_start_matches('?').split('&').filter(|pair| !is_foreign(pair));
-    let (mode, scene): (Vec<&str>, Vec<&str>) =
-        pairs.partition(|pair| KEYS.contains(&pair.split('=').next().unwrap_or(pair)));
-    [mode.join("&"), scene.join("&")]
+    let is_foreign = |pair: &str| query::is_tracking(pair) || attachment::is_own(pair);
+    let own = Query::new(query).without(&is_foreign);
+    Query::new(&own).partition(&|pair| KEYS.contains(&query::key_of(pair)))
 }
 
 /// Returns the part of a lab's query that describes the scene.

@@ -25,7 +25,7 @@ use super::equation::Equation;
 use super::exam_question::EXAM_MAX;
 use super::page_state::{scene, scene_in_link};
 use super::setting::Config;
-use crate::platform::query::{QueryParams, QueryWarning, truncate};
+use crate::platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
 use crate::ui::format::join_words;
 
 /// The query key that asks for a problem.
@@ -156,9 +156,7 @@ impl<C: Config> ProblemSource<C> {
     /// Parses a query, unless it asks for no problem. An invalid number produces a warning and the first problem.
     pub fn parse(&self, query: &str) -> Option<ProblemLink<C>> {
         let value = QueryParams::parse(query).take_text(KEY)?;
-        let is_other =
-            |pair: &&str| !pair.is_empty() && !matches!(pair.split('=').next(), Some(KEY | ANSWERS_KEY | BACK_KEY));
-        let rest = query.trim_start_matches('?').split('&').filter(is_other).collect::<Vec<_>>().join("&");
+        let rest = Query::new(query).without(&|pair| matches!(key_of(pair), KEY | ANSWERS_KEY | BACK_KEY));
         if value == THIS {
             let (scene, warnings) = scene_in_link(&rest);
             return Some(ProblemLink { number: None, scene, warnings });

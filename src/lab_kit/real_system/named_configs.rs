@@ -6,6 +6,7 @@ use yew::{Callback, Html};
 
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::{Config, Setting};
+use crate::platform::query::Query;
 use crate::ui::widgets::{hint, panel, select};
 
 pub const TITLE: &str = "Named configurations";
@@ -72,8 +73,7 @@ pub const RIAK_STRICT: NamedConfig = NamedConfig {
 impl NamedConfig {
     /// Returns `query` with those of these settings that it does not set itself.
     pub fn extend(&self, query: &str) -> String {
-        let is_set = |key: &str| query.split('&').any(|pair| pair.split('=').next() == Some(key));
-        let missing = self.settings.iter().filter(|(key, _)| !is_set(key));
+        let missing = self.settings.iter().filter(|(key, _)| !Query::new(query).has(key));
         missing.map(|(key, value)| format!("{key}={value}&")).collect::<String>() + query
     }
 

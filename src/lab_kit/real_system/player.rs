@@ -39,11 +39,6 @@ struct RecordingsProps {
 fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
     let offered = || EXHIBITS.iter().enumerate().filter(|(_, exhibit)| exhibit.labs.contains(lab));
     let chosen = use_state(|| offered().next().map_or(0, |(index, _)| index));
-    use_effect_with((), |()| {
-        browser::scroll_to("tab-real");
-        // The button that offered a recording has just been removed.
-        browser::focus_if_lost(".real-system select");
-    });
     let options = offered().map(|(index, exhibit)| (index.to_string(), exhibit.title.to_owned())).collect();
     let setter = chosen.setter();
     let on_select = Callback::from(move |index: String| setter.set(index.parse().unwrap_or_default()));

@@ -50,7 +50,7 @@ pub fn AlarmLab() -> Html {
         playhead.at,
         Some(playhead),
         is_predicting,
-        |layout| html! { if !session.is_fixed("errors") { <CurveEditor session={session.clone()} {layout} /> } },
+        |layout| html! { if !session.is_fixed("errors") && !session.access.locks("errors") { <CurveEditor session={session.clone()} {layout} /> } },
     );
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
     let working = working(&session.config.run);

@@ -11,6 +11,7 @@ use super::context::EditorContext;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_percent};
 use crate::ui::format;
@@ -98,12 +99,14 @@ pub fn availability_fields(context: &EditorContext) -> Html {
         value_text,
     };
     html! {
-        <div class="amount block-editor" data-key="d">
-            { slider(stops, &context.session.drag, on_slide) }
-            <TextField id="percent" label={in_percent} {value} {validate} {on_input} is_live=true
-                quantity={Quantity::Availability} restore={context.restore_diagram()} />
-            <span aria-hidden="true">{ "%" }</span>
-        </div>
+        <Lockable setting="d">
+            <div class="amount block-editor">
+                { slider(stops, &context.session.drag, on_slide) }
+                <TextField id="percent" label={in_percent} {value} {validate} {on_input} is_live=true
+                    quantity={Quantity::Availability} restore={context.restore_diagram()} />
+                <span aria-hidden="true">{ "%" }</span>
+            </div>
+        </Lockable>
     }
 }
 

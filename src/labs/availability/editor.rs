@@ -12,6 +12,7 @@ use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, apply, new_component};
 use crate::lab_kit::controls::field;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_count};
@@ -100,11 +101,13 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
         })
     };
     html! {
-        <div key="tools" class="toolbar rarer" data-key="d">
-            <span class="tools">{ for edits.into_iter().map(edit_tool).chain([select_group]).chain(play_tools.into_iter().flatten()) }</span>
-            // Keyed, so that the drop-down is reset after each insertion.
-            <div><div key={diagram.names().len()}>{ select(strings::ADD_BEFORE, options, "", on_insert) }</div></div>
-        </div>
+        <Lockable key="tools" setting="d">
+            <div class="toolbar rarer">
+                <span class="tools">{ for edits.into_iter().map(edit_tool).chain([select_group]).chain(play_tools.into_iter().flatten()) }</span>
+                // Keyed, so that the drop-down is reset after each insertion.
+                <div><div key={diagram.names().len()}>{ select(strings::ADD_BEFORE, options, "", on_insert) }</div></div>
+            </div>
+        </Lockable>
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::settings::AvailabilityConfig;
 use crate::lab_kit::page_state::scene;
+use crate::platform::query::value_of;
 
 /// A system from a textbook or a certification exam.
 pub struct Example {
@@ -58,8 +59,8 @@ impl Example {
 
 /// Returns the example whose diagram is on screen.
 pub fn current_example(config: &AvailabilityConfig) -> Option<&'static Example> {
-    let setting = format!("d={}", config.diagram);
-    EXAMPLES.iter().find(|example| example.query.split('&').next() == Some(&setting))
+    let diagram = config.diagram.to_string();
+    EXAMPLES.iter().find(|example| value_of(example.query, "d") == Some(&diagram))
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use super::input_mode::{InputMode, without_hours_separator};
 use super::settings::parse_mission;
 use super::strings;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
@@ -93,7 +94,7 @@ fn time_fields(props: &PlayProps) -> Html {
         Rc::new(|text| with_unit(text).and_then(|it| parse_mission(&it)).map(compact_hours).map_err(error_sentence));
     let on_input = Callback::from(move |input| session.set("t", input));
     html! {
-        <div class="amount with-unit" data-key="t">
+        <div class="amount with-unit">
             { slider }
             <TextField id="mission-time" label="Mission time, such as 150h" value={compact_hours(time)} {validate} {on_input}
                 is_live=true quantity={Quantity::Custom} />
@@ -156,11 +157,13 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
     let stops =
         Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
     html! {
-        <div class="amount with-unit block-editor" data-key="d">
-            { slider(stops, &context.session.drag, on_slide) }
-            <TextField id="life-time" label="MTTF, or a failure rate such as 0.0002/h" {value} {validate} {on_input} is_live=true
-                quantity={Quantity::Custom} restore={context.restore_diagram()} />
-        </div>
+        <Lockable setting="d">
+            <div class="amount with-unit block-editor">
+                { slider(stops, &context.session.drag, on_slide) }
+                <TextField id="life-time" label="MTTF, or a failure rate such as 0.0002/h" {value} {validate} {on_input} is_live=true
+                    quantity={Quantity::Custom} restore={context.restore_diagram()} />
+            </div>
+        </Lockable>
     }
 }
 

@@ -10,6 +10,7 @@ use super::settings::AvailabilityConfig;
 use super::strings;
 use super::typed_notation::{normalise, typed_position};
 use crate::lab_kit::frame::STAGE_ID;
+use crate::lab_kit::lockable::{Lockable, lockable};
 use crate::platform::browser;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -59,8 +60,8 @@ pub fn notation_panel(context: &EditorContext) -> Html {
         <TextField id="notation" label={strings::NOTATION_LABEL} hint={strings::NOTATION_HINT} {value} {validate} {on_input}
             is_live=true is_multiline=true />
     };
-    let examples = html! { <ul class="examples" aria-label="Examples" data-key="d">{ for EXAMPLES.map(example) }</ul> };
-    panel("notation", strings::NOTATION, vec![field, examples, hint(strings::DIAGRAM_HINT)])
+    let examples = html! { <Lockable setting="d"><ul class="examples" aria-label="Examples">{ for EXAMPLES.map(example) }</ul></Lockable> };
+    panel("notation", strings::NOTATION, vec![lockable("d", field), examples, hint(strings::DIAGRAM_HINT)])
 }
 
 /// Renders an excerpt with the error highlighted, and the error message.

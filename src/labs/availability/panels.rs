@@ -13,6 +13,7 @@ use super::context::EditorContext;
 use super::run::{AvailabilityRun, common_cause};
 use super::strings;
 use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::lockable::lockable;
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::{self, significant};
 use crate::ui::slider::{Slider, slider};
@@ -71,7 +72,7 @@ fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
     let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
     html! {
         <>
-            { slider(beta, &context.session.drag, on_slide) }
+            { lockable("beta", slider(beta, &context.session.drag, on_slide)) }
             { hint(strings::beta_hint(n_groups)) }
         </>
     }
@@ -115,7 +116,7 @@ fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Ht
     };
     html! {
         <div class="fields inline">
-            { select(strings::COMPONENT, options, name.as_str(), on_select) }
+            { lockable("part", select(strings::COMPONENT, options, name.as_str(), on_select)) }
             { field(&context.session, "need") }
         </div>
     }

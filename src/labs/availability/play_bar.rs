@@ -13,6 +13,7 @@ use super::mission_controls::rounded_time;
 use super::play_panels::play_panels;
 use super::settings::AvailabilityConfig;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::switch_field::switch_field;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
@@ -47,12 +48,16 @@ pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, 
     let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
     let example = current_example(config);
     let repair = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_repair);
-    let mut controls = controls.clone().with("repair", html! { <div class="play-bar" data-key="t">{ repair }</div> });
+    let mut controls = controls
+        .clone()
+        .with("repair", html! { <Lockable setting="t"><div class="play-bar">{ repair }</div></Lockable> });
     controls.settings = html! {
-        <div class="play-bar" data-key="d">
-            { select("Examples", options, example.map_or("", |it| it.title), on_example) }
-            <p hidden={example.is_none()}>{ with_terms(example.map_or("", |it| it.text)) }</p>
-        </div>
+        <Lockable setting="d">
+            <div class="play-bar">
+                { select("Examples", options, example.map_or("", |it| it.title), on_example) }
+                <p hidden={example.is_none()}>{ with_terms(example.map_or("", |it| it.text)) }</p>
+            </div>
+        </Lockable>
     };
     controls.working = Some(play_panels(props));
     controls.opens_working = config.panel.is_some();
@@ -73,10 +78,12 @@ fn conversion_note(context: &EditorContext) -> Option<Html> {
         context.change(false, move |config| config.rate(&names, as_fixed_probability));
     });
     Some(html! {
-        <div class="conversion" data-key="d">
-            <p>{ "Your percentages were read as availabilities, and became MTTFs." }</p>
-            <button type="button" {onclick}>{ "Use them as reliabilities" }</button>
-        </div>
+        <Lockable setting="d">
+            <div class="conversion">
+                <p>{ "Your percentages were read as availabilities, and became MTTFs." }</p>
+                <button type="button" {onclick}>{ "Use them as reliabilities" }</button>
+            </div>
+        </Lockable>
     })
 }
 

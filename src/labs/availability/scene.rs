@@ -104,8 +104,9 @@ impl Scene {
             _ => (format!("{formula} = "), system.map_or_else(|| "?".to_owned(), digits(config))),
         };
         let reason = equation.map_or_else(|| with_terms(&reason), |equation| math(&equation.title));
-        // A diagram that would be illegible at the page's width scrolls instead.
+        // A diagram that would be illegible at the frame's size scrolls instead.
         let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
+        let is_tall = height > 560;
         let is_up = survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0);
         let is_up = Some(is_up).filter(|_| !asks_about_crash(&context.session));
         // The wires would show whether a path is left.
@@ -114,7 +115,7 @@ impl Scene {
         let drawn_width = (width * 7 / 10).to_string();
         html! {
             <div class="scene">
-                <div class={classes!("picture", is_wide.then_some("wide"))}>
+                <div class={classes!("picture", is_wide.then_some("wide"), is_tall.then_some("tall"))}>
                     <div>
                         <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
                             { wires(&self.vm, &wired) }

@@ -12,8 +12,9 @@ use super::diagram::SELECTED_BLOCK;
 use super::run::AvailabilityRun;
 use super::scene::{Scene, asks_about_crash};
 use super::strings;
-use super::year_playback::{PLAYS_YEAR, down_at, downtime_until};
+use super::year_playback::{down_at, downtime_until};
 use super::year_strip::year_strip;
+use crate::content::ViewOption;
 use crate::lab_kit::frame::caption_of;
 use crate::platform::browser;
 use crate::ui::term::with_terms;
@@ -31,7 +32,7 @@ impl Sheet {
     /// Returns whether the year is what the open step shows, and so a part of its picture.
     pub fn draws_year(&self) -> bool {
         let mode = self.context.session.mode();
-        mode.has_view(PLAYS_YEAR) || mode.has_view("nines")
+        mode.has_view(ViewOption::PlayYear) || mode.has_view(ViewOption::Nines)
     }
 
     /// Returns the year with the time in it, while it is being played.
@@ -106,7 +107,8 @@ impl Sheet {
 
     fn caption(&self, drawn: &EditorContext, is_playing: bool) -> String {
         let (config, mode) = (&drawn.session.config, drawn.session.mode());
-        let year: Option<&Simulation> = self.run.first_year.as_ref().ok().filter(|_| mode.has_view(PLAYS_YEAR));
+        let year: Option<&Simulation> =
+            self.run.first_year.as_ref().ok().filter(|_| mode.has_view(ViewOption::PlayYear));
         let scripted = mode.shown().map(|shown| &shown.caption).filter(|text| !text.is_empty());
         if let (None, Some(text)) = (&self.refusal, self.problem_caption(drawn)) {
             return text;

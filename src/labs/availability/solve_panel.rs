@@ -13,6 +13,7 @@ use super::solution::{ErrorBudget, Solution};
 use super::strings;
 use super::working::has_common_cause;
 use crate::lab_kit::controls::field;
+use crate::lab_kit::lockable::{Lockable, lockable};
 use crate::platform::number::Quantity;
 use crate::platform::query_values::parse_percent;
 use crate::ui::term::with_terms;
@@ -61,10 +62,12 @@ fn question(props: &PlayProps, name: &Name) -> Html {
     let value = config.target.map(|target| target.to_string()).unwrap_or_default();
     html! {
         <div class="question">
-            <div data-key="target">
-                <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true quantity={Quantity::Availability} />
-            </div>
-            { select(strings::SOLVE_FOR, options, name.as_str(), on_select) }
+            <Lockable setting="target">
+                <div>
+                    <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true quantity={Quantity::Availability} />
+                </div>
+            </Lockable>
+            { lockable("solve", select(strings::SOLVE_FOR, options, name.as_str(), on_select)) }
         </div>
     }
 }
@@ -103,7 +106,7 @@ fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
         <div class="solved">
             <p role="status"><b>{ dynamic_text(headline) }</b></p>
             <div>{ for details.into_iter().map(hint) }</div>
-            <div data-key="d">{ for use_button }</div>
+            <Lockable setting="d"><div>{ for use_button }</div></Lockable>
         </div>
     }
 }

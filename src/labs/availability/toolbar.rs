@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::crashes::{crash_or_restart, n_crashed};
 use super::strings;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, placeholder};
@@ -94,14 +95,16 @@ pub fn toolbar(context: &EditorContext) -> Html {
     let shows_fields = context.shows_fields.clone();
     let is_expanded = shows_fields.to_string();
     html! {
-        <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL} data-key="d">
-            { edit_tool([strings::ADD_IN_SERIES, "+ series"], SERIES_ICON, add_in_series(diagram, path, block)) }
-            { edit_tool([strings::ADD_IN_PARALLEL, "+ parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
-            { crash }
-            { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
-            <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
-                aria-expanded={is_expanded} onclick={move |_| shows_fields.set(!*shows_fields)}>{ icon(MORE_ICON) }</button>
-        </div>
+        <Lockable setting="d">
+            <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL}>
+                { edit_tool([strings::ADD_IN_SERIES, "+ series"], SERIES_ICON, add_in_series(diagram, path, block)) }
+                { edit_tool([strings::ADD_IN_PARALLEL, "+ parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
+                { crash }
+                { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
+                <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
+                    aria-expanded={is_expanded} onclick={move |_| shows_fields.set(!*shows_fields)}>{ icon(MORE_ICON) }</button>
+            </div>
+        </Lockable>
     }
 }
 

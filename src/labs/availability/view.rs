@@ -16,9 +16,10 @@ use super::scene::Scene;
 use super::settings::AvailabilityConfig;
 use super::sheet::{Sheet, deselect_on_escape};
 use super::tabs::{self, AvailabilityTabProps};
-use super::year_playback::{PLAYS_YEAR, use_year_playback};
+use super::year_playback::use_year_playback;
 use super::year_strip::{year_clock, year_strip};
 use super::{curve, editor, mission_controls, play_bar, strings, toolbar};
+use crate::content::ViewOption;
 use crate::lab_kit::frame::{Controls, PageSlots};
 use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
@@ -134,7 +135,7 @@ pub fn AvailabilityLab() -> Html {
     };
     let strip = match config.mission {
         Some(_) => config.depends_on_time().then(|| curve.render(&props)),
-        None if sheet.draws_year() || layout.mode.has_view("no-year") => None,
+        None if sheet.draws_year() || layout.mode.has_view(ViewOption::NoYear) => None,
         None => Some(year_strip(&context, &run, None)),
     };
     let controls = match config.mission {
@@ -161,9 +162,11 @@ pub fn AvailabilityLab() -> Html {
         caption: part(Sheet::caption_view),
         strip,
         clock: (config.mission.is_none() && !layout.mode.is_scripted()).then(|| year_clock(&context, &run)),
-        playhead: session.mode().has_view(PLAYS_YEAR).then_some(playhead),
+        playhead: session.mode().has_view(ViewOption::PlayYear).then_some(playhead),
         play,
-        controls: if layout.mode.has_view("results-only") || layout.viewport.is_medium && layout.mode.is_scripted() {
+        controls: if layout.mode.has_view(ViewOption::ResultsOnly)
+            || layout.viewport.is_medium && layout.mode.is_scripted()
+        {
             controls.with_n_main(0)
         } else {
             controls.with_n_main(3)

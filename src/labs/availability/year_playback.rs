@@ -8,11 +8,10 @@ use yew::prelude::*;
 
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
+use crate::content::ViewOption;
 use crate::lab_kit::session::Session;
 use crate::viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 
-/// The view option of an exercise whose year is played.
-pub const PLAYS_YEAR: &str = "play-year";
 /// Screen time in microseconds: of a year without failures, of a failure that a spare hides, and of an outage.
 const YEAR_US: u64 = 3_000_000;
 const FAILURE_US: u64 = 350_000;
@@ -87,7 +86,7 @@ pub fn downtime_until(year: &Simulation, at: Tick) -> Tick {
 /// Returns the playback of the year and its playhead. The playback is empty unless the open exercise plays the year.
 #[hook]
 pub fn use_year_playback(session: &Session<AvailabilityConfig>, run: &AvailabilityRun) -> (Rc<YearPlayback>, Playhead) {
-    let year = run.first_year.as_ref().ok().filter(|_| session.mode().has_view(PLAYS_YEAR));
+    let year = run.first_year.as_ref().ok().filter(|_| session.mode().has_view(ViewOption::PlayYear));
     let playback = Rc::new(year.map(YearPlayback::new).unwrap_or_default());
     let playhead = use_timeline(playback.clone(), playback.end(), &Callback::noop());
     let n_cues = Some(session.state.n_cues);

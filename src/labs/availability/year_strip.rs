@@ -10,7 +10,8 @@ use super::draw::{path, text};
 use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
-use super::year_playback::PLAYS_YEAR;
+use crate::content::ViewOption;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::hint;
@@ -25,10 +26,10 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
     let (session, mode) = (&context.session, context.session.mode());
     let hides_outcome = mode.is_asking();
     let chart = match &run.first_year {
-        _ if mode.has_view("nines") => story_scale(run, context.is_narrow),
+        _ if mode.has_view(ViewOption::Nines) => story_scale(run, context.is_narrow),
         Ok(year) => {
             let mut rows = rows(&session.config.diagram, year);
-            let name = if mode.has_view(PLAYS_YEAR) { strings::THE_SHOP } else { strings::THE_SYSTEM };
+            let name = if mode.has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM };
             rows.push((name.to_owned(), vec![&year.system]));
             let is_known = !hides_outcome && playing_at.is_none();
             let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
@@ -52,10 +53,12 @@ pub fn year_clock(context: &EditorContext, run: &AvailabilityRun) -> Html {
         Callback::from(move |_| session.change(false, move |config| config.seed = next))
     };
     html! {
-        <div class="year year-clock" data-key="seed">
-            <button type="button" class="flat" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
-            <p class="if-roomy">{ with_terms(&tally) }</p>
-        </div>
+        <Lockable setting="seed">
+            <div class="year year-clock">
+                <button type="button" class="flat" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
+                <p class="if-roomy">{ with_terms(&tally) }</p>
+            </div>
+        </Lockable>
     }
 }
 

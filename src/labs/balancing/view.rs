@@ -13,6 +13,7 @@ use super::strings;
 use super::svg::{Scene, render};
 use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
+use crate::content::ViewOption;
 use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
@@ -53,7 +54,7 @@ pub fn BalancingLab() -> Html {
         let run = run.clone();
         Callback::from(move |at| next_decision(run.result(rule), at))
     };
-    let is_about_limits = page.layout.mode.has_view("rate-limits");
+    let is_about_limits = page.layout.mode.has_view(ViewOption::RateLimits);
     let caption = if is_about_limits {
         rate_limits::caption(limit, is_asking)
     } else if is_asking {

@@ -14,6 +14,7 @@ use super::{cold_start, policies, steps, strings};
 use crate::lab_kit::autoplay::use_autoplay;
 use crate::lab_kit::frame::{self, Controls, PageSlots};
 use crate::lab_kit::layout::{pending_picture, use_layout, use_prerendered_view};
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::tabs::Tab;
@@ -21,7 +22,7 @@ use crate::platform::embed;
 use crate::platform::jobs::{self, use_job, use_job_if};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::widgets::{button, placeholder};
+use crate::ui::widgets::button;
 use crate::viz::playback::transport::finite_transport;
 use crate::viz::playback::use_playhead;
 
@@ -150,7 +151,7 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
     let (None, &CacheRun::ColdStart(ColdStartOutcome { rate, .. })) = (session.config.rate(), run) else {
         return None;
     };
-    let is_locked = embed::locks("traffic") || embed::locks("busy");
+    let is_locked = session.access.locks("traffic") || session.access.locks("busy");
     let (note, session) = (strings::traffic_follows(&session.config, rate), session.clone());
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
     Some(html! {
@@ -173,5 +174,5 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
     let max = (ZIPF_MAX / ZIPF_STEP).into();
     let control =
         slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide);
-    html! { <div class="fields more" data-setting="zipf">{ control }</div> }
+    html! { <Lockable setting="zipf"><div class="fields more" data-setting="zipf">{ control }</div></Lockable> }
 }

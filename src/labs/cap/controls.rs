@@ -5,9 +5,11 @@ use yew::prelude::*;
 
 use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use super::verdict::{connected_groups, has_cut_link, is_partitioned};
+use crate::content::ViewOption;
 use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::UserActionKind;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::view_model::NEVER;
@@ -45,10 +47,13 @@ pub fn controls(session: &Session<CapConfig>) -> Controls {
     let class = classes!(wrapper_classes(session, "side"), is_live.then_some("live"));
     let has_amount = is_live && config.workload == Workload::Bank;
     Controls::default()
-        .with("side", html! { <div {class} data-setting="side" data-key="side">{ switch("System", systems) }</div> })
-        .with("network", html! { <div class="setting" data-key="do">{ switch("Network", networks) }</div> })
+        .with("side", html! { <div {class} data-setting="side">{ switch("System", systems) }</div> })
+        .with(
+            "network",
+            html! { <Lockable setting="do"><div class="setting">{ switch("Network", networks) }</div></Lockable> },
+        )
         .basic_fields(session, if has_amount { &["each"] } else { &[] })
-        .with_n_main(if session.mode().has_view("system-only") { 1 } else { 3 })
+        .with_n_main(if session.mode().has_view(ViewOption::SystemOnly) { 1 } else { 3 })
 }
 
 /// Renders a row of radio buttons. Each option has a name, whether it is chosen, and its handler.

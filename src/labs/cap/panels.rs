@@ -10,6 +10,7 @@ use super::settings::{CapConfig, Show, Side, Story, Workload};
 use super::strings;
 use super::tabs::CapTabProps;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::live_params::initial_config;
@@ -90,7 +91,7 @@ pub fn delay(props: &CapTabProps) -> Html {
         strings::DELAY,
         vec![
             hint(strings::DELAY_HINT),
-            slider(field, &props.session().drag, on_slide),
+            lockable("timeout", slider(field, &props.session().drag, on_slide)),
             status(strings::delay(&props.session().config, &props.all_runs())),
             html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
         ],

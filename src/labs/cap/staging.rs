@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::content::Exercise;
+use crate::content::{Exercise, ViewOption};
 use crate::lab_kit::live::{Participant, Rect};
 use crate::lab_kit::theory::label;
 use crate::viz::cluster::actions::held_link;
@@ -17,9 +17,9 @@ const READER: u8 = 1;
 /// Reads a step's view options.
 pub fn staging(step: &Exercise) -> Staging {
     Staging {
-        role: step.has_view("as-s3").then_some(OWN_SERVER),
-        is_fogged: step.has_view("fog"),
-        is_timed: step.has_view("timed"),
+        role: step.has_view(ViewOption::AsS3).then_some(OWN_SERVER),
+        is_fogged: step.has_view(ViewOption::Fog),
+        is_timed: step.has_view(ViewOption::Timed),
         ..Staging::default()
     }
 }

@@ -10,6 +10,7 @@ use super::strings;
 use super::view_model::Scene;
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::switch_field;
 use crate::platform::embed;
@@ -19,7 +20,7 @@ use crate::ui::widgets::{dynamic_text, select};
 pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_asking: bool) -> Controls {
     let choose = |key: &str, set: fn(&mut ClocksConfig, usize)| {
         let session = session.clone();
-        (!is_asking && !embed::locks(key))
+        (!is_asking && !session.access.locks(key))
             .then(|| Callback::from(move |nth| session.change(false, move |config| set(config, nth))))
     };
     let views: Vec<&str> = VIEWS.iter().map(|it| strings::view_name(it.1)).collect();
@@ -62,7 +63,7 @@ pub fn results(session: &Session<ClocksConfig>, scene: &Scene, can_edit: bool) -
                 session.change(false, move |config| (config.cut, config.has_markers) = (cut, !has_markers));
             });
             let name = if has_markers { "Remove the markers" } else { "Run Chandy–Lamport from the top handle" };
-            let button = action_button("", name, Some(toggle).filter(|_| !embed::locks("markers")));
+            let button = lockable("markers", action_button("", name, Some(toggle)));
             vec![note("wide-words", "Drag a handle, or press its line, to move the cut.".to_owned()), button]
         }
         (None, _) if scene.stamp == Stamp::Wall => {

@@ -63,7 +63,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let (drag, surface) = (use_mut_ref(|| None), use_drag_surface());
     let scene = Scene::new(config, config.shows_results && !is_asking);
     let geometry = Geometry::new(&scene, *is_narrow);
-    let [can_edit, can_cut] = [config.diagram_key(), "cut"].map(|key| !is_asking && !embed::locks(key));
+    let [can_edit, can_cut] = [config.diagram_key(), "cut"].map(|key| !is_asking && !session.access.locks(key));
     let can_cut = can_cut && config.view == View::Cut;
     let editor = Rc::new(Editor {
         session: session.clone(),
@@ -108,7 +108,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
             { dynamic_text(format!(" {}", caption.reason)) }
         </>
     };
-    let mut controls =
+    let controls =
         switches(session, config, *is_asking).with("tools", html! { <Tools session={session.clone()} {on_edit} /> });
     PageSlots { picture, caption: caption_of(caption, true), controls, ..PageSlots::default() }
 }
@@ -135,7 +135,7 @@ impl Editor {
         let is_moved = std::mem::replace(&mut cut[process], tick) != tick;
         if is_moved {
             self.surface.focus(HANDLE, process);
-            let keeps_markers = process == 0 || embed::locks("markers");
+            let keeps_markers = process == 0 || self.session.access.locks("markers");
             self.session.change(is_gesture, move |config| {
                 (config.cut, config.has_markers) = (cut, config.has_markers && keeps_markers)
             });

@@ -14,6 +14,7 @@ use crate::lab_kit::controls::fields;
 use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
@@ -80,7 +81,7 @@ fn events(config: &ClocksConfig) -> Html {
 /// Renders the buttons that replace the diagram.
 pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let replace = |make: fn(&ClocksConfig) -> Option<Diagram>| {
-        let (session, is_locked) = (session.clone(), embed::locks(session.config.diagram_key()));
+        let (session, is_locked) = (session.clone(), session.access.locks(session.config.diagram_key()));
         let change =
             move |config: &mut ClocksConfig| make(config).map_or((), |diagram| config.set_diagram(diagram, None));
         (!is_locked).then(|| Callback::from(move |()| session.change(false, change)))
@@ -100,11 +101,20 @@ pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
 /// Renders the diagram as editable text.
 pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let (text, session) = (session.config.diagram().to_text("\n"), session.clone());
+    let key = session.config.diagram_key();
     let label = if session.config.view == View::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
         if let Ok(diagram) = text.parse() {
             session.change(is_gesture, move |config| config.set_diagram(diagram, None));
         }
     });
-    notation_field([label, strings::DIAGRAM_HINT], text, |text| Ok(text.parse::<Diagram>()?.to_text("\n")), on_input)
+    lockable(
+        key,
+        notation_field(
+            [label, strings::DIAGRAM_HINT],
+            text,
+            |text| Ok(text.parse::<Diagram>()?.to_text("\n")),
+            on_input,
+        ),
+    )
 }

@@ -8,6 +8,7 @@ use super::svg;
 use super::tabs::{self, CommitTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
+use crate::content::ViewOption;
 use crate::lab_kit::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
 use crate::lab_kit::layout::use_layout;
@@ -27,7 +28,7 @@ pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
     let reveal = match layout.is_asking() {
-        true if layout.mode.has_view("any-point") => Reveal::ProtocolOnly,
+        true if layout.mode.has_view(ViewOption::AnyPoint) => Reveal::ProtocolOnly,
         true => Reveal::UpToCrash,
         false => Reveal::Everything,
     };
@@ -51,7 +52,8 @@ pub fn CommitLab() -> Html {
 #[hook]
 fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html {
     let is_open = vm.reveal == Reveal::Everything;
-    let is_movable = is_open && !embed::locks("point") && (session.config.has_crash || !embed::locks("crash"));
+    let is_movable =
+        is_open && !session.access.locks("point") && (session.config.has_crash || !session.access.locks("crash"));
     let (for_crash, for_vote) = (session.clone(), session.clone());
     let move_crash = move |(index, is_gesture): (usize, bool)| {
         for_crash.change(is_gesture, move |config| config.set_point(CRASH_POINTS[index].1));
@@ -60,7 +62,7 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
     let on_move = is_movable.then(|| Callback::from(move_crash));
     let controls = is_open.then(|| svg::Controls {
         on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false))),
-        on_vote: (!embed::locks("refuse")).then(|| Callback::from(toggle_vote)),
+        on_vote: (!session.access.locks("refuse")).then(|| Callback::from(toggle_vote)),
     });
     use_crash_drag(svg::render(vm, is_narrow, controls.as_ref()), &svg::crash_points(vm, is_narrow), on_move)
 }

@@ -93,7 +93,7 @@ pub fn FamiliesLab() -> Html {
 
 /// Another run could answer an open question, or would answer a different one.
 fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
-    !embed::locks("do") && !session.mode().is_asking()
+    session.access.can_inject_faults && !session.mode().is_asking()
 }
 
 /// Returns the scorecard with the scores of the cases that have been run to their end.

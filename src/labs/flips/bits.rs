@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::settings::{FlipsConfig, mask};
 use super::strings;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
 
@@ -50,8 +51,10 @@ pub fn Bits(props: &BitsProps) -> Html {
     let is_marked = session.is_highlighted("flips").then_some("marked");
     html! {
         <>
-            <div class={classes!("bit-keys", is_marked)} role="group" aria-label={strings::FLIPS_LABEL} aria-describedby="bit-keys-hint"
-                data-setting="flips" onkeydown={on_key}>{ for (0..n).map(bit) }</div>
+            <Lockable setting="flips">
+                <div class={classes!("bit-keys", is_marked)} role="group" aria-label={strings::FLIPS_LABEL} aria-describedby="bit-keys-hint"
+                    data-setting="flips" onkeydown={on_key}>{ for (0..n).map(bit) }</div>
+            </Lockable>
             <p id="bit-keys-hint" hidden=true>{ strings::BITS }</p>
         </>
     }

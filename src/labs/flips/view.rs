@@ -68,7 +68,7 @@ fn restore_button(session: &Session<FlipsConfig>) -> Html {
 
 /// Renders the button that leaves a long message, unless a question or an embed has set the length.
 fn back_button(session: &Session<FlipsConfig>) -> Html {
-    let is_hidden = session.mode().is_scripted() || session.is_fixed("length");
+    let is_hidden = session.mode().is_scripted() || session.access.locks("length");
     let session = session.clone();
     let shorten = Callback::from(move |_| {
         session.change(false, |config| config.length = N_BITS);

@@ -8,6 +8,7 @@ use super::strings;
 use super::view_model::{SPAN_RANGE, Window, last_tick};
 use crate::lab_kit::editor_controls::{action_button, labelled_button, sign};
 use crate::lab_kit::frame::caption_of;
+use crate::lab_kit::lockable::Lockable;
 use crate::ui::format::{join_words, pluralise, pluralise_large};
 use crate::ui::widgets::{dynamic_text, hint};
 
@@ -35,10 +36,12 @@ pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Op
         }
     };
     html! {
-        <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
-            <p>{ "Which models allow it?" }<span>{ " An arrow means “implies”." }</span></p>
-            { for Model::ALL.map(button) }
-        </div>
+        <Lockable setting="model">
+            <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
+                <p>{ "Which models allow it?" }<span>{ " An arrow means “implies”." }</span></p>
+                { for Model::ALL.map(button) }
+            </div>
+        </Lockable>
     }
 }
 

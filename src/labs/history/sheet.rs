@@ -80,7 +80,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let assessment = props.assessment.as_deref();
     let window = window.unwrap_or_else(|| Window::initial(history, assessment, *is_narrow));
     let scene = Scene::new(history, assessment, window, *is_narrow, true);
-    let can_edit = edit::is_editable(history) && !is_asking && !embed::locks("h");
+    let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks("h");
     let (geometry, state) = (scene.geometry, state.setter());
     let editor = Rc::new(Editor {
         session: session.clone(),

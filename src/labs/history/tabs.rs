@@ -18,6 +18,7 @@ use crate::lab_kit::editor_controls::{action_button, notation_field};
 use crate::lab_kit::exam_question::exam_button;
 use crate::lab_kit::history_link::LINK_OPS_MAX;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, optional_section, section};
@@ -110,7 +111,7 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
     let replace = |make: fn(&Rc<History>) -> History| {
         let session = session.clone();
         let change = move |config: &mut HistoryConfig| config.set_history(make(&config.history).into());
-        (!embed::locks("h")).then(|| Callback::from(move |()| session.change(false, change)))
+        (!session.access.locks("h")).then(|| Callback::from(move |()| session.change(false, change)))
     };
     let clear = replace(|_| History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) });
     let origin = match (&config.origin, content::lab(&config.from)) {
@@ -148,8 +149,11 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
         });
     });
     let name = if history.is_timed { "Remove the times" } else { "Use the times as drawn" };
-    let times =
-        action_button("plain", name, (edit::is_editable(history) && !embed::locks("h")).then_some(toggle_times));
+    let times = action_button(
+        "plain",
+        name,
+        (edit::is_editable(history) && !session.access.locks("h")).then_some(toggle_times),
+    );
     let session = session.clone();
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
         // One line, so that the operations get no line numbers.
@@ -158,5 +162,5 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
         }
     });
     let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
-    html! { <>{ notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input) }{ times }</> }
+    html! { <>{ lockable("h", notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input)) }{ times }</> }
 }

@@ -51,7 +51,7 @@ pub fn HistoryLab() -> Html {
     let (long, opener) = (use_lazy_if(&LAZY_LONG, history.is_long()), use_lazy_if(&LAZY_OPENER, opening.is_some()));
     let file_panel = use_lazy_if(&LAZY_FILE, config.file.is_some());
 
-    let on_open = (!embed::has_locks()).then(|| {
+    let on_open = session.access.can_replace_scene.then(|| {
         let opening = opening.setter();
         Callback::from(move |file: Option<File>| opening.set(Some(file)))
     });

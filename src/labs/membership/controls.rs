@@ -5,9 +5,11 @@ use yew::prelude::*;
 
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
+use crate::content::ViewOption;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
@@ -20,14 +22,15 @@ use crate::ui::widgets::{dynamic_text, select};
 
 /// The slider's longest timeout tolerates one lost heartbeat fewer than this.
 const N_STOPS: u32 = 5;
-/// The view option of the story steps that come before the first false positive.
-const NO_TRADE_OFF: &str = "no-trade-off";
 
 /// Returns the controls.
 pub fn controls(session: &Session<MembershipConfig>) -> Controls {
     let controls = detector_controls(session);
     match session.mode() {
-        Mode::Play => controls.with_first("detector", html! { <div class="detector">{ examples(session) }</div> }),
+        Mode::Play => controls.with_first(
+            "detector",
+            html! { <Lockable setting="watch"><div class="detector">{ examples(session) }</div></Lockable> },
+        ),
         _ => controls,
     }
 }
@@ -99,7 +102,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let slider = slider(field, &session.drag, on_slide);
     let slider = html! { <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider }</div> };
     let mut controls = Controls::default().with("silence", slider);
-    if matches!(session.mode(), Mode::Story { step, .. } if step.has_view(NO_TRADE_OFF)) {
+    if matches!(session.mode(), Mode::Story { step, .. } if step.has_view(ViewOption::NoTradeOff)) {
         return controls;
     }
     controls.figure = Some(html! {

@@ -98,7 +98,7 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
     html! {
         <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::describe(snapshot)}
             viewBox={format!("0 0 {} {height}", LEFT + WIDTH + 4)}>
-            <rect class="frame" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
+            <rect class="border" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
             <path class="rests" d={down_rows} />
             <path class="alive" d={alive} />
             <path class="right" d={right} />

@@ -10,6 +10,7 @@ use super::settings::OnceConfig;
 use super::tabs::{self, OnceTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, strings, svg};
+use crate::content::ViewOption;
 use crate::lab_kit::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::layout::use_layout;
@@ -27,12 +28,12 @@ pub fn OnceLab() -> Html {
     let config = &session.config;
     let runs = use_memo(config.plan, table);
     let (reveal, caption) = match layout.is_asking() {
-        true if layout.mode.has_view("any-point") => (Reveal::PlanOnly, strings::ASKING.to_owned()),
+        true if layout.mode.has_view(ViewOption::AnyPoint) => (Reveal::PlanOnly, strings::ASKING.to_owned()),
         true => (Reveal::UpToCrash, strings::ASKING.to_owned()),
         false => (Reveal::Everything, caption(&config.plan, &runs, config.selected_run(&runs))),
     };
     let (vm, is_narrow) = (PictureVm::new(config, &runs, reveal), layout.viewport.is_narrow);
-    let is_locked = embed::locks("row") || config.plan.crashes == 0 && embed::locks("crashes");
+    let is_locked = session.access.locks("row") || config.plan.crashes == 0 && session.access.locks("crashes");
     let on_move = (reveal == Reveal::Everything && !is_locked).then(|| {
         let (session, rows): (_, Vec<u8>) = (session.clone(), vm.points.iter().map(|point| point.row).collect());
         Callback::from(move |(index, is_gesture): (usize, bool)| {

@@ -8,6 +8,7 @@ use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf
 use super::strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::ui::format::with_percent_sign;
 use crate::ui::slider::{Slider, slider};
@@ -46,10 +47,13 @@ fn skew_slider(session: &PlacementSession) -> Html {
             });
         })
     };
-    slider(
-        Slider { id, label, min: 0, max: max.into(), value: value.to_string(), value_text: value_label },
-        &session.drag,
-        on_slide,
+    lockable(
+        id,
+        slider(
+            Slider { id, label, min: 0, max: max.into(), value: value.to_string(), value_text: value_label },
+            &session.drag,
+            on_slide,
+        ),
     )
 }
 

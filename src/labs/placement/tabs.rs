@@ -16,6 +16,7 @@ use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::advanced::advanced_with;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::side_topic::SideTopic;
 use crate::lab_kit::tabs::{Tab, TabSet, dynamic_section, optional_section, section};
@@ -50,7 +51,7 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
         section(Tab::Settings, "Advanced, with your own keys", |props| {
             advanced_with(
                 &props.state.session,
-                || html! { <div data-setting="own">{ import_panel(&props.state) }</div> },
+                || html! { <Lockable setting="own"><div data-setting="own">{ import_panel(&props.state) }</div></Lockable> },
             )
         }),
     ],

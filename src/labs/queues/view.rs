@@ -13,6 +13,7 @@ use super::run::{CurveJob, QueuesJob, QueuesRun};
 use super::settings::QueuesConfig;
 use super::strings;
 use super::tabs::{self, QueuesTabProps};
+use crate::content::ViewOption;
 use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::browser::IS_BROWSER;
 use crate::platform::jobs::{self, use_job};
@@ -47,7 +48,7 @@ pub fn QueuesLab() -> Html {
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     // A story's question builds on the run so far, so it keeps the requests.
     let (is_asking, hides_requests) = (page.layout.is_asking(), page.layout.mode.is_asking_alone());
-    let hides_curve = is_asking || page.layout.mode.has_view("no-curve");
+    let hides_curve = is_asking || page.layout.mode.has_view(ViewOption::NoCurve);
     let draw = {
         let run = run.clone();
         Callback::from(move |now| {

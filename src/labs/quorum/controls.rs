@@ -7,6 +7,7 @@ use super::overlap::overlap;
 use super::play::{Part, PlayPartProps};
 use super::settings::{OpenPanel, QuorumConfig};
 use super::{play, strings};
+use crate::content::ViewOption;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::LiveLab;
@@ -19,9 +20,6 @@ use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 
 type QuorumSession = Session<QuorumConfig>;
-
-/// The view option of the story steps that come before R + W > N.
-const NO_RULE: &str = "no-rule";
 
 lazy_view! { static PLAY: PlayPartProps = quorum_tabs::quorum_play(play::render); }
 
@@ -40,8 +38,8 @@ pub fn sizes(session: &QuorumSession) -> Controls {
     .with_n_main(3);
     // The story lets the student find the rule first, even one who has taken over.
     let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
-        if step.has_view(NO_RULE) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(NO_RULE)));
-    if config.counts_replicas() && !is_early && !session.mode().has_view(NO_RULE) {
+        if step.has_view(ViewOption::NoRule) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(ViewOption::NoRule)));
+    if config.counts_replicas() && !is_early && !session.mode().has_view(ViewOption::NoRule) {
         controls.figure = Some(overlap(config));
         controls.result = Some(rule(config));
     }

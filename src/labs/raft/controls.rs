@@ -38,7 +38,7 @@ pub fn controls(session: &Session<RaftConfig>) -> Controls {
     }
     let switches = html! { <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div> };
     // The list changes all rules at once, so a lock on one of them needs the switches.
-    if embed::has_locks() || RULES.iter().any(|key| session.is_fixed(key)) {
+    if !session.access.can_replace_scene || RULES.iter().any(|key| session.is_fixed(key)) {
         return controls.with(RULE_KEYS, switches);
     }
     controls.settings = html! { <section class="panel rules"><h2>{ strings::RULES }</h2>{ switches }</section> };

@@ -11,6 +11,7 @@ use super::settings::{KINDS, N_KEYS_MAX, RebalancingConfig, SchemeKind};
 use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
 use crate::platform::number::Quantity;
@@ -75,7 +76,7 @@ pub fn more(session: &RebalancingSession) -> Html {
             { field(session, "data") }
             { field(session, "do") }
             { field(session, "keys") }
-            { keys_text(session) }
+            { lockable("keys", keys_text(session)) }
             { field(session, "gb") }
             { field(session, "mbs") }
             { field(session, "w") }
@@ -110,7 +111,7 @@ fn node_choice(session: &RebalancingSession, remaining: &[u16]) -> Html {
             }
         })
     };
-    select(strings::NODE, options, &session.config.node.to_string(), on_select)
+    lockable("node", select(strings::NODE, options, &session.config.node.to_string(), on_select))
 }
 
 /// Renders the action buttons. Each appends a change to the scenario.

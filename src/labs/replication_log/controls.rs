@@ -3,13 +3,14 @@
 use yew::prelude::*;
 
 use super::scripts::{EXAMPLES, Example};
-use super::settings::{LOG_FORMATS, LogConfig, VERSIONS};
+use super::settings::{LogConfig, VERSIONS};
 use super::strings;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::switch_field::setting_switch;
 use crate::platform::embed;
-use crate::platform::query_values::{Choices, choice_name};
+use crate::platform::query_values::choice_name;
 use crate::ui::widgets::select;
 
 pub fn controls(session: &Session<LogConfig>) -> Controls {
@@ -18,9 +19,9 @@ pub fn controls(session: &Session<LogConfig>) -> Controls {
     let version = setting_switch(session, ["version", strings::VERSION_LABEL], &versions, current);
     Controls::default()
         .basic_fields(session, &["log", "lag"])
-        .with("examples", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
+        .with("script", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
         // `log=upgrade` sets the version too, so a lock on `log` covers it.
-        .with("version", html! { <fieldset disabled={embed::locks("log")}>{ version }</fieldset> })
+        .with("version", lockable("log", version))
 }
 
 /// Renders the list of example scripts.

@@ -12,6 +12,7 @@ use super::{report, run, strings, theory};
 use crate::lab_kit::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, section};
@@ -131,11 +132,13 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
     let skew = if session.config.lag_s == 0 { hint(strings::SKEW_HINT) } else { placeholder() };
     let fields = html! {
         <div class="fields">
-            <div data-key="script">
-                <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
-                    value={format_script(&session.config.statements)} {validate} {on_input}
-                    is_multiline=true chars_max=2000 />
-            </div>
+            <Lockable setting="script">
+                <div>
+                    <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
+                        value={format_script(&session.config.statements)} {validate} {on_input}
+                        is_multiline=true chars_max=2000 />
+                </div>
+            </Lockable>
             { field(session, "older") }
         </div>
     };

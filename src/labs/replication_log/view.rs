@@ -44,7 +44,7 @@ pub fn ReplicationLogLab() -> Html {
     // Animate the latest entry when it changes, but not on the first render.
     let first_lines = use_state(|| picture.lines.clone());
     let changed = (*first_lines != picture.lines).then_some("changed");
-    let offers = (!is_asking && !embed::locks("script")).then(|| offers(&session));
+    let offers = (!is_asking && !session.access.locks("script")).then(|| offers(&session));
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, &run) };
     let svg = render(&picture, layout.viewport.is_narrow, offers.as_ref());
     let page = PageSlots {

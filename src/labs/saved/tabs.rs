@@ -15,6 +15,7 @@ use crate::content::Inline;
 use crate::lab_kit::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, goal_section, section};
@@ -85,7 +86,7 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
     let on_move = Callback::from(move |by: [usize; 2]| {
         session.change(false, move |config| config.reorder(config.order.moved(by)));
     });
-    html! { <div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">{ sortable_list(&names, &on_move) }</div> }
+    html! { <Lockable setting="order"><div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">{ sortable_list(&names, &on_move) }</div></Lockable> }
 }
 
 /// Renders a button for each power cut, and the disk states of the one in the picture.
@@ -117,7 +118,7 @@ fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
         vec![
             hint(strings::DISKS_HINT),
             html! {
-                <ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for props.cuts.iter().enumerate().map(button) }</ul>
+                <Lockable setting="row"><ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for props.cuts.iter().enumerate().map(button) }</ul></Lockable>
             },
             table(strings::DISKS, &head(&strings::DISKS_HEAD), rows),
             if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },

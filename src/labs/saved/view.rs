@@ -14,6 +14,7 @@ use super::{cuts, fingerprint, strings};
 use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
 use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::switch_field::switch_field;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -39,7 +40,7 @@ pub fn SavedLab() -> Html {
     let mut controls = Controls::default().with("moment", moment_switch(&session)).with("checksum", checksum);
     if layout.mode.goal().is_none() {
         controls = controls.with_first(
-            "program",
+            "order",
             html! { <div role="group" aria-label={strings::ORDER_LABEL}>{ program_menu(&session) }</div> },
         );
     }
@@ -94,10 +95,12 @@ fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
         })
     });
     html! {
-        <div role="group" aria-label={strings::ARRIVED_LABEL}>
-            <button type="button" class="flat outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
-                { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
-            </button>
-        </div>
+        <Lockable setting="arrived">
+            <div role="group" aria-label={strings::ARRIVED_LABEL}>
+                <button type="button" class="flat outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
+                    { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
+                </button>
+            </div>
+        </Lockable>
     }
 }

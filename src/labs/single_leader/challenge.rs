@@ -125,10 +125,9 @@ mod tests {
     /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
     fn unmet_conditions(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
         let challenge = exercises(super::super::LAB.id).challenge(id).expect(id);
-        let is_unchanged = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
-        let unchanged: Vec<&str> = challenge.scene.query.split('&').filter(is_unchanged).collect();
-        let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();
-        let query = unchanged.join("&") + &settings;
+        let set =
+            |query: String, (key, value): &(&str, _)| crate::platform::query::with_value(&query, key, Some(*value));
+        let query = settings.iter().fold(challenge.scene.query.clone(), set);
         let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
         let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &experiment));

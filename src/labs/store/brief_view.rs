@@ -99,7 +99,9 @@ impl Brief<'_> {
         let help = match self.help {
             Help::None => Some(self.layout.move_button("plain", HINT, Move::Hint)),
             // An embed's locks would bend the solution.
-            _ => (!embed::has_locks()).then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution)),
+            _ => {
+                self.layout.access.can_replace_scene.then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution))
+            }
         };
         html! { <p class="advice">{ with_terms(&text) }{ " " }{ for help }</p> }
     }
@@ -125,7 +127,7 @@ impl Brief<'_> {
         let text = cheaper.map(|par| format!("The cheapest design that passes has {par} nodes. Can you find it?"));
         let words = html! { <div class="takeaway">{ praise(&verdict) }<p>{ with_terms(text.as_ref().unwrap_or(&self.goal.takeaway)) }</p></div> };
         let other = match cheaper {
-            _ if embed::has_locks() => None,
+            _ if !self.layout.access.can_replace_scene => None,
             Some(_) => Some(self.layout.move_button("", "Show the cheapest", Move::ShowSolution)),
             None => {
                 (self.help == Help::Solution).then(|| self.layout.move_button("", "Try it myself", Move::StartAgain))

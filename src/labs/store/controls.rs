@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::query::{PLACEMENTS, is_even, value};
 use super::settings::StoreConfig;
 use super::words;
+use crate::content::ViewOption;
 use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::session::Session;
@@ -35,7 +36,7 @@ pub fn controls(session: &Session<StoreConfig>) -> Controls {
             </span>
         </p>
     };
-    if mode.has_view("sizes-only") {
+    if mode.has_view(ViewOption::SizesOnly) {
         return controls.with_n_main(1);
     }
     // Every brief has all the controls, because a choice among them would give its design away.

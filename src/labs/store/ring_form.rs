@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::query::{Invalid, value, with_values};
 use super::settings::StoreConfig;
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::platform::browser;
@@ -61,7 +62,7 @@ fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<S
         let onchange = on_text.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
         let options = (1..=REPLICAS_PER_REGION_MAX).map(|n| (n.to_string(), n.to_string())).collect();
         return html! {
-            <select {id} aria-invalid={invalid} aria-describedby={notes} data-key={key} {onchange}>
+            <select {id} aria-invalid={invalid} aria-describedby={notes} {onchange}>
                 { select_options(options, text) }
             </select>
         };
@@ -69,7 +70,7 @@ fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<S
     let oninput = on_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     html! {
         <input {id} type="text" spellcheck="false" autocomplete="off" autocapitalize="off" value={text.to_owned()}
-            aria-invalid={invalid} aria-describedby={notes} data-key={key} {oninput} />
+            aria-invalid={invalid} aria-describedby={notes} {oninput} />
     }
 }
 
@@ -105,12 +106,14 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
         });
         let id = format!("ring-{key}");
         html! {
-            <div {key} class={classes!("field", key)}>
-                <label for={id.clone()}>{ if key == "n" { "Replication factor" } else { label } }</label>
-                { control(key, &draft[nth], fault.is_some(), &on_text) }
-                <p id={format!("{id}-fault")} class="fault" role="status">{ for fault.map(|(_, text)| error_sentence(text.clone())) }</p>
-                <p id={format!("{id}-hint")} class="hint">{ for hint.split('`').enumerate().map(hint_piece) }</p>
-            </div>
+            <Lockable {key} setting={key}>
+                <div class={classes!("field", key)}>
+                    <label for={id.clone()}>{ if key == "n" { "Replication factor" } else { label } }</label>
+                    { control(key, &draft[nth], fault.is_some(), &on_text) }
+                    <p id={format!("{id}-fault")} class="fault" role="status">{ for fault.map(|(_, text)| error_sentence(text.clone())) }</p>
+                    <p id={format!("{id}-hint")} class="hint">{ for hint.split('`').enumerate().map(hint_piece) }</p>
+                </div>
+            </Lockable>
         }
     };
     html! {

@@ -8,6 +8,7 @@ use faultline_model::tick::Period;
 use yew::prelude::*;
 
 use super::words;
+use crate::content::ViewOption;
 use crate::lab_kit::page_state::Mode;
 use crate::platform::navigation::Link;
 use crate::platform::query;
@@ -30,11 +31,10 @@ pub struct Reveal {
 
 impl Reveal {
     pub fn new(mode: &Mode) -> Reveal {
-        let is_known =
-            |kind: FaultKind| !(mode.has_view(&format!("untried-{}", kind.name())) || mode.is_asking_alone());
+        let is_known = |kind: FaultKind| !(mode.has_view(untried(kind)) || mode.is_asking_alone());
         Reveal {
             survival: FaultKind::ALL.map(is_known),
-            has_consistency: !mode.has_view("no-consistency"),
+            has_consistency: !mode.has_view(ViewOption::NoConsistency),
             is_asking: mode.is_asking(),
         }
     }
@@ -99,4 +99,14 @@ fn survival(cluster: &Cluster, kind: FaultKind, reveal: Reveal) -> Option<Html> 
             <i aria-hidden="true">{ sign }</i>{ kind.name() }<span class="hidden-name">{ dynamic_text(answer) }</span>
         </li>
     })
+}
+
+/// Returns the option that hides the result for a kind of fault.
+fn untried(kind: FaultKind) -> ViewOption {
+    match kind {
+        FaultKind::Node => ViewOption::UntriedNode,
+        FaultKind::Zone => ViewOption::UntriedZone,
+        FaultKind::Region => ViewOption::UntriedRegion,
+        _ => ViewOption::UntriedPartition,
+    }
 }

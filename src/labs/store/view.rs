@@ -58,16 +58,16 @@ pub fn StoreLab() -> Html {
     current.scenario.topology = epoch.cluster.topology().clone();
     let current = session.at_playhead(current, DESIGN_KEYS, on_set);
     let is_narrow = layout.viewport.is_narrow;
-    let can_act = !(embed::locks("do") || mode.is_asking() && mode.is_challenges());
     let picture = Picture {
         is_narrow,
         keys: page.scenario_keys(),
         is_asking: mode.is_asking(),
         data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
-        input: can_act.then(|| Input {
+        input: session.access.can_inject_faults.then(|| Input {
             on_press,
             suggested: page.suggestion().map(|(_, it)| it),
-            can_join: mode.goal().is_none(),
+            can_join: mode.goal().is_none() && !session.access.locks("join"),
+            can_follow: !session.access.locks("key"),
         }),
     };
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, Reveal::new(mode)), scorecard);

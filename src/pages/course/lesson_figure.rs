@@ -12,7 +12,7 @@ use crate::labs::{self, StaticViewProps};
 use crate::platform::browser;
 use crate::platform::loader;
 use crate::platform::navigation::Link;
-use crate::platform::query;
+use crate::platform::query::{self, Query};
 use crate::platform::route::Route;
 use crate::ui::lazy::use_lazy_prerendered;
 use crate::ui::rich_text::rich_text;
@@ -153,7 +153,7 @@ fn with_value(query: &str, control: Option<&FigureControl>, value: &str) -> Stri
 
 /// Replaces the value of an existing key in `query`.
 fn with_param(query: &str, key: &str, value: &str) -> String {
-    let pairs = query.split('&').map(|pair| match pair.split_once('=') {
+    let pairs = Query::new(query).pairs().map(|pair| match pair.split_once('=') {
         Some((name, _)) if name == key => format!("{key}={value}"),
         _ => pair.to_owned(),
     });

@@ -7,6 +7,7 @@ use super::due::StudyScope;
 use super::study_settings::{select_topics, update_settings};
 use crate::content::{self, Topic};
 use crate::platform::navigation::use_site;
+use crate::platform::query::Query;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
 use crate::ui::dialog::Dialog;
@@ -29,7 +30,7 @@ pub struct RevisionPlanProps {
 #[component]
 pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Html {
     let (site, progress) = (use_site(), use_progress().progress);
-    let is_open = use_state(|| site.location.query.split('&').any(|pair| pair == OPEN_QUERY));
+    let is_open = use_state(|| Query::new(&site.location.query).pairs().any(|pair| pair == OPEN_QUERY));
     let upcoming = progress.settings.exam.zip(*now).filter(|(exam, now)| *exam > now.day());
     let status = upcoming.map(|(exam, now)| {
         let is_too_near = scope.schedule(&progress, now).is_exam_too_near();

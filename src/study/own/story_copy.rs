@@ -3,7 +3,7 @@
 use faultline_content::story::{AnswerKind, Count, Guess, NumberAnswer, StepOutcome};
 
 use super::story_file::{Story, StoryStep};
-use crate::content::{Answer, Exercise, LabExercises, Outcome, strip_terms};
+use crate::content::{Answer, Exercise, LabExercises, Outcome, ViewOption, strip_terms};
 
 /// Replaces a draft's steps and summary with those of `exercises`.
 pub fn copy_into(story: &mut Story, exercises: &LabExercises) {
@@ -35,7 +35,7 @@ fn step(shown: &Exercise) -> StoryStep {
         solution: shown.solution.clone(),
         outcomes: outcomes.collect(),
         title: plain(&shown.title),
-        view: shown.view.join(" "),
+        view: ViewOption::write_all(&shown.view),
         caption: plain(&shown.caption),
         table: table(shown),
         opened_by: shown.opened_by.clone(),
@@ -71,7 +71,7 @@ fn outcome(Outcome { shown, change, is_right, leads_to }: &Outcome, label: Optio
         next: Some(plain(&shown.next)),
         leads_to: *leads_to,
         title: Some(plain(&shown.title)),
-        view: Some(shown.view.join(" ")),
+        view: Some(ViewOption::write_all(&shown.view)),
         caption: Some(plain(&shown.caption)),
         table: table(shown),
         ..StepOutcome::default()

@@ -7,6 +7,7 @@ use faultline_content::story::{AnswerKind, Count, NumberAnswer, StepOutcome};
 use faultline_model::tick::parse_duration;
 
 use super::story_file::StoryStep;
+use crate::content::ViewOption;
 use crate::platform::query;
 use crate::study::practice::answer::authored::AnswerKey;
 
@@ -16,7 +17,7 @@ pub const CHOICE_MAX: usize = 60;
 pub const BUTTON_MAX: usize = 50;
 pub const N_CHOICES: usize = 4;
 /// The picture's option while a question is open: the working would give the answer away.
-pub const QUESTION_VIEW: &str = "no-working";
+pub const QUESTION_VIEW: ViewOption = ViewOption::NoWorking;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StepKind {
@@ -123,7 +124,7 @@ pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit:
     }
     step.ask = if former.ask.is_empty() { proposal.question.clone() } else { former.ask.clone() };
     (step.common.then, step.common.view) = (sentence, Some(step.view.clone()));
-    step.view = format!("{} {QUESTION_VIEW}", step.view).trim().to_owned();
+    step.view = format!("{} {}", step.view, ViewOption::write_all(&[QUESTION_VIEW])).trim().to_owned();
     if kind == StepKind::Number {
         step.number = Some(NumberAnswer { answer: proposal.number.clone(), tolerance: String::new() });
     } else {

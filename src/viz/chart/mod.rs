@@ -224,7 +224,7 @@ fn axes(plot: &Plot) -> Html {
     html! {
         <g class="axes" aria-hidden="true">
             <path class="grid" d={grid} />
-            <path class="frame" d={format!("M{LEFT} {TOP}V{bottom}H{right}")} />
+            <path class="border" d={format!("M{LEFT} {TOP}V{bottom}H{right}")} />
             { for labels }
             <text key="name-x" class="name-x" x={right.to_string()} y={(height - 6).to_string()}>
                 { &chart.x.label }

@@ -1,6 +1,7 @@
 //! Tests of what students can do on every lab's page. Each presses buttons through the reducer, and then renders the
 //! page from the URL that the reducer has produced, as a reload would.
 
+mod access;
 mod addresses;
 mod challenge_list;
 mod closed_tabs;

@@ -54,7 +54,7 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
     let (current_key, drag, surface) = (use_state_eq(|| 0), use_memo((), |()| Cell::new(None)), use_drag_surface());
     let is_asking = session.mode().is_asking();
     let scene = Scene::new(&session.config.example, is_narrow, is_asking);
-    let is_free = |keys: &[&str]| !is_asking && !keys.iter().any(|key| embed::locks(key));
+    let is_free = |keys: &[&str]| !is_asking && !keys.iter().any(|key| session.access.locks(key));
     let interaction = Interaction {
         current_key: is_free(&["requests", "scan", "hotkey"]).then_some(*current_key),
         can_move_boundaries: is_free(&["cuts"]),

@@ -67,7 +67,7 @@ pub fn current_example(config: &QuorumConfig) -> Option<&'static Example> {
 
 /// Renders the switch and the examples, unless an embed has locked settings that they would replace.
 pub fn bar(session: &QuorumSession, example: Option<&Example>) -> Html {
-    if embed::has_locks() {
+    if !session.access.can_replace_scene {
         return placeholder();
     }
     let current = match session.config.counting {

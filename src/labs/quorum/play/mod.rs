@@ -16,6 +16,7 @@ use super::counting::Counting;
 use super::settings::{OpenPanel, QuorumConfig};
 use super::strings::panel_name;
 use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::lockable::Lockable;
 use crate::lab_kit::session::Session;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::with_terms;
@@ -23,9 +24,9 @@ use crate::ui::widgets::placeholder;
 
 type QuorumSession = Session<QuorumConfig>;
 
-/// Renders the fields of the sets. `data-key` lets an embed's lock on W or R disable them.
+/// Renders the fields of the sets. A lock on W or R disables them too.
 fn sets_editor(session: &QuorumSession) -> Html {
-    let side = |(size, sets): (&'static str, &str)| html! { <div data-key={size}>{ field(session, sets) }</div> };
+    let side = |(size, sets): (&'static str, &str)| html! { <Lockable setting={size}><div>{ field(session, sets) }</div></Lockable> };
     html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
 }
 

@@ -48,6 +48,7 @@ pub fn play_button(
     is_pressed: Option<bool>,
     scene: impl Fn(&QuorumConfig) -> QuorumConfig + 'static,
 ) -> Html {
+    let disabled = !session.access.can_inject_faults;
     let (session, key) = (session.clone(), name.clone());
     let onclick = Callback::from(move |_| {
         let mut scene = scene(&session.config);
@@ -60,7 +61,7 @@ pub fn play_button(
     });
     html! {
         <button {key} type="button" data-lit={letters(lit)} aria-pressed={is_pressed.map(|it| it.to_string())}
-            disabled={embed::locks("do")} {onclick}>{ name }</button>
+            {disabled} {onclick}>{ name }</button>
     }
 }
 

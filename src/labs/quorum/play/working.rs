@@ -11,6 +11,7 @@ use super::super::strings;
 use super::QuorumSession;
 use crate::lab_kit::editor_controls::switch;
 use crate::lab_kit::equation::math;
+use crate::lab_kit::lockable::Lockable;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::{self, fixed, significant};
@@ -59,8 +60,10 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
                 { switch("Operation", &[strings::WRITES, strings::READS], Some(*chosen), Some(on_choose)) }
                 <span data-setting="node">
                     { "Each replica: " }
-                    <TextField id="replica-availability" label={strings::NODE_LABEL} value={config.node.to_string()} {validate}
-                        {on_input} quantity={Quantity::Availability} is_inline=true setting="node" />
+                    <Lockable setting="node">
+                        <TextField id="replica-availability" label={strings::NODE_LABEL} value={config.node.to_string()} {validate}
+                            {on_input} quantity={Quantity::Availability} is_inline=true />
+                    </Lockable>
                     { " %" }
                 </span>
             </div>

@@ -38,6 +38,8 @@ pub struct Input {
     pub suggested: Option<Change>,
     /// Whether to offer "Add node".
     pub can_join: bool,
+    /// Whether another key may be selected.
+    pub can_follow: bool,
 }
 
 /// How to draw a run.

@@ -55,14 +55,14 @@ fn targets(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Vec<Target> {
     }
     let mut push =
         |id: String, change, place: Rect| all.push(Target { id, change, name: None, place, anchor: place.centre });
-    for (node, place) in layout.slots.iter().filter(|_| !embed::locks("join")) {
+    for (node, place) in &layout.slots {
         push(format!("join {}", node.region), Change::Join(node.clone()), *place);
     }
     for &(region, x) in &layout.cuts {
         let change = if is_cut(epoch, region) { Change::Heal(region) } else { Change::Cut(region) };
         push(format!("link {region}"), change, Rect::new((x, layout.metrics.link - 5.0), (40.0, 36.0)));
     }
-    for (nth, key) in keys.iter().enumerate().filter(|_| !embed::locks("key")) {
+    for (nth, key) in keys.iter().enumerate() {
         // On a phone, the ring's middle selects the next key.
         let is_next = keys[(nth + keys.len() - 1) % keys.len()] == epoch.key;
         match chip(nth, layout) {
@@ -76,7 +76,8 @@ fn targets(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Vec<Target> {
 }
 
 pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout, input: &Input) -> Html {
-    let all = targets(epoch, keys, layout);
+    let offered_keys = if input.can_follow { keys } else { &[] };
+    let all = targets(epoch, offered_keys, layout);
     let changes: Vec<Change> = all.iter().map(|target| target.change.clone()).collect();
     let onkeydown = roving_keys(
         all.iter().map(|it| it.anchor).collect(),

@@ -193,8 +193,9 @@ impl Player {
         let (previous, next, is_answered) =
             (handle.round.previous(at), handle.round.next(at), handle.round.answers[at].is_some());
         let name = match (next, kind) {
-            (None, _) => "Finish",
             // Revealing an answer records nothing until the student has rated it.
+            (None, RoundKind::Cards) if !is_answered => "Skip and finish",
+            (None, _) => "Finish",
             (_, RoundKind::Cards) if !is_answered => "Skip this card",
             (_, RoundKind::Cards) => "Next card",
             (_, RoundKind::Problems(_)) => "Next problem",

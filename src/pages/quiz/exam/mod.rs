@@ -29,6 +29,7 @@ use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Location, Site, current_location, use_site};
+use crate::platform::query::Query;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;
 use crate::study::exam::{ExamConfig, QuestionSet, Report, received_link};
@@ -92,7 +93,8 @@ fn use_decks_in_address(site: &Site) {
     let root = site.root.clone();
     // After every render, since the router may rewrite the address without changing the query.
     use_effect(move || {
-        let lacks_decks = |shown: &Location| shown.route == Route::Exam && !shown.query.split('&').any(is_attached);
+        let lacks_decks =
+            |shown: &Location| shown.route == Route::Exam && !Query::new(&shown.query).pairs().any(is_attached);
         let shown = current_location(&root).filter(lacks_decks);
         if let Some(query) = shown.and_then(|shown| received_link::with_decks(&shown.query)) {
             browser::replace_url(&embed::with_options(root.url(&Route::Exam, &query)));

@@ -8,7 +8,7 @@ use super::{failure, use_attachments, waiting};
 use crate::pages::quiz::study_settings::update_settings;
 use crate::pages::teach::own_course::items::{Contents, Entry};
 use crate::platform::navigation::use_site;
-use crate::platform::query::{self, QueryParams};
+use crate::platform::query::{self, Query, QueryParams};
 use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
 use crate::platform::{attachment, browser};
 use crate::study::decks::use_decks;
@@ -38,8 +38,7 @@ pub fn Receive() -> Html {
         let activity = activity.clone();
         use_effect_with(is_loaded && received.is_some(), move |is_ready| {
             let (true, Some(Ok(received))) = (*is_ready, &*received) else { return };
-            let pairs = site.location.query.split('&').filter(|pair| !attachment::is_own(pair));
-            let query = pairs.collect::<Vec<_>>().join("&");
+            let query = Query::new(&site.location.query).without(&attachment::is_own);
             let mut received = received.clone();
             let (deck_ids, other_versions) = decks.update(|decks| {
                 let ids = received.store(&LocalStorage, decks);
@@ -83,7 +82,7 @@ pub fn Receive() -> Html {
 
 /// Returns the key and value of each deck, and of the first course.
 fn attachments(query: &str) -> Vec<(&'static str, String)> {
-    let decks = query.split('&').filter_map(|pair| attachment::value(pair, attachment::DECK));
+    let decks = Query::new(query).pairs().filter_map(|pair| attachment::value(pair, attachment::DECK));
     let course = attachment::value(query, attachment::COURSE).map(|value| (attachment::COURSE, value));
     decks.map(|value| (attachment::DECK, value)).chain(course).map(|(key, value)| (key, value.to_owned())).collect()
 }

@@ -2,6 +2,7 @@
 
 use super::items::{Contents, Entry};
 use crate::platform::attachment::UP_TO;
+use crate::platform::query::Query;
 use crate::platform::route::EXAM_DATE;
 use crate::platform::{attachment, query};
 use crate::study::decks::import::toml;
@@ -12,7 +13,7 @@ use crate::study::own::sent_deck::Channel;
 
 /// Returns whether a student's browser accepts a query's attachments. A short link can hold too long a text.
 pub fn can_be_unpacked(query: &str) -> bool {
-    let attachments = query.split('&').filter(|pair| attachment::is_attached(pair));
+    let attachments = Query::new(query).pairs().filter(|pair| attachment::is_attached(pair));
     attachments.filter_map(|pair| pair.split_once('=')).all(|(key, value)| unpack(value, key).is_ok())
 }
 

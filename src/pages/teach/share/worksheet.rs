@@ -16,7 +16,7 @@ use crate::pages::teach::byline::credit;
 use crate::pages::teach::own_work::lockable;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
-use crate::platform::query::{encode_query, with_value};
+use crate::platform::query::{Query, encode_query, with_value};
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::widgets::{checkbox, hint, status};
@@ -181,7 +181,7 @@ fn last_sentences(steps: &[Exercise]) -> String {
 fn concealed_scene<'a>(steps: &'a [Exercise], goal: &'a Exercise) -> Option<&'a str> {
     let run = |step: &Exercise| {
         let settings = with_value(&with_value(&step.scene.query, "at", None), FINGERPRINT_KEY, None);
-        let mut pairs: Vec<&str> = settings.split('&').collect();
+        let mut pairs: Vec<&str> = Query::new(&settings).pairs().collect();
         pairs.sort_unstable();
         pairs.join("&")
     };

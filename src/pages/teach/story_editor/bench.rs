@@ -56,7 +56,7 @@ impl Desk {
             if is_live(scene) { with_value(scene, "at", Some(&end_of(scene).compact())) } else { scene.to_owned() };
         let scene = Scene { query, from_ms: question_ms.unwrap_or_default().into(), until_ms: None };
         let answer = if question_ms.is_some() { Answer::Spoken } else { Answer::None };
-        let view = Vec::from_iter(question_ms.map(|_| QUESTION_VIEW.to_owned()));
+        let view = Vec::from_iter(question_ms.map(|_| QUESTION_VIEW));
         self.play_requests.emit((Tick::ZERO, 0));
         self.run.layout.on_move.emit(Move::Show(Rc::new(Exercise { scene, answer, view, ..Exercise::default() })));
     }

@@ -12,7 +12,7 @@ use crate::lab_kit::setting::FINGERPRINT_KEY;
 use crate::lab_kit::sim::quorums::REPLIED_FIRST;
 use crate::labs;
 use crate::platform::browser;
-use crate::platform::query::{is_live, value_of, with_value};
+use crate::platform::query::{Query, is_live, value_of, with_value};
 use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
 use crate::viz::cluster::view_model::OpStatus;
 
@@ -57,7 +57,7 @@ pub fn decoded(query: &str) -> Result<String, String> {
             false => Ok(text),
         }
     };
-    Ok(query.split('&').map(pair).collect::<Result<Vec<_>, _>>()?.join("&"))
+    Ok(Query::new(query).pairs().map(pair).collect::<Result<Vec<_>, _>>()?.join("&"))
 }
 
 /// Returns the scene on screen, up to the playhead. A run that has not been played yet is taken to its end.

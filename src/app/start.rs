@@ -7,7 +7,7 @@ use yew::platform::spawn_local;
 
 use crate::app::route_deps::RouteDeps;
 use crate::app::{App, AppProps};
-use crate::lab_kit::address_bar::latest_query;
+use crate::lab_kit::page_state::address_bar::latest_query;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::navigation::{BaseUrl, Location, current_location};

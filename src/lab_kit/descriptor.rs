@@ -2,11 +2,11 @@
 
 use yew::Html;
 
-use super::clip::RunClip;
-use super::page_state::scene_in_link;
-use super::problem::ProblemSource;
-use super::setting::Config;
 use crate::content::Lab;
+use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::page_state::scene_in_link;
+use crate::lab_kit::problem::ProblemSource;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::QueryWarning;
 use crate::ui::lazy::LazyView;
 use crate::ui::viewport::Viewport;

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenges::Judge;
-use super::layout::LabLayout;
 use crate::content::OwnStory;
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::guide::challenges::Judge;
 use crate::viz::cluster::view_model::OpStatus;
 
 /// What a lab hosts.

@@ -61,13 +61,13 @@ pub use crate::lab_kit::descriptor::{
 use crate::ui::lazy::LazyView;
 
 /// The predictions, which every lab has.
-pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::challenges::PREDICT_FIRST);
+pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::guide::challenges::PREDICT_FIRST);
 /// The goals in Challenges mode.
-pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::challenges::CHALLENGES);
+pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::guide::challenges::CHALLENGES);
 /// The share tab, which every lab has.
-pub const SHARE: EmbedOption = ("take", crate::lab_kit::share::SHARE);
+pub const SHARE: EmbedOption = ("take", crate::lab_kit::frame::share::SHARE);
 /// The recordings of real systems.
-pub const REAL_SYSTEM: EmbedOption = ("real-system", crate::lab_kit::tabs::REAL_SYSTEM);
+pub const REAL_SYSTEM: EmbedOption = ("real-system", crate::lab_kit::frame::tabs::REAL_SYSTEM);
 /// The settings that imitate real systems.
 pub const NAMED_CONFIGS: EmbedOption = ("named-configs", crate::lab_kit::real_system::named_configs::TITLE);
 /// The timeline, in labs that use the simulator.
@@ -95,7 +95,7 @@ macro_rules! labs {
             use super::$lab::Spec;
             use super::{EmbedOption, StaticViewProps};
             use crate::lab_kit::descriptor::static_view;
-            use crate::lab_kit::setting::{Config, lockable, n_lockable};
+            use crate::lab_kit::settings::setting::{Config, lockable, n_lockable};
 
             pub const LOCKABLE: &[EmbedOption] = &lockable::<_, { n_lockable(Spec::SETTINGS) }>(Spec::SETTINGS);
             crate::ui::lazy::lazy_view! {

@@ -5,8 +5,8 @@ use std::fmt::Debug;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-use crate::lab_kit::session::testing;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::page_state::session::testing;
+use crate::lab_kit::settings::setting::Config;
 
 /// Keys that are in no lab's table, or only in some: the fingerprint, and the aliases of the service inputs.
 const OTHER_KEYS: [&str; 4] = ["trace", "servers", "work", "timeout"];

@@ -33,8 +33,8 @@ use faultline_script::challenges::{CHALLENGES, Challenge};
 
 use crate::app::chunks::Chunk;
 use crate::content::{self, CardKind, TextBundle, Topic};
-use crate::lab_kit::history_link::HISTORY_LAB;
 use crate::lab_kit::real_system::catalogue::EXHIBITS;
+use crate::lab_kit::sections::history_link::HISTORY_LAB;
 use crate::platform::course_path;
 use crate::platform::route::Route;
 

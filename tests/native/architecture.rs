@@ -358,10 +358,10 @@ fn forbidden_imports_are_reported() {
         "#]],
     );
     check(
-        "src/lab_kit/story.rs",
+        "src/lab_kit/guide/story.rs",
         "fn f() { crate::lab_kit::live::page() }\n",
         expect![[r#"
-            src/lab_kit/story.rs:1: `lab_kit::live` is a layer above `lab_kit`: move the code down, or pass it in
+            src/lab_kit/guide/story.rs:1: `lab_kit::live` is a layer above `lab_kit`: move the code down, or pass it in
         "#]],
     );
     check(

@@ -1,6 +1,6 @@
 //! "Open this run as a history" shows users the verdicts of two linearizability checkers, so they must agree.
 
-use faultline::lab_kit::history_link::history_query;
+use faultline::lab_kit::sections::history_link::history_query;
 use faultline::platform::query::QueryParams;
 use faultline_model::checks::{Finding, Property, check_with_awaited};
 use faultline_model::consistency::{FULL_BUDGET, History, Model, assess};

@@ -30,7 +30,7 @@ fn frame_js_and_the_app_use_the_same_embed_options() {
     let frame = script("frame.js");
     assert_eq!(string_array(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
-    let share = read("src/lab_kit/share.rs");
+    let share = read("src/lab_kit/frame/share.rs");
     assert!(frame.contains("button(\"report\")") && share.contains("for_script(\"report\""));
 }
 

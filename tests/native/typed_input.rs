@@ -1,7 +1,7 @@
 //! What lecturers and students type is read as they mean it, or gets a message that names the doubt.
 
 use faultline::content::{self, Answer, Exercise};
-use faultline::lab_kit::choices::choice_order;
+use faultline::lab_kit::guide::choices::choice_order;
 use faultline::labs;
 use faultline::platform::query::encode_query;
 use faultline::study::cross_reference::CrossReference;

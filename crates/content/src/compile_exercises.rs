@@ -1,6 +1,6 @@
 //! Converts the story steps, presets and challenges of the content files into each lab's [`LabExercises`].
 
-use crate::compile_story::{one_line, prose, requirements, scene, story_steps, words};
+use crate::compile_story::{one_line, prose, requirements, scene, story_steps};
 use crate::exercise::{Answer, Exercise, LabExercises, Scene};
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset};

@@ -1,6 +1,6 @@
 //! The page of every lab that runs the simulator.
 //!
-//! It shows either a live run ([`super::live`]) or a finite scenario, whose clients stop. Both use the same renderer,
+//! It shows either a live run ([`crate::lab_kit::live`]) or a finite scenario, whose clients stop. Both use the same renderer,
 //! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
 
 pub mod dispatch;
@@ -27,17 +27,17 @@ pub use self::spec::ClusterSpec;
 pub(crate) use self::spec::cluster_spec;
 use self::stage::{MenuProps, Rewind, Stage};
 use self::timeline::LiveTimeline;
-use super::autoplay::use_autoplay;
-use super::controls::field;
-use super::frame::{Controls, PageSlots};
-use super::layout::{LabLayout, use_layout};
-use super::live::{LiveLab, n_user_actions, use_live_run};
-use super::page_state::{FAULTS_KEY, Mode, Move};
-use super::session::{Session, use_session};
-use super::sim::finite::FiniteRun;
-use super::sim::live_params::{CHANGES_MAX, config_at};
-use super::sim::page::{LivePart, SimPage, fork_at_playhead};
-use crate::lab_kit::lockable::lockable;
+use crate::lab_kit::frame::layout::{LabLayout, use_layout};
+use crate::lab_kit::frame::{Controls, PageSlots};
+use crate::lab_kit::live::{LiveLab, n_user_actions, use_live_run};
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::page_state::{FAULTS_KEY, Mode, Move};
+use crate::lab_kit::settings::controls::field;
+use crate::lab_kit::settings::lockable::lockable;
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::live_params::{CHANGES_MAX, config_at};
+use crate::lab_kit::sim::page::{LivePart, SimPage, fork_at_playhead};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::use_stable_callback;
@@ -397,7 +397,8 @@ pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Controls {
             return Some(field(session, key));
         }
         let options = C::choices(key).iter().map(|(value, name)| ((*value).to_owned(), (*name).to_owned())).collect();
-        let (value, class) = (setting.value.write(&session.config), super::controls::wrapper_classes(session, key));
+        let (value, class) =
+            (setting.value.write(&session.config), crate::lab_kit::settings::controls::wrapper_classes(session, key));
         let session = session.clone();
         let on_select = Callback::from(move |text| session.set(key, InputValue { text, is_gesture: false }));
         Some(

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::lab_kit::live::{LiveLab, n_user_actions};
 use crate::lab_kit::page_state::Cause;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::playback::Playhead;
 
 /// Precedes the caption after such a change.

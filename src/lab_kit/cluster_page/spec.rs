@@ -4,7 +4,7 @@ use super::history_strip::StripProps;
 use super::stage::MenuProps;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::{LiveLab, Simulate};
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
 use crate::ui::lazy::{LazyView, RenderFn};

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
+use super::layout::LabLayout;
 use crate::content::Exercise;
-use crate::lab_kit::controls::{basic_field, field};
-use crate::lab_kit::layout::LabLayout;
-use crate::lab_kit::lockable::lockable;
 use crate::lab_kit::page_state::Mode;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::controls::{basic_field, field};
+use crate::lab_kit::settings::lockable::lockable;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::{QueryParams, differing_keys};
 use crate::ui::memo::Memo;
 

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use super::PageSlots;
+use super::layout::LabLayout;
 use super::room::Expanded;
-use crate::lab_kit::challenges::RunStatus;
-use crate::lab_kit::layout::LabLayout;
+use super::tabs::{OpenTab, Tab, withheld};
+use crate::lab_kit::guide::challenges::RunStatus;
+use crate::lab_kit::guide::presenter;
+use crate::lab_kit::guide::story::story_panel;
 use crate::lab_kit::page_state::{Mode, Shown};
-use crate::lab_kit::presenter;
-use crate::lab_kit::story::story_panel;
-use crate::lab_kit::tabs::{OpenTab, Tab, withheld};
 use crate::platform::browser;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::with_terms;

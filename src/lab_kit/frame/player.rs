@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::PageSlots;
-use crate::lab_kit::autoplay::{has_played, resume};
-use crate::lab_kit::layout::LabLayout;
+use super::layout::LabLayout;
+use crate::lab_kit::guide::story::step_numbers;
+use crate::lab_kit::page_state::autoplay::{has_played, resume};
 use crate::lab_kit::page_state::{Move, Shown};
-use crate::lab_kit::story::step_numbers;
 use crate::platform::browser;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;

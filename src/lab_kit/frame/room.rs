@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::tabs::Tab;
+use super::tabs::Tab;
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::ui::viewport::Viewport;
 

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::PageSlots;
+use super::layout::LabLayout;
 use super::room::Expanded;
-use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::Shown;
 use crate::ui::icon::{self, icon};
 use crate::ui::size_watch::SizeWatch;

@@ -4,10 +4,13 @@
 //! scene: a press names the mode, and the mode brings its scene. `url` maps the state to the query string and back.
 
 mod access;
+pub mod address_bar;
+pub mod autoplay;
 mod mode;
 mod moves;
 mod revealed;
 pub mod scene;
+pub mod session;
 mod url;
 
 use std::rc::Rc;
@@ -15,8 +18,8 @@ use std::rc::Rc;
 pub use self::access::{Access, FAULTS_KEY, Shown};
 pub use self::mode::{Help, Mode, Move, Phase};
 pub use self::url::{KEYS, scene_in_link, scene_query};
-use super::setting::Config;
 use crate::content::{self, Answer, Exercise, LabExercises, OwnStory};
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::embed;
 use crate::platform::query::{self, QueryWarning};
 

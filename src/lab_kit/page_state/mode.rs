@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::content::{Answer, Exercise, Outcome, ViewOption};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 
 /// The part of a lab that is open.
 #[derive(Debug, Clone, PartialEq)]

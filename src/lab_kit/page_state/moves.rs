@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use super::mode::ExerciseRef;
 use super::{Cause, Help, Mode, Move, PageState, Phase, Screen, scene};
 use crate::content::{Answer, Exercise};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 
 impl<C: Config> PageState<C> {
     pub(super) fn apply_move(&mut self, pressed: Move) {

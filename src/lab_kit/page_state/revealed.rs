@@ -2,7 +2,7 @@
 
 use super::{Cause, Mode, PageState, scene};
 use crate::content::Exercise;
-use crate::lab_kit::setting::{Config, Control, Prominence, Setting};
+use crate::lab_kit::settings::setting::{Config, Control, Prominence, Setting};
 use crate::platform::query::value_of;
 
 impl<C: Config> PageState<C> {

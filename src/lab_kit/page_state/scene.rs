@@ -3,7 +3,7 @@
 use faultline_model::tick::Tick;
 
 use crate::content::{Exercise, Scene};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::{encode_query, value_of};
 use crate::platform::query_values::parse_duration_in;
 

@@ -20,7 +20,7 @@ use faultline_model::tick::Tick;
 
 use super::{Cause, Help, History, HostOptions, Mode, PageState, Phase, Screen, scene};
 use crate::content::{Exercise, LabExercises};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::attachment;
 use crate::platform::query::{self, DEFAULT_SCENE, Query, QueryParams, QueryWarning};
 use crate::ui::presenter_link;

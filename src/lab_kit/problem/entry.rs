@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{BACK_KEY, KEY, THIS};
 use crate::content;
 use crate::lab_kit::page_state::PageState;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::navigation::{Location, Site, use_site};
 use crate::platform::query::{self, DEFAULT_SCENE, QueryParams};
 use crate::platform::{browser, embed};

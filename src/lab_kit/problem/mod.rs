@@ -6,6 +6,8 @@
 
 mod answers;
 pub mod entry;
+pub mod equation;
+pub mod exam_question;
 mod marking;
 mod page;
 mod question;
@@ -20,11 +22,11 @@ use faultline_model::prng::{self, SimRng};
 use faultline_model::quorum_system::members;
 use yew::{Callback, Html};
 
+use self::equation::Equation;
+use self::exam_question::EXAM_MAX;
 pub use self::page::page;
-use super::equation::Equation;
-use super::exam_question::EXAM_MAX;
 use super::page_state::{scene, scene_in_link};
-use super::setting::Config;
+use super::settings::setting::Config;
 use crate::platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
 use crate::ui::format::join_words;
 

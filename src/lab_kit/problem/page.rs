@@ -5,13 +5,13 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::exam_question::EXAM_MAX;
 use super::marking::Attempt;
 use super::question::{Press, Question, working};
 use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, LETTERS, Part, Problem, ProblemSource, answers, entry};
 use crate::content;
-use crate::lab_kit::exam_question::EXAM_MAX;
 use crate::lab_kit::frame::{Bar, STAGE_ID};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;

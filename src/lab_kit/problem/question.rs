@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::marking::{Attempt, Response};
 use super::{Expected, Part, SetQuestion, names};
-use crate::lab_kit::editor_controls::sign;
+use crate::lab_kit::editing::editor_controls::sign;
 use crate::ui::widgets::{dynamic_text, hint};
 
 /// What a student can do in a part.

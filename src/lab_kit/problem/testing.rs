@@ -2,7 +2,7 @@
 
 use super::marking::{Response, Verdict, judge};
 use super::{Expected, LETTERS, Problem, ProblemSource};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::encode_query;
 
 /// Returns the problem of an unencoded query, with its report.

@@ -4,8 +4,8 @@
 
 use yew::{Callback, Html};
 
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::{Config, Setting};
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::setting::{Config, Setting};
 use crate::platform::query::Query;
 use crate::ui::widgets::{hint, panel, select};
 

@@ -10,7 +10,7 @@ use super::recording::RealRun;
 use super::replay::{Replay, ReplayStep, rest};
 use crate::content::strip_terms;
 use crate::lab_kit::frame::STAGE_ID;
-use crate::lab_kit::history_link;
+use crate::lab_kit::sections::history_link;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::platform::{browser, query};

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use super::catalogue::EXHIBITS;
 use super::player;
-use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::frame::tabs::{REAL_SYSTEM, Tab};
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::widgets::{button, dynamic_text, placeholder};

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use faultline_model::tick::Tick;
 
 use super::scenario::SimConfig;
-use crate::lab_kit::setting::{Control, Setting, SettingValue, state_row};
+use crate::lab_kit::settings::setting::{Control, Setting, SettingValue, state_row};
 use crate::platform::query::truncate;
 use crate::platform::query_values::parse_duration_in;
 use crate::viz::time_order::sort_by_time;

@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::live_params::LiveParams;
 use super::strings;
-use crate::lab_kit::setting::{Config, Control, Setting, SettingValue, row, state_row};
+use crate::lab_kit::settings::setting::{Config, Control, Setting, SettingValue, row, state_row};
 use crate::platform::query_values::{parse_duration_in, parse_seed, step_error_message};
 
 /// The part of the configuration that all simulator labs share.

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::run::{AlertMetrics, budget_used_permille};
 use super::strings::window_name;
 use super::windows::{charted_rule, mean_ppm};
-use crate::lab_kit::prometheus_rules::long_window;
+use crate::lab_kit::sections::prometheus_rules::long_window;
 use crate::ui::format::{exact_percent, fixed_against, format_thousands, pluralise, rounded, short_duration};
 
 /// With fewer failures, the time of a page depends more on chance than on the burn rate.
@@ -141,7 +141,7 @@ fn burn_rate(settings: &Settings, failing_ppm: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
 

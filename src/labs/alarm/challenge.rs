@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::{millionths, parse_percent};
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -51,7 +51,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
 mod tests {
     use super::*;
     use crate::content::exercises;
-    use crate::lab_kit::setting::{Config, Control};
+    use crate::lab_kit::settings::setting::{Config, Control};
     use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
     use crate::platform::query;

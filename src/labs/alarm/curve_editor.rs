@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::settings::AlarmConfig;
 use super::view_model::{Layout, edit_curve};
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 
 #[derive(Properties, PartialEq)]
 pub struct CurveEditorProps {

@@ -25,7 +25,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::timeline_page;
+use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::AlarmConfig;
 

@@ -4,11 +4,11 @@ use faultline_model::alerting::{ClosedForm, ErrorSegment, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::prometheus_rules::percent;
-use crate::lab_kit::service_inputs::{
+use crate::lab_kit::sections::prometheus_rules::percent;
+use crate::lab_kit::settings::service_inputs::{
     LOAD_RANGE as PER_SECOND_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs,
 };
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, SeedSetting, Setting, SettingValue,
     SliderSetting, fingerprint_field, lens, row, state_row,
 };
@@ -226,7 +226,7 @@ fn fitting_length(settings: &Settings) -> Tick {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

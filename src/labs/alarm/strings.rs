@@ -8,8 +8,8 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::windows::{HeldBack, RuleStatus};
-use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
-use crate::lab_kit::service_inputs::DerivedMetrics;
+use crate::lab_kit::sections::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
+use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
     duration_against, exact_percent, fixed, format_thousands, from_millionths, percent_from_permille, pluralise,
     short_duration, with_percent_sign,
@@ -432,7 +432,7 @@ pub fn goal_outage(min: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
 

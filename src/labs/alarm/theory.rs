@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::strings::objective;
-use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::{exact_percent, format_thousands, short_duration};
 
 /// The burn rates of the figure.

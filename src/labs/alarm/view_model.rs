@@ -206,7 +206,7 @@ fn tick_label(at: Tick, step: Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
 

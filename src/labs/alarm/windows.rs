@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::run::budget_used_permille;
 use super::strings;
-use crate::lab_kit::prometheus_rules::{budget_spent_percent, threshold_ppm};
+use crate::lab_kit::sections::prometheus_rules::{budget_spent_percent, threshold_ppm};
 
 /// What keeps a rule from firing although its long window is over the threshold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -62,7 +62,7 @@ pub fn rule_statuses(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> V
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::alarm::run::outcome;
     use crate::labs::alarm::settings::AlarmConfig;
 

@@ -8,7 +8,7 @@ use super::crashes::survives;
 use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one condition.
 pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
@@ -73,7 +73,7 @@ fn is_at_least(beta: Decimal, least: Decimal) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::platform::query::encode_query;
 
     fn is_met(name: &str, value: &str, query: &str) -> bool {

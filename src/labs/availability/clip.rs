@@ -12,7 +12,7 @@ use super::{strings, working};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::lazy::lazy_view;
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::availability_clip(clip); }

@@ -10,7 +10,7 @@ use super::highlight::Highlights;
 use super::run::AvailabilityRun;
 use super::settings::{AvailabilityConfig, Panel};
 use crate::lab_kit::page_state::Mode;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 
 /// State shared by the editor's views.
 #[derive(Clone, PartialEq)]

@@ -11,7 +11,7 @@ use super::context::EditorContext;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::lockable::Lockable;
+use crate::lab_kit::settings::lockable::Lockable;
 use crate::platform::number::Quantity;
 use crate::platform::query_values::{parse_builtin, parse_percent};
 use crate::ui::format;

@@ -67,7 +67,7 @@ pub fn current_example(config: &AvailabilityConfig) -> Option<&'static Example> 
 mod tests {
     use super::*;
     use crate::content::{TextBundle, split_terms};
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::platform::query::encode_query;
 
     #[test]

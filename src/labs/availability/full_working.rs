@@ -13,7 +13,7 @@ use super::run::{AvailabilityRun, MissionRun};
 use super::settings::AvailabilityConfig;
 use super::strings::component_label;
 use super::working::{formula, has_common_cause, k_of_n};
-use crate::lab_kit::equation::Equation;
+use crate::lab_kit::problem::equation::Equation;
 use crate::ui::format::join_words;
 
 /// R(t) is written as a sum of exponentials if it has at most this many.

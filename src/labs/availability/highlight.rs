@@ -4,7 +4,7 @@ use faultline_model::block_diagram::{BlockPath, Name};
 use yew::prelude::*;
 
 use super::settings::AvailabilityConfig;
-use crate::lab_kit::equation::Equation;
+use crate::lab_kit::problem::equation::Equation;
 
 /// A marked part of the diagram.
 #[derive(Debug, Clone, PartialEq, Default)]

@@ -16,7 +16,7 @@ use super::input_mode::{InputMode, without_hours_separator};
 use super::settings::parse_mission;
 use super::strings;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::lockable::Lockable;
+use crate::lab_kit::settings::lockable::Lockable;
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::equation::math;
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::problem::equation::math;
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::dynamic_text;
 

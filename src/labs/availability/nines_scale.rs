@@ -8,7 +8,7 @@ use super::run::AvailabilityRun;
 use super::strings;
 use crate::content;
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::theory::{drawing, label};
+use crate::lab_kit::sections::theory::{drawing, label};
 use crate::ui::format::{self, pluralise};
 use crate::viz::cluster::draw::coord;
 

@@ -10,7 +10,7 @@ use super::settings::AvailabilityConfig;
 use super::strings;
 use super::typed_notation::{normalise, typed_position};
 use crate::lab_kit::frame::STAGE_ID;
-use crate::lab_kit::lockable::{Lockable, lockable};
+use crate::lab_kit::settings::lockable::{Lockable, lockable};
 use crate::platform::browser;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -13,8 +13,8 @@ use super::mission_controls::rounded_time;
 use super::play_panels::play_panels;
 use super::settings::AvailabilityConfig;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::lockable::Lockable;
-use crate::lab_kit::switch_field::switch_field;
+use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
 

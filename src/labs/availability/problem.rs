@@ -22,9 +22,9 @@ use super::run::{AvailabilityRun, reference_component, shared_components};
 use super::settings::{AvailabilityConfig, Panel};
 use super::strings::{self, component_label, instance_label};
 use super::working::{has_common_cause, k_of_n};
-use crate::lab_kit::equation::Equation;
+use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::{self, Expected, Part, Problem, ProblemSource, SetQuestion, names};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::format::pluralise;
 use crate::ui::lazy::lazy_view;
 

@@ -9,7 +9,7 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
 use super::typed_notation::normalise;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, SeedSetting, Setting, SettingValue, TextSetting,
     fingerprint_field, lens, row, state_row,
 };
@@ -371,7 +371,7 @@ impl SettingValue<AvailabilityConfig> for NeededValue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use crate::platform::query;
     use expect_test::expect;
 

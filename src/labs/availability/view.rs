@@ -20,11 +20,11 @@ use super::year_playback::use_year_playback;
 use super::year_strip::{year_clock, year_strip};
 use super::{curve, editor, mission_controls, play_bar, strings, toolbar};
 use crate::content::ViewOption;
+use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::frame::{Controls, PageSlots};
-use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
-use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::Tab;
+use crate::lab_kit::page_state::session::use_session;
 use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::viz::playback::animated;
 

@@ -173,7 +173,7 @@ mod tests {
 
     use super::super::run::AvailabilityRun;
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::platform::query::encode_query;
 
     fn config(query: &str) -> AvailabilityConfig {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
 use crate::content::ViewOption;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 
 /// Screen time in microseconds: of a year without failures, of a failure that a spare hides, and of an outage.

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::PolicyResult;
 use super::strings;
-use crate::lab_kit::queue_page::untypical_run;
+use crate::lab_kit::run_pages::queue_page::untypical_run;
 
 /// The mean number of requests between two refreshes of the load data from which they count as a herd.
 const HERD_MIN: u64 = 3;
@@ -70,7 +70,7 @@ fn cause(workload: &Workload) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::balancing::run::BalancingRun;
     use crate::labs::balancing::settings::BalancingConfig;
 

@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 use super::run::BalancingRun;
 use super::settings::{BalancingConfig, ServerFault};
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &BalancingRun) -> Option<Condition> {

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::strings::{LIMITERS, limits_summary, max_admitted};
-use crate::lab_kit::theory::{NamedBar, named_bars};
+use crate::lab_kit::sections::theory::{NamedBar, named_bars};
 
 /// Renders the largest burst that each limiter admits within a second. An open question hides the results.
 pub fn picture(limit: u16, is_asking: bool) -> Html {

@@ -12,7 +12,7 @@ use faultline_model::queueing::{
 use faultline_model::tick::Tick;
 
 use super::settings::{BalancingConfig, RULES};
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 use crate::viz::queue::layout::QUEUES_SHOWN;
 
 /// The 99th percentile, as a quantile in millionths.

@@ -4,10 +4,12 @@ use faultline_model::queueing::{BalancingPolicy, ServiceTimeDist, Setup, Workloa
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::arrivals::Arrivals;
-use crate::lab_kit::queue_settings::{self, QueueConfig};
-use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms};
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::arrivals::Arrivals;
+use crate::lab_kit::settings::queue_settings::{self, QueueConfig};
+use crate::lab_kit::settings::service_inputs::{
+    self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
+};
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, SettingValue,
     fingerprint_field, lens, row, state_row,
 };
@@ -250,7 +252,7 @@ impl Config for BalancingConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

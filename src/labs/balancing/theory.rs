@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::run::PolicyResult;
 use super::strings;
 use super::tabs::BalancingTabProps;
-use crate::lab_kit::theory::{self, Chapter, NamedBar, named_bars};
+use crate::lab_kit::sections::theory::{self, Chapter, NamedBar, named_bars};
 use crate::ui::format;
 
 /// Renders the chapter for the current settings.

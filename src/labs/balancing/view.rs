@@ -14,7 +14,7 @@ use super::svg::{Scene, render};
 use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
 use crate::content::ViewOption;
-use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
+use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
 use crate::viz::playback::player::{Step, use_player};

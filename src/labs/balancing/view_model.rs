@@ -145,7 +145,7 @@ mod tests {
     use super::*;
     use crate::content;
     use crate::lab_kit::page_state::scene;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::balancing::run::BalancingRun;
     use crate::labs::balancing::settings::{BalancingConfig, RULES};
 

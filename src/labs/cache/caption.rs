@@ -118,7 +118,7 @@ fn evicts(policy: EvictionPolicy) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn caption_gives_the_cause_at_the_playhead() {

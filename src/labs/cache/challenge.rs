@@ -7,7 +7,7 @@ use faultline_model::caching::cold_start::EMPTIED_S;
 use super::run::{CacheRun, outage};
 use super::settings::{CacheConfig, RULES};
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid. A condition on the

@@ -23,7 +23,7 @@ mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::{self, EmbedOption};
 use run::CacheRun;
 use settings::CacheConfig;

@@ -154,7 +154,7 @@ pub fn outage(run: &ColdStartOutcome) -> Option<(u32, Option<u32>)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn run(query: &str) -> CacheRun {
         CacheRun::compute(&CacheConfig::from_query(query).0)

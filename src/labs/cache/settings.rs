@@ -8,8 +8,8 @@ use faultline_model::maths::caching::{capacity_for, hit_ratio};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::service_inputs::{LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting,
     SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -408,7 +408,7 @@ fn parse_typed(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

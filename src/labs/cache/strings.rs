@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
-use crate::lab_kit::service_inputs::DerivedMetrics;
+use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
     self, counted, fixed_against, format_thousands, percent_number, percent_rounded_down, pluralise_large,
 };
@@ -560,7 +560,7 @@ pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn capped_traffic_is_not_said_to_keep_the_database_busy() {

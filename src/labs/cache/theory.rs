@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::run::{CacheRun, warm_misses};
 use super::settings::CacheConfig;
-use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::{format_thousands, percent_from_ppm};
 
 pub fn theory(config: &CacheConfig, run: &CacheRun) -> Html {

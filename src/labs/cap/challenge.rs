@@ -9,7 +9,7 @@ use faultline_model::trace::{EventKind, Recording};
 use super::run::{AllRuns, SideRun};
 use super::settings::CapConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::format::duration_against;
@@ -136,7 +136,7 @@ fn is_partitioned(recording: &dyn Recording, at: Tick) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
         let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;

@@ -200,7 +200,7 @@ mod tests {
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::live::user_actions;
     use crate::lab_kit::page_state::scene;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::scenario::SimConfig;
 
     #[test]

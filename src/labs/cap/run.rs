@@ -179,7 +179,7 @@ impl SideRun {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::client_stats::Latencies;
     use crate::lab_kit::sim::conflicts::Conflict;
     use crate::lab_kit::sim::counterexample::testing::{check_shortest_run_cards, violated_properties};

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
     TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -382,7 +382,7 @@ impl Config for CapConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::content::{Exercise, ViewOption};
 use crate::lab_kit::live::{Participant, Rect};
-use crate::lab_kit::theory::label;
+use crate::lab_kit::sections::theory::label;
 use crate::viz::cluster::actions::held_link;
 use crate::viz::cluster::canvas::{OverlayContext, Staging};
 use crate::viz::cluster::draw::{coord, text_card};

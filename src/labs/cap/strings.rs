@@ -338,7 +338,7 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::strings::{client_result, request};
     use expect_test::{Expect, expect};
     use faultline_model::history::Operation;

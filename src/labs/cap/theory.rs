@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::settings::{CapConfig, Show, Side};
 use super::triangle::disc;
+use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::live::{
     Bubble, ClientSlot, ClusterLayout, Expression, Participant, Rect, ServerView, Speech, ValueCard, ValueStyle,
 };
+use crate::lab_kit::sections::theory::{Chapter, chapters, drawing};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::Tab;
-use crate::lab_kit::theory::{Chapter, chapters, drawing};
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw;

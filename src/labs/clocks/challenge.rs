@@ -6,8 +6,8 @@ use super::settings::{ClocksConfig, View};
 use super::strings;
 use super::view_model::Scene;
 use crate::content;
-use crate::lab_kit::challenges::Condition;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::encode_query;
 use crate::ui::format::join_words;
 

@@ -7,7 +7,7 @@ use faultline_model::prng::{self, SimRng, between, pick};
 
 use super::settings::{ClocksConfig, Stamp, View};
 use super::strings;
-use crate::lab_kit::exam_question::Question;
+use crate::lab_kit::problem::exam_question::Question;
 
 type Draft = Option<Question<ClocksConfig>>;
 

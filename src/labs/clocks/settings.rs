@@ -5,8 +5,8 @@ use std::rc::Rc;
 use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, LAST_TICK};
 
 use super::strings;
-use crate::lab_kit::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
-use crate::lab_kit::setting::{
+use crate::lab_kit::problem::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
     state_row,
 };
@@ -216,7 +216,7 @@ mod tests {
     use expect_test::expect;
 
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {

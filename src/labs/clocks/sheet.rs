@@ -12,10 +12,9 @@ use super::settings::{ClocksConfig, View};
 use super::strings;
 use super::svg::{self, EVENT, HANDLE, Interaction, LINE};
 use super::view_model::{Geometry, Scene};
-use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::{PageSlots, caption_of};
-use crate::lab_kit::session::Session;
-use crate::platform::embed;
+use crate::lab_kit::page_state::session::Session;
 use crate::ui::widgets::dynamic_text;
 
 /// What the stage is drawn from.

@@ -322,7 +322,7 @@ fn causality_caption(scene: &Scene) -> Caption {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::platform::query::encode_query;
 
     #[test]

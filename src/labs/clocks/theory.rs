@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::settings::{ClocksConfig, Stamp, View};
 use super::strings::timestamp;
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::table::{head, row, table};
 
 pub fn theory(config: &ClocksConfig) -> Html {

@@ -6,11 +6,11 @@ use super::settings::{ClocksConfig, View};
 use super::sheet::{SheetProps, use_sheet};
 use super::tabs::{self, ClocksTabProps};
 use super::{exam, fingerprint, strings};
-use crate::lab_kit::editor_controls::definition;
-use crate::lab_kit::exam_question::{Question, use_exam};
+use crate::lab_kit::editing::editor_controls::definition;
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::layout::use_layout;
-use crate::lab_kit::session::use_session;
+use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::problem::exam_question::{Question, use_exam};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 
 lazy_view! { static LAZY_TABS: ClocksTabProps = clocks_tabs::clocks_tabs(tabs::render_tabs); }

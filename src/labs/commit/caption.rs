@@ -84,7 +84,7 @@ fn agreed(run: &Execution, decision: Decision) -> String {
 mod tests {
     use super::super::settings::CommitConfig;
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn caption_names_the_cause() {

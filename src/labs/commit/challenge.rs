@@ -4,7 +4,7 @@ use faultline_model::two_phase_commit::{CommitRun, DecisionStore, Plan, table};
 
 use super::settings::{CRASH_POINTS, CommitConfig};
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -36,7 +36,7 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn a_no_vote_does_not_make_guessing_safe() {

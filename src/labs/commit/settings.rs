@@ -4,7 +4,7 @@ use faultline_model::tick::Tick;
 use faultline_model::two_phase_commit::{DecisionStore, Execution, InDoubtPolicy, Plan};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, fingerprint_field, lens, row,
     state_row,
 };
@@ -173,7 +173,7 @@ impl Config for CommitConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

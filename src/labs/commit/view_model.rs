@@ -111,7 +111,7 @@ fn compare_for_b(other: &Execution, shown: &Execution) -> (&'static str, Mark) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn picture(query: &str, reveal: Reveal) -> PictureVm {
         PictureVm::new(&CommitConfig::from_query(query).0, reveal)

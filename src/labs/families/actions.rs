@@ -9,7 +9,7 @@ use super::cases::Case;
 use super::settings::FamiliesConfig;
 use crate::lab_kit::cluster_page::dispatch::{Moment, live_actions};
 use crate::lab_kit::live::UserActionKind;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::live_params::config_at;
 use crate::ui::text_field::InputValue;
 use crate::viz::playback::{PlaySegment, Playhead};

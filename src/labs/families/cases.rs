@@ -4,7 +4,7 @@ use faultline_model::scenario::{Step, ms, parse_steps};
 use faultline_model::tick::Tick;
 
 use super::settings::FamiliesConfig;
-use crate::lab_kit::setting::{Control, SettingValue};
+use crate::lab_kit::settings::setting::{Control, SettingValue};
 use crate::platform::query_values::{Choices, choice_name, parse_choice};
 
 /// A scenario in which Ana adds milk to a cart, and Ben adds eggs.

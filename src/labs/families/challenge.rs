@@ -7,7 +7,7 @@ use super::cases::{Case, RUNS};
 use super::run::{FAMILIES, FamiliesRun, MEASURES, count};
 use super::settings::FamiliesConfig;
 use super::{strings, words};
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::{parse_choice, parse_duration_in};
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -46,7 +46,7 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
 mod tests {
     use super::*;
     use crate::content::exercises;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     /// Returns the conditions of a challenge that a query does not meet.
     fn unmet_conditions(id: &str, query: &str) -> Vec<String> {

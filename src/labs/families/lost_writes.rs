@@ -49,7 +49,7 @@ mod tests {
 
     use super::super::settings::FamiliesConfig;
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::Experiment;
     use crate::lab_kit::sim::narration::NarratedProtocol;
     use crate::platform::query::encode_query;

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::comparison::{Comparison, horizon};
 use super::settings::FamiliesConfig;
-use crate::lab_kit::autoplay::use_autoplay;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
 /// Returns the three runs of the scene, and the playhead.

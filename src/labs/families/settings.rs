@@ -12,7 +12,7 @@ use faultline_model::world::{Routing, Setup};
 
 use super::cases::{Case, RunValue};
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
     TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -228,7 +228,7 @@ impl Config for FamiliesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

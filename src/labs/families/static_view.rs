@@ -18,7 +18,7 @@ use super::view_model::Frame;
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::config_at;
 use crate::ui::lazy::lazy_view;
 use crate::viz::playback::Timeline;

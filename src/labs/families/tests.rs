@@ -15,7 +15,7 @@ use super::view_model::{ArrowFrame, Frame, LaneFrame, Role, Status};
 use super::words::{description, server_name};
 use crate::content::strip_terms;
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::viz::playback::Timeline;
 
 fn config(query: &str) -> FamiliesConfig {

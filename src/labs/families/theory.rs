@@ -12,7 +12,7 @@ use super::settings::FamiliesConfig;
 use super::strings::family;
 use super::view_model::Client;
 use super::words::{client_name, status};
-use crate::lab_kit::theory::{Chapter, figure_width, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, figure_width, main_idea};
 use crate::viz::playback::Timeline;
 use crate::viz::primitives::text;
 use crate::viz::sketch::{Tone, chip, picture, rect};

@@ -78,7 +78,7 @@ fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::flips::run::decode_all;
 
     #[test]

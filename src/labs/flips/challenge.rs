@@ -6,7 +6,7 @@ use faultline_model::error_codes::{CheckOutcome, Code};
 use super::run::decode;
 use super::settings::FlipsConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condition> {

@@ -80,7 +80,7 @@ pub fn fingerprint(config: &FlipsConfig) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn config(query: &str) -> FlipsConfig {
         FlipsConfig::from_query(query).0

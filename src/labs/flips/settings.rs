@@ -3,7 +3,7 @@
 use faultline_model::error_codes::{N_BITS, N_CHARACTERS};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     Config, Control, IntegerSetting, Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
@@ -129,7 +129,7 @@ pub fn mask(number: u32) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -8,11 +8,11 @@ use super::challenge::condition;
 use super::run::{CodeResult, fingerprint};
 use super::settings::FlipsConfig;
 use super::{report, strings, theory};
-use crate::lab_kit::layout::LabLayout;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
-use crate::lab_kit::theory::MAIN_IDEA;
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::sections::theory::MAIN_IDEA;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
 

@@ -145,7 +145,7 @@ pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<Strin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::healing::{run::outcome, settings::HealingConfig};
 
     #[test]

@@ -5,7 +5,7 @@ use faultline_model::kubernetes::{KubernetesOutcome, Settings};
 use super::run::fails_empty_node;
 use super::settings::INCIDENTS;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.

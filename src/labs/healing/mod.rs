@@ -21,7 +21,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::timeline_page;
+use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::HealingConfig;
 use yew::{Html, html};

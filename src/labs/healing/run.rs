@@ -7,7 +7,7 @@ use faultline_model::kubernetes::{Incident, KubernetesOutcome, PodPhase, Setting
 
 use super::settings::seconds;
 use super::strings;
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 use crate::viz::playback::event_list;
 use crate::viz::playback::trace_index::TraceIndex;
 

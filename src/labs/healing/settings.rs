@@ -4,7 +4,7 @@ use faultline_model::kubernetes::{Incident, Settings, Version};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, SliderSetting,
     fingerprint_field, lens, row, state_row,
 };
@@ -141,7 +141,7 @@ pub const AT: Lens<HealingConfig, Tick> =
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -9,7 +9,7 @@ use faultline_model::placement::ring::node_label;
 use super::run::fails_empty_node;
 use super::settings::seconds;
 use super::view_model::Activity;
-use crate::lab_kit::service_inputs::from_ms;
+use crate::lab_kit::settings::service_inputs::from_ms;
 use crate::ui::format::{
     counted, duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign,
 };

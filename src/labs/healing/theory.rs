@@ -4,7 +4,7 @@ use faultline_model::kubernetes::Settings;
 use faultline_model::kubernetes::closed_form::{detection_s, replaced_s};
 use yew::prelude::*;
 
-use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 
 pub fn theory(settings: &Settings) -> Html {
     let row = |name: &str, [min, max]: [u32; 2], class| NamedBar {

@@ -6,8 +6,8 @@ use faultline_model::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, ass
 use super::settings::HistoryConfig;
 use super::{strings, view_model};
 use crate::content;
-use crate::lab_kit::challenges::Condition;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::encode_query;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.

@@ -7,7 +7,7 @@ use faultline_model::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, Ver
 use faultline_model::prng::{self, SimRng, between, pick};
 
 use super::settings::HistoryConfig;
-use crate::lab_kit::exam_question::Question;
+use crate::lab_kit::problem::exam_question::Question;
 use crate::ui::format::join_words;
 
 /// Programs that make the rare levels of the hierarchy common.

@@ -7,7 +7,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::settings::{HistoryConfig, OpenedFile};
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::platform::browser;
 use crate::platform::file_import::history::{self, Change, Choices};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::edit::{self, Edited};
 use super::strings;
-use crate::lab_kit::editor_controls::{action_button, labelled_button, switch};
+use crate::lab_kit::editing::editor_controls::{action_button, labelled_button, switch};
 use crate::ui::widgets::{dynamic_text, hint};
 
 /// Receives an edited history, and the operation to select.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::file_panel::interpret;
 use super::settings::HistoryConfig;
-use crate::lab_kit::editor_controls::action_button;
+use crate::lab_kit::editing::editor_controls::action_button;
 use crate::platform::browser;
 use crate::platform::file_import::history::{BYTES_MAX, Choices, TOO_LARGE};
 use crate::platform::file_import::read_bytes;

@@ -6,9 +6,9 @@ use faultline_model::consistency::{History, Model};
 
 use super::strings;
 use crate::content;
-use crate::lab_kit::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
-use crate::lab_kit::history_link::LINK_OPS_MAX;
-use crate::lab_kit::setting::{
+use crate::lab_kit::problem::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
+use crate::lab_kit::sections::history_link::LINK_OPS_MAX;
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
     state_row,
 };
@@ -148,7 +148,7 @@ mod tests {
     use faultline_model::consistency::generate::long_history;
 
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
 
     #[test]
     fn query_is_canonicalised_and_invalid_values_are_reported() {

@@ -12,10 +12,9 @@ use super::settings::HistoryConfig;
 use super::svg::{self, GRIP, Interaction, OP};
 use super::view_model::{Geometry, Scene, Window, last_tick};
 use super::{results, strings};
-use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::{Controls, PageSlots};
-use crate::lab_kit::session::Session;
-use crate::platform::embed;
+use crate::lab_kit::page_state::session::Session;
 use crate::ui::widgets::placeholder;
 
 /// What the stage is drawn from.

@@ -4,7 +4,7 @@ use faultline_model::consistency::{Model, QUICK_BUDGET, assess_short};
 use yew::prelude::*;
 
 use super::settings::parse_history;
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::table::{head, row, table};
 
 const MODELS: [Model; 3] = [Model::Linearizable, Model::Sequential, Model::Causal];

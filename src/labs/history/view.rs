@@ -10,13 +10,13 @@ use super::settings::HistoryConfig;
 use super::sheet::{SheetProps, use_sheet};
 use super::tabs::{self, HistoryTabProps};
 use super::{exam, fingerprint, long, strings, view_model};
-use crate::lab_kit::editor_controls::{action_button, definition};
-use crate::lab_kit::exam_question::{Question, use_exam};
+use crate::lab_kit::editing::editor_controls::{action_button, definition};
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::layout::use_layout;
-use crate::lab_kit::session::use_session;
+use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::problem::exam_question::{Question, use_exam};
+use crate::platform::browser;
 use crate::platform::navigation::{NavigationKind, use_site};
-use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
 use crate::ui::widgets::{hint, placeholder};
 

@@ -7,8 +7,8 @@ use faultline_model::tick::Tick;
 use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.

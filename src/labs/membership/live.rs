@@ -226,7 +226,7 @@ mod tests {
     use super::*;
     use crate::lab_kit::live::live_summary;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::platform::query::encode_query;
 
     fn report(query: &str) -> String {

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, PercentSetting, Setting,
     SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -270,7 +270,7 @@ impl Config for MembershipConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::sequence_figure::{Sent, Sequence};
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::viz::sketch::Tone;
 
 /// The time between two heartbeats in the figure, and the time that one travels.

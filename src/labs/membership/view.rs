@@ -12,7 +12,7 @@ use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::live::{LiveLab, LiveViewModel};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::finite::{FAULTS_ROW, FiniteRun};
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
 use crate::lab_kit::sim::stored_at;

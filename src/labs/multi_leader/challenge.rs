@@ -6,7 +6,7 @@ use faultline_model::protocols::multi_leader::Conflicts;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
@@ -92,7 +92,7 @@ fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
 mod tests {
     use super::*;
     use crate::content::exercises;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::multi_leader::LAB;
 
     fn run_query(query: &str) -> (MultiConfig, MultiLeaderRun) {

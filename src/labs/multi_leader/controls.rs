@@ -5,9 +5,9 @@ use yew::prelude::*;
 use super::settings::MultiConfig;
 use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
-use crate::lab_kit::controls::fields;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::ui::widgets::{button, hint, panel};
 

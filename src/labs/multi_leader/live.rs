@@ -358,7 +358,7 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn a_reply_carries_both_siblings() {

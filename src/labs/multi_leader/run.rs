@@ -224,7 +224,7 @@ fn is_out_of_order(entry: &Entry, known: &[Dot], all: &[AcceptedWrite]) -> bool 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::scenario::SimConfig;
 
     fn config(query: &str) -> MultiConfig {

@@ -12,7 +12,7 @@ use faultline_model::version::{Dot, VersionVector};
 use faultline_model::world::{Routing, Setup};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, PercentSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
@@ -364,7 +364,7 @@ impl fmt::Display for VectorCounts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
     use faultline_model::version::CausalOrder;
 

@@ -271,7 +271,7 @@ pub fn closed_form(time: Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use expect_test::{Expect, expect};
 
     fn run(query: &str) -> (MultiConfig, MultiLeaderRun) {

@@ -3,8 +3,8 @@
 use faultline_model::protocols::multi_leader::Conflicts;
 use yew::prelude::*;
 
-use crate::lab_kit::sequence_figure::{Sent, Sequence};
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::viz::sketch::Tone;
 
 pub fn theory(conflicts: Conflicts, is_narrow: bool) -> Html {

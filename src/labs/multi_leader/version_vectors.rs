@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::settings::{COUNT_MAX, MultiConfig, VectorCounts};
 use super::strings;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, panel, placeholder, status};
 

@@ -81,7 +81,7 @@ fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun, without_crash: &DeliveryRu
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::once::settings::OnceConfig;
     use faultline_model::delivery_semantics::table;
 

@@ -4,7 +4,7 @@ use faultline_model::delivery_semantics::DeliveryRun;
 
 use super::settings::{OnceConfig, STEPS, TRANSACTIONS};
 use super::{report, strings};
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -35,7 +35,7 @@ mod tests {
     use faultline_model::delivery_semantics::table;
 
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn no_crash_point_is_proved_safe_without_a_crash() {

@@ -4,7 +4,7 @@ use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, KeyScope, Plan,
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
@@ -162,7 +162,7 @@ fn format_retention(retention: &Option<Tick>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

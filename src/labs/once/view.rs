@@ -11,11 +11,10 @@ use super::tabs::{self, OnceTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, strings, svg};
 use crate::content::ViewOption;
-use crate::lab_kit::crash_drag::use_crash_drag;
+use crate::lab_kit::editing::crash_drag::use_crash_drag;
+use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{self, PageSlots};
-use crate::lab_kit::layout::use_layout;
-use crate::lab_kit::session::use_session;
-use crate::platform::embed;
+use crate::lab_kit::page_state::session::use_session;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 
 lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }

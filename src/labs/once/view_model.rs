@@ -211,7 +211,7 @@ mod tests {
 
     use super::StepStatus::{Done, Duplicate, NotDone, RolledBack};
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn picture(query: &str, reveal: Reveal) -> PictureVm {
         let (config, _) = OnceConfig::from_query(query);

@@ -126,7 +126,7 @@ fn factor(thousandths: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn caption_names_the_measure_and_the_cause() {

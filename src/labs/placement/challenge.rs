@@ -4,7 +4,7 @@ use super::example;
 use super::run::{Measure, PlacementRun, QueryKind};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::{choice_name, parse_choice};
 
 /// Evaluates one condition. Returns `None` if its name or value is invalid. A condition on the example is never met

@@ -144,7 +144,7 @@ impl Geometry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::placement::settings::PlacementConfig;
     use crate::ssg::render;
 

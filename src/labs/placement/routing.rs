@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::settings::PlacementConfig;
 use super::strings::routing as strings;
-use crate::lab_kit::side_topic::SideTopic;
+use crate::lab_kit::sections::side_topic::SideTopic;
 use crate::ui::widgets::status;
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
@@ -104,7 +104,7 @@ pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn routing_settings_round_trip_and_omit_defaults() {

@@ -264,7 +264,7 @@ mod tests {
     use faultline_strict_html::{Element, ancestors, parse};
 
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::ssg::render;
 
     #[derive(Properties, PartialEq)]

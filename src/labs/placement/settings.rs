@@ -12,7 +12,7 @@ use super::example::settings::{self as example, Conditional, ExampleConfig};
 use super::example::strings as example_strings;
 use super::run::Measure;
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row, state_row,
 };
@@ -440,7 +440,7 @@ fn parse_import_fingerprint(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use crate::platform::query;
     use expect_test::expect;
 

@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::run::QueuesRun;
 use super::strings::{self, utilisation};
-use crate::lab_kit::queue_page::untypical_run;
+use crate::lab_kit::run_pages::queue_page::untypical_run;
 use crate::ui::format::{self, fixed};
 
 /// Explains the run's response time, or why its queue is unstable. `target` is the p99 target, if it is on screen.
@@ -85,7 +85,7 @@ fn decimal(number: f64, decimals: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::queues::settings::QueuesConfig;
 
     fn run(query: &str) -> std::rc::Rc<QueuesRun> {

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {

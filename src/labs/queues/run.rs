@@ -9,7 +9,7 @@ use faultline_model::queueing::{ArrivalRate, BalancingPolicy, QueueOutcome, Setu
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 
 /// The 99th percentile, as a quantile in millionths.
 pub const P99: u32 = 990_000;

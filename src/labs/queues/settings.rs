@@ -5,10 +5,10 @@ use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, S
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::arrivals::Arrivals;
-use crate::lab_kit::queue_settings::{self, QueueConfig};
-use crate::lab_kit::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::arrivals::Arrivals;
+use crate::lab_kit::settings::queue_settings::{self, QueueConfig};
+use crate::lab_kit::settings::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
     fingerprint_field, lens, row, state_row,
 };
@@ -208,7 +208,7 @@ impl Config for QueuesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

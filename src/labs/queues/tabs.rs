@@ -8,12 +8,12 @@ use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use super::theory::theory;
-use crate::lab_kit::advanced::{ADVANCED, advanced_with};
-use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
-use crate::lab_kit::service_inputs;
-use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, section};
-use crate::lab_kit::theory::MAIN_IDEA;
+use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::run_pages::queue_page::{GUARANTEES, QueueTabProps};
+use crate::lab_kit::sections::theory::MAIN_IDEA;
+use crate::lab_kit::settings::advanced::{ADVANCED, advanced_with};
+use crate::lab_kit::settings::service_inputs;
+use crate::lab_kit::settings::setting::Config;
 
 /// Props of the lazy-loaded views.
 pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;

@@ -5,7 +5,7 @@ use faultline_model::queueing::Setup;
 use yew::prelude::*;
 
 use super::run::QueuesRun;
-use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::{response_time, with_percent_sign};
 
 /// The utilisations of the figure, in per cent. Each halves the idle time of the one before.

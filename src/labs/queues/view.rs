@@ -14,7 +14,7 @@ use super::settings::QueuesConfig;
 use super::strings;
 use super::tabs::{self, QueuesTabProps};
 use crate::content::ViewOption;
-use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
+use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::browser::IS_BROWSER;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;

@@ -9,7 +9,7 @@ use faultline_model::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, 
 use super::run::node_availability;
 use super::settings::QuorumConfig;
 use super::strings::{SLOPPY_NO_OVERLAP, strict};
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 
 /// Maximum number of minimal quorums on a line of the report.
 const LISTED_MAX: usize = 40;

@@ -7,7 +7,7 @@ use faultline_model::maths::wars::Evaluated;
 use super::run::ClosedForm;
 use super::settings::QuorumConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::counterexample::goal;
 

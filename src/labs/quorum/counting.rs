@@ -3,7 +3,7 @@
 use faultline_model::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
 
 use super::settings::{N_MAX, PreferredQuorums, QuorumConfig, STEPS};
-use crate::lab_kit::setting::{Control, SettingValue, SliderSetting};
+use crate::lab_kit::settings::setting::{Control, SettingValue, SliderSetting};
 use crate::lab_kit::sim::live_params::live_setting;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::{parse_count, steps_param};

@@ -300,7 +300,7 @@ mod tests {
     use super::*;
     use crate::lab_kit::live::OpStatus;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::viz::cluster::view_model::Quorums;
 
     #[test]

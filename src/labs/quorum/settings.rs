@@ -10,7 +10,7 @@ use faultline_model::world::Setup;
 
 use super::counting::{self, Counting, LiveSetting, SetsSetting, SizeSetting, VotesSetting};
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
     Setting, SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -379,7 +379,7 @@ impl Config for QuorumConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
     use faultline_model::checks::Property;
 

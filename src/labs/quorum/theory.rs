@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::settings::QuorumConfig;
 use super::{run, strings};
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::frame::tabs::Tab;
+use crate::lab_kit::sections::last_result::LastResult;
+use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::tabs::Tab;
-use crate::lab_kit::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
 use crate::ui::format::{format_thousands, latency, percent, pluralise};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};

@@ -5,8 +5,8 @@ use faultline_model::protocols::raft::SafetyRules;
 use super::run::ElectionStats;
 use super::settings::RaftConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::{Experiment, strings as labels};
 
 /// Evaluates one condition, or returns `None` if this lab does not know it.

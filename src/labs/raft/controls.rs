@@ -5,12 +5,11 @@ use yew::prelude::*;
 
 use super::settings::{EXAMPLES, RULES, RaftConfig};
 use super::{log_editor, strings};
-use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::Mode;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
-use crate::platform::embed;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::controls::basic_fields;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{button, select};

@@ -11,7 +11,7 @@ use super::settings::RaftConfig;
 use super::{narration, run};
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::RAFT;
 use crate::lab_kit::sim::stored_at;

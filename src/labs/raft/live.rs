@@ -246,7 +246,7 @@ fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> Str
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::live_params::phases;
     use crate::lab_kit::sim::scenario::SimConfig;
 

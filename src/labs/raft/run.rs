@@ -51,7 +51,7 @@ impl ElectionStats {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::counterexample::testing::violated_properties;
 
     #[test]

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, PercentSetting, Setting,
     SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
@@ -280,7 +280,7 @@ impl Config for RaftConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -129,7 +129,7 @@ pub fn goal_missing(label: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn a_bystander_is_no_rival() {

@@ -4,7 +4,7 @@ use faultline_model::protocols::raft::Raft;
 use yew::prelude::*;
 
 use super::narration::name;
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::panel;
 use crate::viz::primitives::text;

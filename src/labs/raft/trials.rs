@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::settings::RaftConfig;
 use super::strings;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::jobs::{self, use_job_if};
 use crate::ui::widgets::{button, dynamic_text, hint};

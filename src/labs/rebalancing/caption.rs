@@ -126,7 +126,7 @@ fn balance(state: &State) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::rebalancing::run::RebalancingRun;
 
     #[test]

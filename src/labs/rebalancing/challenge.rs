@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use super::run::RebalancingRun;
 use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 use crate::ui::format::{duration_against, fixed_against, format_thousands};
 

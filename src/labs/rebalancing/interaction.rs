@@ -9,8 +9,8 @@ use super::photos::{self, JOIN};
 use super::picture::{Frame, Handlers, photo_at, picture, ring_geometry};
 use super::settings::RebalancingConfig;
 use super::view_model::ViewModel;
-use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
-use crate::lab_kit::session::Session;
+use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::hash_ring::is_near;
 use crate::viz::sketch::arrow_step;
 

@@ -5,7 +5,7 @@ use faultline_model::placement::overload::{self, DURATION_S, Decider, Overload, 
 use yew::prelude::*;
 
 use super::strings::overload as strings;
-use crate::lab_kit::side_topic::SideTopic;
+use crate::lab_kit::sections::side_topic::SideTopic;
 use crate::ui::widgets::status;
 use crate::viz::chart::{Axis, Chart, Series, chart};
 

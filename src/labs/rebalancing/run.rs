@@ -287,7 +287,7 @@ pub fn clients(config: &RebalancingConfig, result: &SchemeResult) -> Option<Vec<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn separately_computed_schemes_give_the_same_run() {

@@ -10,7 +10,7 @@ use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 
 use super::photos::{self, PHOTOS};
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue, SliderSetting,
     TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -604,7 +604,7 @@ fn format_weights(weights: &[Node]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -6,7 +6,7 @@ use super::run::RebalancingRun;
 use super::settings::{KeySet, RebalancingConfig, SchemeKind};
 use super::strings;
 use super::view_model::{Photo, ViewModel};
-use crate::lab_kit::theory::{self, Chapter};
+use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::viz::primitives::text;
 use crate::viz::sketch::{self, Tone, chip};
 

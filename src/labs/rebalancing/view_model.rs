@@ -217,7 +217,7 @@ fn load(before: &State, stage: Option<&Stage>, nth: usize) -> Load {
 #[cfg(test)]
 pub mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     pub fn view_model(query: &str, is_asking: bool) -> ViewModel {
         let (config, warnings) = RebalancingConfig::from_query(query);

@@ -3,7 +3,7 @@
 use super::scripts::Example;
 use super::settings::{LogConfig, VERSIONS};
 use super::{run, strings};
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.

@@ -141,7 +141,7 @@ mod tests {
     use super::*;
     use crate::content;
     use crate::lab_kit::page_state::scene;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn pressing_the_first_empty_entry_leads_through_the_story() {

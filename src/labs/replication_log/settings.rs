@@ -3,7 +3,7 @@
 use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SettingValue, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
@@ -190,7 +190,7 @@ impl SettingValue<LogConfig> for Statements {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -361,7 +361,7 @@ mod tests {
     use super::*;
     use crate::content;
     use crate::lab_kit::page_state::scene;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::replication_log::run::replication;
     use crate::labs::replication_log::scripts::EXAMPLES;
     use crate::labs::replication_log::settings::{LOG_FORMATS, LogConfig};

@@ -7,7 +7,7 @@ use super::settings::{LogConfig, LogFormat};
 use super::svg::{ENTRY_SIZE, entry};
 use super::view_model::Line;
 use super::{run, strings};
-use crate::lab_kit::theory::{self, Chapter};
+use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::format::format_thousands;
 use crate::viz::primitives::text;

@@ -10,10 +10,10 @@ use super::svg::{Offers, render};
 use super::tabs::{self, LogTabProps};
 use super::view_model::{Concealed, LogPicture};
 use super::{run, strings};
+use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{PageSlots, caption_of};
-use crate::lab_kit::layout::use_layout;
-use crate::lab_kit::session::{Session, use_session};
-use crate::platform::{browser, embed};
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::term::with_emphasis;
 

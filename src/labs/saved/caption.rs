@@ -96,7 +96,7 @@ fn cause(snapshot: &Snapshot) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn caption_describes_the_outcome_in_the_picture() {

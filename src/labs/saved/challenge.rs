@@ -6,7 +6,7 @@ use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
 use super::settings::SavedConfig;
 use super::step_order::STEPS;
 use super::{report, strings};
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoint]) -> Option<Condition> {

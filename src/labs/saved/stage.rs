@@ -8,8 +8,8 @@ use super::settings::SavedConfig;
 use super::step_order::STEPS;
 use super::svg::Picture;
 use super::view_model::Snapshot;
-use crate::lab_kit::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
-use crate::lab_kit::session::Session;
+use crate::lab_kit::editing::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::sketch::{self, arrow_step};
 
 const HANDLE: &str = "data-handle";

@@ -318,7 +318,7 @@ mod tests {
 
     #[test]
     fn a_program_that_acknowledges_before_its_fsync_has_no_durable_throughput() {
-        use crate::lab_kit::setting::Config;
+        use crate::lab_kit::settings::setting::Config;
         let rate = |query| per_second(&SavedConfig::from_query(query).0);
         assert!(rate("order=pages-saved-forcepages").starts_with("none"));
         assert_eq!(rate("order=pages-forcepages-saved"), "200");

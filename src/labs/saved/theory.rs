@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::settings::SavedConfig;
 use super::strings;
-use crate::lab_kit::theory::{self, Chapter};
+use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::viz::primitives::text;
 use crate::viz::sketch::{self, SMALL, Tone, chip};
 

@@ -149,7 +149,7 @@ pub fn tally(results: &mut dyn Iterator<Item = RecoveryResult>) -> [usize; 4] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     fn config(query: &str) -> SavedConfig {
         SavedConfig::from_query(query).0

@@ -10,7 +10,7 @@ use faultline_model::trace::Recording;
 use super::run::{self, FailoverCost, n_leader_crashes};
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::{Experiment, strings as labels};
@@ -120,7 +120,7 @@ fn parse_ms_as_us(text: &str) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::content::exercises;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
     fn unmet_conditions(id: &str, settings: &[(&str, &str)]) -> Vec<String> {

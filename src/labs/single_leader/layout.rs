@@ -134,7 +134,7 @@ mod tests {
 
     use super::*;
     use crate::lab_kit::live::{LiveLab, user_actions};
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::live_params::phases;
     use crate::labs::single_leader::settings::LeaderConfig;
     use crate::viz::cluster::labels::{PARTITION, visible_labels};

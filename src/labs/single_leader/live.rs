@@ -260,7 +260,7 @@ fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder, config: &LeaderConfig
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::live_params::phases;
 
     #[test]

@@ -207,7 +207,7 @@ mod tests {
 
     #[test]
     fn write_latency_matches_the_closed_form() {
-        use crate::lab_kit::setting::Config;
+        use crate::lab_kit::settings::setting::Config;
         for (query, us) in [("", 2_000), ("acks=1", 6_000), ("acks=2&lat=7ms", 16_000), ("service=5ms", 7_000)] {
             let query = format!("{query}&failover=off&do=0 write c0 r0 x=1");
             let config = LeaderConfig::from_query(&query).0;

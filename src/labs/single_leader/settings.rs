@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::strings;
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
     TextSetting, fingerprint_field, lens, row,
 };
@@ -301,7 +301,7 @@ fn format_standby(startup: &Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::settings::LeaderConfig;
-use crate::lab_kit::sequence_figure::{Sent, Sequence};
-use crate::lab_kit::theory::{Chapter, main_idea};
+use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
+use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::viz::sketch::Tone;
 
 pub fn theory(config: &LeaderConfig, is_narrow: bool) -> Html {

@@ -9,7 +9,7 @@ use super::tabs;
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
 use crate::lab_kit::sim::stored_at;

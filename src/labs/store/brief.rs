@@ -12,7 +12,7 @@ use super::exhibit::{Drills, Exhibit};
 use super::settings::{StoreConfig, Test};
 use super::words::{self, stored_gb, terabytes};
 use crate::content::{self, Exercise};
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::page_state::scene;
 use crate::platform::query_values::{parse_duration_in, parse_percent};
 use crate::ui::format::{pluralise, with_percent_sign};

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::settings::{StoreConfig, Test};
 use crate::content::Requirement;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::page_state::session::Session;
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
 
 /// How long each stop of the tour is shown, in milliseconds.

@@ -10,9 +10,9 @@ use super::exhibit::Exhibit;
 use super::playable::Playable;
 use super::query::TIME_MAX;
 use super::settings::StoreConfig;
-use crate::lab_kit::autoplay::use_autoplay;
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Mode, scene};
-use crate::lab_kit::session::Session;
 use crate::viz::playback::{PlaySegment, Playhead, use_timeline};
 
 /// Returns the time at which the text stops the run, if it does.

@@ -11,9 +11,9 @@ use yew::prelude::*;
 use super::picture::rings;
 use super::settings::StoreConfig;
 use super::{words, working};
-use crate::lab_kit::equation::Equation;
+use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::{self, Expected, Part, Problem, ProblemSource, SetQuestion};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::format::{join_words, pluralise};
 use crate::ui::lazy::lazy_view;
 

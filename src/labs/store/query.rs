@@ -13,7 +13,7 @@ use faultline_model::store::{
 use faultline_model::tick::Tick;
 
 use super::settings::{SIZES, StoreConfig, Test};
-use crate::lab_kit::setting::{Config, FINGERPRINT_KEY};
+use crate::lab_kit::settings::setting::{Config, FINGERPRINT_KEY};
 use crate::platform::number::is_ambiguous;
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{

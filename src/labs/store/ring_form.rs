@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::query::{Invalid, value, with_values};
 use super::settings::StoreConfig;
-use crate::lab_kit::lockable::Lockable;
-use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::ui::text_field::error_sentence;
 use crate::ui::widgets::select_options;

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 
 use super::query::{self, LEVELS, PLACEMENTS};
 use super::words;
-use crate::lab_kit::setting::{Config, Control, Setting, SettingValue, fingerprint_field, row, state_row};
+use crate::lab_kit::settings::setting::{Config, Control, Setting, SettingValue, fingerprint_field, row, state_row};
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryWarning;
 use crate::platform::query_values::parse_count;

@@ -13,7 +13,7 @@ use crate::content;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::problem::Expected;
 use crate::lab_kit::problem::testing::{self, check_answers, check_generated};
-use crate::lab_kit::setting::Config;
+use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::encode_query;
 use crate::viz::playback::Timeline;
 

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::picture::rings;
 use super::scorecard::diagram_link;
 use super::words;
-use crate::lab_kit::theory::{self, Chapter};
+use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::ui::format::{probability, with_percent_sign};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::term::with_terms;

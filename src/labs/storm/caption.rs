@@ -151,7 +151,7 @@ fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
     use crate::labs::storm::run::outcome;
     use crate::labs::storm::settings::StormConfig;
 

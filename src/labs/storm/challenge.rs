@@ -5,7 +5,7 @@ use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, ServiceOutcom
 use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &ServiceOutcome) -> Option<Condition> {

@@ -7,7 +7,7 @@ use faultline_model::job;
 use faultline_model::retry_storm::{Event, EventKind, Recovery, SLOT, ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sections::last_result::LastResult;
 use crate::viz::playback::event_list;
 use crate::viz::playback::trace_index::TraceIndex;
 

@@ -4,10 +4,10 @@ use faultline_model::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBack
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{
+use crate::lab_kit::settings::service_inputs::{
     NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
 };
-use crate::lab_kit::setting::{
+use crate::lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, IntegerSetting, Lens, SeedSetting, Setting,
     SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row, state_row,
 };
@@ -300,7 +300,7 @@ impl SettingValue<StormConfig> for Seconds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::session::testing;
+    use crate::lab_kit::page_state::session::testing;
     use expect_test::expect;
 
     #[test]

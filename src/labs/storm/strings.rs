@@ -12,7 +12,7 @@ use faultline_model::tick::Tick;
 use super::mitigations::TrialResult;
 use super::run::{events, recovers_by_chance, sheds_when_healthy, times_out_when_healthy};
 use super::view_model::ServerState;
-use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
+use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
     counted, duration_against, exact_duration, fixed, format_thousands, percent_rounded_down, pluralise,
     pluralise_large, short_seconds,

@@ -4,7 +4,7 @@ use faultline_model::maths::storm::load_in_storm;
 use faultline_model::retry_storm::Settings;
 use yew::prelude::*;
 
-use crate::lab_kit::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::format_thousands;
 
 pub fn theory(settings: &Settings) -> Html {

@@ -499,7 +499,7 @@ mod tests {
 
     #[test]
     fn a_queue_that_is_always_too_short_gets_one_label_on_both_sides_of_the_outage() {
-        use crate::lab_kit::setting::Config;
+        use crate::lab_kit::settings::setting::Config;
         for query in ["run=60s&queue=1", "run=60s&queue=1&pause=jitter"] {
             let settings = crate::labs::storm::settings::StormConfig::from_query(query).0.run;
             let notes = curves(&settings, &run::outcome(&settings), &WIDE).notes;

@@ -4,7 +4,7 @@ import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
 
-/** `URL_DEBOUNCE_MS` in src/lab_kit/address_bar.rs. */
+/** `URL_DEBOUNCE_MS` in src/lab_kit/page_state/address_bar.rs. */
 const DEBOUNCE_MS = 300;
 
 test("a URL write that is due during a navigation does not undo it", async ({ page }) => {

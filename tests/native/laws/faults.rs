@@ -1,6 +1,6 @@
 //! Random faults and requests, in the notation of `do=`.
 
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline_model::prng::SimRng;
 use faultline_model::store::node_name;
 use rand::RngExt;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline::lab_kit::setting::{Config, Control, Setting};
+use faultline::lab_kit::settings::setting::{Config, Control, Setting};
 use faultline::platform::number::Quantity;
 use faultline::platform::query::encode_query;
 use faultline::{content, labs};

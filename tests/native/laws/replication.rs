@@ -1,6 +1,6 @@
 //! The laws of the labs that simulate a cluster.
 
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::lab_kit::sim::live_params::config_at;
 use faultline::labs::quorum;
 use faultline_model::ids::Endpoint;

@@ -1,6 +1,6 @@
 //! The laws of the key-value store.
 
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::store::Spec;
 use faultline_model::store::{Epoch, RequestRecord, Status, StoreRun};
 use faultline_model::tick::Tick;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 
 use crate::page_tests::page::{Page, open};
 

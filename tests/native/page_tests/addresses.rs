@@ -2,7 +2,7 @@
 
 use faultline::content;
 use faultline::lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, scene};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::{commit, healing, quorum};
 
 use super::page::{open, press, set};

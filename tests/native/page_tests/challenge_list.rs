@@ -2,7 +2,7 @@
 
 use faultline::content;
 use faultline::lab_kit::page_state::{HostOptions, PageState};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::quorum;
 use faultline::platform::embed;
 

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline::content::{self, strip_terms};
-use faultline::lab_kit::history_link::operations_of;
 use faultline::lab_kit::live::{LiveLab, user_actions};
 use faultline::lab_kit::page_state::{Move, PageState, scene};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::sections::history_link::operations_of;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::lab_kit::sim::live_params::phases;
 use faultline::labs::{cap, membership, multi_leader, quorum, raft, single_leader};
 use faultline::viz::cluster::actions::UserActionKind;

@@ -2,7 +2,7 @@
 
 use faultline::content;
 use faultline::lab_kit::page_state::scene;
-use faultline::lab_kit::setting::{Config, Control, Setting};
+use faultline::lab_kit::settings::setting::{Config, Control, Setting};
 use faultline::platform::number::{Quantity, normalise};
 
 const MILLISECONDS: [(&str, f64); 6] =

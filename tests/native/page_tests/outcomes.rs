@@ -2,7 +2,7 @@
 
 use faultline::content::{self, strip_terms};
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, scene};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::{availability, cap, commit, quorum};
 use faultline::viz::cluster::actions::UserActionKind;
 use faultline_model::tick::Tick;

@@ -2,7 +2,7 @@
 
 use faultline::app::{App, AppProps};
 use faultline::lab_kit::page_state::{Action, HostOptions, Move, PageState};
-use faultline::lab_kit::setting::{Config, Control};
+use faultline::lab_kit::settings::setting::{Config, Control};
 use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;
 use faultline::ssg::render;

@@ -3,7 +3,7 @@
 
 use faultline::content::{self, Exercise};
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, scene};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 
 use super::page::{Page, open, press};
 use crate::evidence::presets;

@@ -2,7 +2,7 @@
 
 use faultline::content;
 use faultline::lab_kit::page_state::{Action, Move};
-use faultline::lab_kit::setting::{Config, Control, Prominence, Setting};
+use faultline::lab_kit::settings::setting::{Config, Control, Prominence, Setting};
 use faultline::labs::{placement, storm};
 use faultline::platform::query;
 

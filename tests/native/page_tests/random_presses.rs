@@ -3,7 +3,7 @@
 
 use faultline::content::{self, Exercise};
 use faultline::lab_kit::page_state::{Action, KEYS, Mode, Move, PageState, Phase, scene};
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::viz::cluster::actions::UserActionKind;
 use faultline_model::prng;
 use faultline_model::tick::Tick;

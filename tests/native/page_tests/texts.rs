@@ -1,6 +1,6 @@
 //! What a lab's page says for a query. A test that only reads text belongs here, rather than in a browser.
 
-use faultline::lab_kit::setting::Config;
+use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::{availability, cache, commit, membership, quorum, saved};
 use faultline::platform::query::encode_query;
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{SearchButton, SearchRequest, searchable, settings_key, strings};
 use crate::content::Exercise;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;

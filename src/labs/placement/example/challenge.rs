@@ -1,7 +1,7 @@
 //! Evaluates the conditions of the goals that are set in the example.
 
 use super::settings::ExampleConfig;
-use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::guide::challenges::Condition;
 use crate::ui::format::pluralise;
 
 /// Evaluates one condition. Returns `None` if its name or value is invalid.

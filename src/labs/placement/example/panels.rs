@@ -8,7 +8,7 @@ use super::settings::{ExampleConfig, Requests};
 use super::strings;
 use super::svg::{Interaction, keys_and_axis};
 use super::view_model::{AXIS_HEIGHT, Geometry, Scene};
-use crate::lab_kit::theory::{self, Chapter};
+use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
 use crate::viz::primitives::text;

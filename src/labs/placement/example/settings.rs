@@ -4,7 +4,7 @@ use faultline_model::placement::example::{Axis, ExampleOutcome, KeySet, Ranges, 
 use faultline_model::prng::{Fnv1a, base32_id};
 
 use super::super::settings::PlacementConfig;
-use crate::lab_kit::setting::{Control, SettingValue};
+use crate::lab_kit::settings::setting::{Control, SettingValue};
 use crate::platform::query::truncate;
 use crate::platform::query_values::Choices;
 
@@ -254,8 +254,8 @@ mod tests {
 
     use super::*;
     use crate::lab_kit::page_state::scene;
-    use crate::lab_kit::session::testing;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::page_state::session::testing;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn invalid_and_inapplicable_values_are_reported() {

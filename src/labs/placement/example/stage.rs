@@ -11,9 +11,8 @@ use super::settings::ExampleConfig;
 use super::strings;
 use super::svg::{self, Interaction, KEY, KEY_ROW};
 use super::view_model::{Geometry, Scene};
-use crate::lab_kit::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
-use crate::lab_kit::session::Session;
-use crate::platform::embed;
+use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::page_state::session::Session;
 use crate::viz::sketch;
 
 /// The attribute with a boundary's index.

@@ -9,8 +9,7 @@ use super::super::counting::{Counting, Sets};
 use super::super::settings::QuorumConfig;
 use super::{QuorumSession, scenes};
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::switch_field::switch_field;
-use crate::platform::embed;
+use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::widgets::{placeholder, select};
 
 /// A textbook quorum system.

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::super::settings::QuorumConfig;
 use super::QuorumSession;
-use crate::lab_kit::layout::reveal_picture;
+use crate::lab_kit::frame::layout::reveal_picture;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::scenario::Scenario;
-use crate::platform::{browser, embed};
+use crate::platform::browser;
 
 /// Returns a live run of these settings without any fault, in which Ben reads.
 pub fn from_start(config: &QuorumConfig) -> QuorumConfig {

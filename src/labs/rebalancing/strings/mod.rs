@@ -639,7 +639,7 @@ pub mod overload {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn a_single_transfer_is_singular() {

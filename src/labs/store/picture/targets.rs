@@ -9,7 +9,6 @@ use super::ring_panel::{chip, tracks};
 use super::shapes::{disc, glyph, rect};
 use super::sites::{corner, is_cut};
 use crate::labs::store::words;
-use crate::platform::embed;
 use crate::ui::icon;
 use crate::viz::cluster::hit_targets::roving_keys;
 use crate::viz::cluster::layout::{Point, Rect};

@@ -8,7 +8,7 @@ use super::form::policy_names;
 use super::lab_links::{self, LabLink};
 use super::recommendations::limits;
 use super::rounding::{self, duration, duration_against, percent_against};
-use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
+use crate::lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use crate::ui::format::exact_percent;
 use crate::ui::format::{exact_duration, format_thousands};
 

@@ -3,8 +3,8 @@
 use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, SERVERS_MAX, Service};
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::prometheus_rules::percent;
-use crate::lab_kit::service_inputs::LOAD_RANGE;
+use crate::lab_kit::sections::prometheus_rules::percent;
+use crate::lab_kit::settings::service_inputs::LOAD_RANGE;
 use crate::ui::format::format_thousands;
 
 // The labs' limits. A test opens the links at each of them.

@@ -17,7 +17,7 @@ use self::assessment::Assessment;
 use self::findings::{Finding, Severity};
 use self::form::Edit;
 use self::lab_links::LabLink;
-use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
+use crate::lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use crate::pages::common::query_state::use_query_state;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;

@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use crate::content::Scene;
 use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
-use crate::lab_kit::setting::FINGERPRINT_KEY;
+use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
 use crate::lab_kit::sim::quorums::REPLIED_FIRST;
 use crate::labs;
 use crate::platform::browser;

@@ -1,0 +1,91 @@
+//! The Share button, which hands the lab's state to the Share dialogue. Also the notice that a permalink's run differs
+//! in this version.
+//!
+//! Scripts get the link and the result by pressing two hidden buttons. An embed's `ask()` and printing do so.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::{close_menu, menu_keys};
+use crate::lab_kit::guest::RunHandle;
+use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
+use crate::platform::query::with_value;
+use crate::platform::route::Route;
+use crate::platform::share_request::{ShareRequest, SharedRun};
+use crate::platform::{attachment, browser, permalink};
+use crate::ui::notice::notice;
+use crate::ui::portal::PortalTo;
+
+/// The button's name.
+pub const SHARE: &str = "Share";
+
+/// Renders the button into the frame's bar and menu.
+pub fn share_button(run: &RunHandle) -> Html {
+    let for_script = |name: &'static str, text: fn(&RunHandle) -> String| {
+        let run = run.clone();
+        let onclick = Callback::from(move |_| browser::call_script("faultline-taken", &[("text", &text(&run))]));
+        html! { <button type="button" {name} aria-label={name} hidden=true {onclick}></button> }
+    };
+    let link = |run: &RunHandle| browser::absolute_url(&run.layout.site.href(&Route::lab(run.layout.lab), &query(run)));
+    let onclick = {
+        let run = run.clone();
+        Callback::from(move |_| {
+            close_menu();
+            run.layout.site.share.emit(request(&run));
+        })
+    };
+    // Events in a portal do not reach the menu around it.
+    let onkeydown = menu_keys();
+    let button = html! { <button type="button" class="flat take" aria-haspopup="dialog" {onclick} {onkeydown}>{ SHARE }</button> };
+    html! {
+        <div class="take" hidden=true>
+            { for run.layout.share_hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }
+            { for_script("link", link) }
+            { for_script("report", |run| (run.shared.report)()) }
+        </div>
+    }
+}
+
+/// Returns the query of the page's mode and its run, with the run's fingerprint.
+fn query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
+    let (mode, scene) = (&layout.mode_query, (shared.permalink)());
+    if mode.is_empty() { scene } else { format!("{mode}&{scene}") }
+}
+
+fn request(run: &RunHandle) -> ShareRequest {
+    let RunHandle { layout, shared, .. } = run;
+    let story = layout.own_story.filter(|_| layout.mode.is_story());
+    ShareRequest {
+        route: Route::lab(layout.lab),
+        query: story.map_or_else(|| query(run), |story| format!("{}={}", attachment::STORY, story.link)),
+        story: story.cloned().map(Rc::new),
+        run: Some(SharedRun {
+            question_query: question_query(run),
+            report: (shared.report)(),
+            no_link: layout.no_link,
+        }),
+    }
+}
+
+/// Returns the query of the scene without its outcome. A live run stops before the result of its last request.
+fn question_query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
+    let scene = with_value(&(shared.permalink)(), FINGERPRINT_KEY, None);
+    match shared.events.as_ref().zip(layout.playhead()).filter(|_| !layout.is_asking()) {
+        Some((events, playhead)) => {
+            let until = events(Tick::ZERO).question_time(Tick::ZERO, playhead.now());
+            with_value(&with_value(&scene, "at", None), "live", Some(&until.compact()))
+        }
+        None => scene,
+    }
+}
+
+/// Renders a notice if the fingerprint or version in the URL differs from the current run's. `actual` is called only if
+/// the URL has a fingerprint.
+pub fn fingerprint_notice(expected: Option<&str>, actual: impl FnOnce() -> String) -> Html {
+    match expected.and_then(|expected| permalink::mismatch_warning(expected, &actual())) {
+        Some((title, text)) => notice(title, html! { <p>{ text }</p> }),
+        None => html! { <div hidden=true></div> },
+    }
+}

@@ -1,0 +1,258 @@
+//! The tabs of a lab's panel. Each lab declares its sections in a table, and at most one tab is open.
+//!
+//! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
+//! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
+//! them there.
+//!
+//! A lab's goals are judged by code in the same chunk, but appear beside the picture.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::Room;
+use super::layout::LabLayout;
+use super::share::share_button;
+use crate::lab_kit::guest::{RunHandle, Shared};
+use crate::lab_kit::guide::challenges::{Condition, Judge, challenge_panel};
+use crate::platform::embed;
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::{Deferred, Memo};
+use crate::ui::widgets::{fold, hint};
+
+/// A tab of the panel, other than the guide.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    /// What is true of any run.
+    Theory,
+    /// The details of the run in the picture.
+    Run,
+    /// The settings that are not beside the picture.
+    Settings,
+    /// How the result follows from the settings.
+    Working,
+}
+
+impl Tab {
+    /// Returns the DOM id of the tab's sections.
+    pub fn id(self) -> &'static str {
+        match self {
+            Tab::Theory => "tab-theory",
+            Tab::Run => "tab-run",
+            Tab::Settings => "tab-settings",
+            Tab::Working => "tab-working",
+        }
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Tab::Theory => "Theory",
+            Tab::Run => "This run",
+            Tab::Settings => "Settings",
+            Tab::Working => "Working",
+        }
+    }
+}
+
+pub const REAL_SYSTEM: &str = "On a real system";
+const CONCEALED: &str = "This could give the answer away. It appears once the question has been answered.";
+
+/// A lab's sections, rendered from props `V`.
+pub struct TabSet<V: 'static> {
+    pub sections: &'static [Section<V>],
+    /// Describes the run as text, for copying.
+    pub report: fn(&V) -> String,
+    /// Evaluates a goal's condition from its name and value. Returns `None` if either is unknown.
+    pub condition: fn(&V, &str, &str) -> Option<Condition>,
+}
+
+/// A section of a tab, or of the open goal.
+pub struct Section<V> {
+    /// `None` for the open goal.
+    tab: Option<Tab>,
+    /// Whether a simulator lab shows it in a live run too. Goals and "This run" describe a finite scenario.
+    pub is_also_live: bool,
+    summary: &'static str,
+    view: RenderFn<V>,
+    is_dynamic: bool,
+    is_offered: fn(&V) -> bool,
+}
+
+/// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
+/// that identify it, or empty; `view` renders the section with its heading.
+pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
+    Section {
+        tab: Some(tab),
+        is_also_live: !matches!(tab, Tab::Run),
+        summary,
+        view,
+        is_dynamic: false,
+        is_offered: |_| true,
+    }
+}
+
+/// Creates a section that is not memoised, because it also depends on the playhead or a running job.
+pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
+    Section {
+        tab: Some(tab),
+        is_also_live: !matches!(tab, Tab::Run),
+        summary,
+        view,
+        is_dynamic: true,
+        is_offered: |_| true,
+    }
+}
+
+/// Creates a section that exists only while `is_offered` holds.
+pub const fn optional_section<V>(
+    tab: Tab,
+    summary: &'static str,
+    is_offered: fn(&V) -> bool,
+    view: RenderFn<V>,
+) -> Section<V> {
+    Section { is_offered, ..section(tab, summary, view) }
+}
+
+/// Creates a section that appears below the open goal.
+pub const fn goal_section<V>(view: RenderFn<V>) -> Section<V> {
+    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: true, is_offered: |_| true }
+}
+
+impl<V> Section<V> {
+    /// Leaves a section out of a live run, whose requests are not among its steps.
+    pub const fn finite_only(self) -> Self {
+        Section { is_also_live: false, ..self }
+    }
+
+    /// Shows a section of "This run" in a live run too.
+    pub const fn also_live(self) -> Self {
+        Section { is_also_live: true, ..self }
+    }
+}
+
+impl<V> TabSet<V> {
+    /// Returns the judge of the finished run in `props`, which `memo_key` identifies.
+    pub fn judge(&self, props: &Rc<V>, memo_key: &str) -> Judge {
+        let (props, condition) = (props.clone(), self.condition);
+        Judge::Finished {
+            memo_key: memo_key.into(),
+            condition: Rc::new(move |name, value| condition(&props, name, value)),
+        }
+    }
+}
+
+/// A section with its rendered content.
+pub struct RenderedSection {
+    tab: Option<Tab>,
+    summary: &'static str,
+    content: Html,
+}
+
+impl RenderedSection {
+    /// Folds the section under its summary, if it has one.
+    pub fn folded(self) -> RenderedSection {
+        if self.summary.is_empty() {
+            return self;
+        }
+        RenderedSection { content: fold(self.summary, self.content), ..self }
+    }
+}
+
+impl LabLayout {
+    /// Renders all tabs. `memo_key` identifies the settings and the run, and `permalink` computes their query string.
+    pub fn render_tabs<V: Clone + 'static>(
+        &self,
+        props: &V,
+        tab_set: &TabSet<V>,
+        memo_key: &str,
+        permalink: fn(&V) -> String,
+    ) -> Html {
+        let (props, report) = (Rc::new(props.clone()), tab_set.report);
+        let (sections, link_props) = (self.render_sections(&props, tab_set.sections, memo_key), props.clone());
+        let judge = tab_set.judge(&props, memo_key);
+        self.tab_bar(sections, Shared::new(move || permalink(&link_props), move || report(&props)), judge)
+    }
+
+    /// Renders the content of each section.
+    pub fn render_sections<'a, V: 'static>(
+        &self,
+        props: &Rc<V>,
+        sections: impl IntoIterator<Item = &'a Section<V>>,
+        memo_key: &str,
+    ) -> Vec<RenderedSection> {
+        let render = |&Section { tab, summary, view, is_dynamic, .. }: &Section<V>| {
+            let props = props.clone();
+            let content = self.content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
+            RenderedSection { tab, summary, content }
+        };
+        sections.into_iter().filter(|section| (section.is_offered)(props)).map(render).collect()
+    }
+
+    fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
+        let is_open = tab.is_none_or(|tab| self.is_open(tab));
+        // What an open section's buttons do depends on the mode.
+        let open_in = is_open.then_some(&self.mode_query);
+        let memo_key = memo_key.map(|memo_key| format!("{memo_key} {open_in:?} {}", self.viewport.is_narrow));
+        let deferred = (!is_open).then_some(Deferred { selector: ".drawer:not(.open)", is_playing: false });
+        html! { <Memo {memo_key} {view} {deferred} /> }
+    }
+
+    /// Returns the classes of an element that only `tab` shows.
+    pub(crate) fn drawer_class(&self, tab: Tab) -> Classes {
+        classes!("drawer", self.is_open(tab).then_some("open"))
+    }
+
+    /// Renders the tabs' sections, the Share button, and the challenges or the story editor.
+    pub fn tab_bar(&self, sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
+        let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
+        let share = self.editor.is_none().then(|| share_button(&run));
+        let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
+        let contents = |tab: Option<Tab>| {
+            let is_withheld = match tab {
+                Some(Tab::Theory) => !self.access.shown.theory,
+                Some(Tab::Run) => !self.access.shown.run,
+                _ => false,
+            };
+            if is_withheld {
+                return withheld();
+            }
+            // Keyed by summary, because a live run and a finite scenario have different sections.
+            let content = |(nth, section): (usize, &RenderedSection)| {
+                html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
+            };
+            sections_of(tab).enumerate().map(content).collect::<Html>()
+        };
+        let drawer =
+            |tab: Tab| html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> };
+        html! {
+            <div class="drawers">
+                { for [Tab::Settings, Tab::Run, Tab::Theory].map(drawer) }
+                { for share }
+                { self.editor.as_ref().map_or_else(|| challenge_panel(self, judge, contents(None)), |editor| editor.emit(run)) }
+            </div>
+        }
+    }
+}
+
+/// Renders the note that replaces a tab's sections during a question.
+pub(crate) fn withheld() -> Html {
+    html! { <div class="section withheld">{ hint(CONCEALED) }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct OpenTabProps {
+    pub room: Room,
+    pub tab: Option<Tab>,
+}
+
+/// Opens a tab when a link asks for something in it.
+#[component]
+pub fn OpenTab(OpenTabProps { room, tab }: &OpenTabProps) -> Html {
+    let room = room.clone();
+    use_effect_with(*tab, move |tab| {
+        if tab.is_some() && room.tab().is_none() && !embed::hides("panels") {
+            room.open(*tab);
+        }
+    });
+    Html::default()
+}

@@ -1,0 +1,121 @@
+//! An open goal: its sentence, what is left to do, its controls and, once it is reached, the takeaway.
+
+use yew::prelude::*;
+
+use super::judge::{Condition, Judgement};
+use super::list::{heading, onward};
+use crate::content::{Exercise, Requirement};
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::guide::choices::goal_reached;
+use crate::lab_kit::page_state::{Help, Move};
+use crate::lab_kit::settings::controls::brought_controls;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+
+pub const HINT: &str = "Give me a hint";
+pub const SHOW: &str = "Show me";
+const SHOWN: &str = "One way to do it";
+const RESUME: &str = "This is set up for you: resume the run to watch it.";
+const TRY: &str = "Try it myself";
+
+/// A goal, and how far the student is with it.
+pub struct GoalView<'a> {
+    pub layout: &'a LabLayout,
+    pub goal: &'a Exercise,
+    pub help: Help,
+    pub judgement: &'a Judgement,
+    pub is_reached: bool,
+    /// Whether the judgement still lacks the results of the current settings, or is ahead of the picture.
+    pub is_pending: bool,
+}
+
+/// Renders the controls that the open goal brings, and the lab's own `sections`.
+pub fn goal_controls(layout: &LabLayout, sections: Html) -> Html {
+    html! { <div class="goal-controls">{ brought_controls(&layout.brought) }{ sections }</div> }
+}
+
+impl GoalView<'_> {
+    pub fn view(&self) -> Html {
+        let GoalView { layout, goal, help, is_reached, .. } = *self;
+        // A live solution schedules its faults, so a paused run shows nothing of it.
+        let is_paused = layout.playhead().is_some_and(|playhead| playhead.is_open_ended() && !playhead.is_playing);
+        let hint = match help {
+            _ if is_reached => String::new(),
+            Help::None => String::new(),
+            Help::Solution if is_paused => format!("{} {RESUME}", goal.hint),
+            Help::Hint | Help::Solution => goal.hint.clone(),
+        };
+        html! {
+            <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
+                { heading(layout, goal) }
+                <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
+                { checks(self.judgement, self.is_pending) }
+                { pips(self.judgement, is_reached) }
+                <div class="words" aria-live="polite">
+                    <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(&hint) }</p>
+                    <div>{ for is_reached.then(|| self.takeaway()) }</div>
+                </div>
+                <div class="moves">{ for self.buttons() }</div>
+            </section>
+        }
+    }
+
+    fn takeaway(&self) -> Html {
+        let verdict = match self.help {
+            Help::Solution => html! { <p class="verdict right">{ dynamic_text(SHOWN) }</p> },
+            _ => goal_reached(),
+        };
+        html! { <div class="takeaway">{ verdict }<p>{ with_terms(&self.goal.takeaway) }</p></div> }
+    }
+
+    fn buttons(&self) -> Vec<Html> {
+        let GoalView { layout, goal, help, is_reached, .. } = *self;
+        // An embed's locks would bend the goal's own start and solution.
+        let loading = |name, to| layout.access.can_replace_scene.then(|| layout.move_button("", name, to));
+        let first = match help {
+            _ if is_reached => onward(layout, goal),
+            Help::None if !goal.hint.is_empty() => Some(layout.move_button("", HINT, Move::Hint)),
+            Help::None | Help::Hint => loading(SHOW, Move::ShowSolution),
+            Help::Solution => None,
+        };
+        let retry = if help == Help::Solution { loading(TRY, Move::StartAgain) } else { None };
+        first.into_iter().chain(retry).collect()
+    }
+}
+
+/// Renders the conditions that the student must bring about, and then the guards that they have broken.
+pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
+    let check = |(requirement, condition): &(Requirement, Condition)| {
+        let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
+            _ if is_pending => ("open", "○", "Checking: "),
+            (true, true) => ("kept", "✓", "Still true: "),
+            (true, false) => ("met", "✓", "Done: "),
+            (false, true) => ("broken", "✗", "Must stay true: "),
+            (false, false) => ("open", "○", "To do: "),
+        };
+        let (wanted, measured) = Condition::split(&condition.text);
+        html! {
+            <li key={requirement.name.clone()} {class} hidden={requirement.is_kept && condition.is_met} data-condition={requirement.to_option()}>
+                <span aria-hidden="true">{ sign }</span>
+                <span>
+                    <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>
+                    <span class="goal-text">{ dynamic_text(wanted.to_owned()) }</span><span class="measured">{ dynamic_text(measured.to_owned()) }</span>
+                </span>
+            </li>
+        }
+    };
+    let of_kind = |is_kept| judgement.conditions.iter().filter(move |(it, _)| it.is_kept == is_kept);
+    html! {
+        <ul class="checks" aria-busy={is_pending.to_string()}>{ for of_kind(false).chain(of_kind(true)).map(check) }</ul>
+    }
+}
+
+/// Renders the progress of a goal that must be met several times in a row.
+pub fn pips(judgement: &Judgement, is_reached: bool) -> Html {
+    let (n, needed) = judgement.count.unwrap_or_default();
+    let n = if is_reached { needed } else { n };
+    let pip = |nth: u32| html! { <i class={if nth < n { "on" } else { "" }}></i> };
+    html! {
+        <p class="pips" role="img" hidden={needed < 2} aria-label={format!("{n} of {needed}")}>{ for (0..needed).map(pip) }</p>
+    }
+}

@@ -1,0 +1,62 @@
+//! An open prediction. Its scene waits before the outcome; after the answer it plays on, and the question stays.
+
+use yew::prelude::*;
+
+use super::list::{heading, onward};
+use crate::content::{Answer, Exercise};
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::guide::choices::{choice_buttons, choice_keys, say_and_ask, skip_button, verdict};
+use crate::lab_kit::page_state::autoplay::has_played;
+use crate::lab_kit::page_state::{Move, Phase};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::Playhead;
+
+const EXPLORE: &str = "Explore this run";
+
+/// Renders the question with its choices, or with the answer and what the run has shown.
+pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
+    let (feedback, buttons) = match (phase, playhead) {
+        (Phase::Answered(choice), _) if question.is_text_only => {
+            (Some(feedback(question, choice)), onward(layout, question).into_iter().collect())
+        }
+        (Phase::Answered(choice), Some(playhead)) if !has_played(question, Some(playhead)) => {
+            (choice.map(|choice| verdict(question, choice, false)), vec![skip_button(question, playhead)])
+        }
+        (Phase::Answered(choice), _) => {
+            let buttons = [onward(layout, question), Some(layout.move_button("", EXPLORE, Move::Explore))];
+            (Some(feedback(question, choice)), buttons.into_iter().flatten().collect())
+        }
+        _ => (None, choice_buttons(question, &layout.on_move)),
+    };
+    let is_asking = layout.is_asking();
+    let onkeydown = is_asking.then(|| choice_keys(question, &layout.on_move));
+    // The keys pass the focus from a choice, and from Skip, to the main button.
+    let keyed = |(nth, button): (usize, Html)| html! { <key={format!("{is_asking} {nth}")}>{ button }</> };
+    html! {
+        <section class={classes!("guide", "challenges", "predictions", is_asking.then_some("asks"))}
+            aria-label={super::CHALLENGES} {onkeydown}>
+            { heading(layout, question) }
+            <div class="words" aria-live="polite">
+                { say_and_ask(question.premise(), &question.ask) }
+                <div>{ for feedback }</div>
+            </div>
+            <div class="moves">{ for buttons.into_iter().enumerate().map(keyed) }</div>
+        </section>
+    }
+}
+
+fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
+    let is_wrong = choice.is_some() && choice != question.correct();
+    let mistake = match (&question.answer, choice) {
+        (Answer::Choice { mistakes, .. }, Some(choice)) => mistakes.get(choice).map_or("", String::as_str),
+        _ => "",
+    };
+    html! {
+        <div class={classes!("takeaway", is_wrong.then_some("wrong"))}>
+            <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
+            <p>{ with_terms(&question.takeaway) }</p>
+            <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
+        </div>
+    }
+}

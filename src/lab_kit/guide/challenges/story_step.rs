@@ -1,0 +1,150 @@
+//! The parts of a story step that load with the tabs: the field for a number, and the checks of a free goal. Also tells
+//! an embed's host how the student did in a lecturer's own story.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::goal::{checks, pips};
+use super::judge::Judgement;
+use crate::content::{Answer, Exercise, Requirement};
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::guide::choices::verdict_line;
+use crate::lab_kit::page_state::autoplay::has_played;
+use crate::lab_kit::page_state::{Mode, Move, Phase};
+use crate::platform::embed;
+use crate::study::practice::answer::authored::{is_correct, unit};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, error_message, placeholder};
+
+/// The number that the student has typed last, and what is wrong with it.
+#[derive(Clone, Default, PartialEq)]
+struct Typed {
+    step: usize,
+    text: String,
+    error: Option<String>,
+}
+
+/// Renders what the open story step needs besides its text.
+#[hook]
+pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending: bool) -> Html {
+    let (typed, field) = (use_state(Typed::default), use_node_ref());
+    use_report_to_host(layout, &typed.text);
+    let Mode::Story { index, step, phase } = layout.mode else { return placeholder() };
+    match (&step.answer, phase) {
+        (Answer::Number { answer, tolerance }, Phase::Open) => {
+            let error = typed.error.clone().filter(|_| typed.step == index);
+            let (on_move, input) = (layout.on_move.clone(), field.clone());
+            let onsubmit = Callback::from(move |event: SubmitEvent| {
+                event.prevent_default();
+                let text = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+                let marked = is_correct(&text, answer, tolerance);
+                typed.set(Typed { step: index, text: text.trim().to_owned(), error: marked.clone().err() });
+                marked.into_iter().for_each(|is_right| on_move.emit(Move::Answer(Some(usize::from(!is_right)))));
+            });
+            html! {
+                <form key={index} class="number-answer" {onsubmit}>
+                    <label>{ "Your answer" }<input ref={field} type="text" inputmode="decimal" autocomplete="off" /></label>
+                    <span>{ dynamic_text(unit(answer)) }</span>
+                    <button class="primary">{ "Check" }</button>
+                    <div>{ for error.map(error_message) }</div>
+                </form>
+            }
+        }
+        (Answer::Number { answer, .. }, Phase::Answered(choice)) => {
+            let said = Some(typed.text.as_str()).filter(|text| typed.step == index && !text.is_empty());
+            let is_over = layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
+            let (is_right, text) = match (choice, said) {
+                (Some(_), Some(said)) if !is_over => (None, format!("You said {said}.")),
+                _ if !is_over => (None, String::new()),
+                (Some(0), _) => (Some(true), format!("You predicted it: {answer}.")),
+                (Some(_), Some(said)) => (Some(false), format!("You said {said}. Correct: {answer}.")),
+                _ => (None, format!("Correct: {answer}.")),
+            };
+            html! { <div class="answered"><p class="asked" dir="auto">{ dynamic_text(step.ask.clone()) }</p>{ verdict_line(is_right, text) }</div> }
+        }
+        (_, Phase::Attempt { is_reached, .. }) if step.is_free_goal() => {
+            html! {
+                <div key={index}>
+                    { checks(judgement, is_pending) }
+                    <div>{ for count_condition(layout, step).filter(|_| !is_reached) }</div>
+                    { pips(judgement, is_reached) }
+                    <div>{ for judgement.count.filter(|_| !is_reached).map(|_| how_to_count(layout, step)) }</div>
+                    <div class="goal-help">{ for layout.own_story.filter(|_| !is_reached).map(|_| help(step)) }</div>
+                </div>
+            }
+        }
+        _ => placeholder(),
+    }
+}
+
+/// Renders what a goal counts, unless its task says so.
+fn count_condition(layout: &LabLayout, step: &Exercise) -> Option<Html> {
+    let condition = layout.exercises.count_condition(step)?;
+    Some(html! { <p class="goal-condition">{ dynamic_text(format!("Goal: {condition}")) }</p> })
+}
+
+/// Renders the author's hint and solution, each folded away.
+fn help(step: &Exercise) -> Html {
+    let folded = |name: &'static str, text: &str| {
+        html! { <details name="goal-help" hidden={text.is_empty()}><summary>{ name }</summary><p dir="auto">{ with_terms(text) }</p></details> }
+    };
+    html! { <>{ folded("Hint", &step.hint) }{ folded("Solution", &step.takeaway) }</> }
+}
+
+/// Renders how to go about a goal that counts what happens in a live run.
+fn how_to_count(layout: &LabLayout, step: &Exercise) -> Html {
+    let are_faults_locked = step.locked.iter().any(|key| key == "do");
+    let paused = layout.playhead().filter(|playhead| !playhead.is_playing);
+    let on_run = paused.map(|playhead| Callback::from(move |_: MouseEvent| playhead.toggle()));
+    html! {
+        <p class="hint how-to-count">
+            { "Only what happens from now on counts. " }
+            <span hidden={are_faults_locked}>{ "You may repair links and restart servers. " }</span>
+            <button type="button" class="plain" hidden={on_run.is_none()} onclick={on_run}>{ "Let the run go on" }</button>
+        </p>
+    }
+}
+
+/// Sends an `answer` event for each question that is answered, and a `goal` event for each goal that is reached.
+#[hook]
+fn use_report_to_host(layout: &LabLayout, typed: &str) {
+    let place = match layout.mode {
+        Mode::Story { index, step, phase } if layout.own_story.is_some() => Some((index, step, phase)),
+        _ => None,
+    };
+    let (has_moved, typed) = (layout.has_moved, typed.to_owned());
+    use_effect_with(place, move |place| match *place {
+        Some((index, step, Phase::Answered(Some(choice)))) if has_moved => post_answer(index, step, choice, typed),
+        Some((index, step, Phase::Attempt { is_reached: true, .. })) => {
+            let conditions: Vec<String> = step.requirements().iter().map(Requirement::to_option).collect();
+            let goal = if let Answer::Count { of, .. } = &step.answer { of.clone() } else { conditions.join(",") };
+            let values = [("goal", goal.into()), ("reached", true.into()), ("step", JsValue::from(index as u32 + 1))];
+            embed::post_to_host("goal", &values);
+        }
+        _ => {}
+    });
+}
+
+fn post_answer(index: usize, step: &Exercise, choice: usize, typed: String) {
+    let label = |choice: usize| step.choices().get(choice).cloned().unwrap_or_default();
+    let (kind, given, expected, is_right) = match &step.answer {
+        Answer::Number { answer, .. } => ("number", typed, answer.clone(), choice == 0),
+        Answer::Choice { correct, .. } if !step.outcomes.is_empty() => {
+            ("choice", label(choice), label(*correct), choice == *correct)
+        }
+        _ => return,
+    };
+    let values = [
+        ("card", format!("step-{}", index + 1).into()),
+        ("topic", JsValue::NULL),
+        ("kind", kind.into()),
+        ("correct", is_right.into()),
+        ("rating", JsValue::NULL),
+        ("given", given.into()),
+        ("expected", expected.into()),
+    ];
+    embed::post_to_host("answer", &values);
+}

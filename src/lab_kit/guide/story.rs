@@ -1,0 +1,106 @@
+//! The story beside the picture: step numbers, the step's text and its buttons, and the summary at the end.
+//!
+//! Authors write each step as a sentence and a query string in `content/<topic>/stories.toml`. A step may ask for a
+//! prediction, a decision or a change. [`crate::lab_kit::guide::step_text`] has the text and the buttons of each kind.
+
+use yew::prelude::*;
+
+use super::choices::choice_keys;
+use super::step_text::StepView;
+use crate::content::Exercise;
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::page_state::{Mode, Move, Phase};
+use crate::ui::icon::{self, icon};
+use crate::ui::next_link::{course_link, follows_course, story_links};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::Playhead;
+
+pub const LEARNED: &str = "What you learned";
+const THE_END: &str = "That is the end of the story";
+const EXPLORE: &str = "Try it yourself";
+const RETURN: &str = "Back to the story";
+
+/// Renders the open step or the summary. `playhead` drives the picture, if it is animated.
+pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
+    let (text, buttons) = match layout.mode {
+        Mode::Story { index, phase: Phase::TakenOver, .. } => {
+            (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
+        }
+        Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
+        _ if layout.own_story.is_some() && follows_course() => {
+            (summary(layout), vec![course_link("button primary"), layout.move_button("", EXPLORE, Move::Explore)])
+        }
+        _ if layout.own_story.is_some() => {
+            (summary(layout), vec![layout.move_button("primary", EXPLORE, Move::Explore)])
+        }
+        _ => (summary(layout), story_links(layout.lab)),
+    };
+    let step = layout.mode.exercise().map(|(step, _)| step);
+    let onkeydown = step.filter(|_| layout.mode.awaits_answer()).map(|question| choice_keys(question, &layout.on_move));
+    let place = match layout.mode {
+        Mode::Story { index, .. } => format!("Step {} of {}", index + 1, layout.exercises.story.len()),
+        _ => String::new(),
+    };
+    html! {
+        <section class={classes!("guide", "story", layout.is_asking().then_some("asks"))} aria-label="Story" {onkeydown}>
+            <p class="where if-tall" hidden={place.is_empty()}>{ dynamic_text(place) }</p>
+            <div class="words" aria-live="polite">{ text }<div class="step-host" ref={&layout.step_host}></div></div>
+            <div class="moves">{ for buttons }</div>
+        </section>
+    }
+}
+
+/// Renders a button for each step and one for the summary.
+pub fn step_numbers(layout: &LabLayout) -> Html {
+    let story = &layout.exercises.story;
+    let n_steps = story.len();
+    // In a lecturer's story, a later step could give the answer to an open question away.
+    let is_withheld = |nth: usize| {
+        let between = story.get(layout.n_passed..nth).unwrap_or_default();
+        layout.own_story.is_some() && !layout.is_presented && between.iter().any(Exercise::is_question)
+    };
+    let open = match layout.mode {
+        Mode::Story { phase: Phase::TakenOver, .. } if layout.is_presented => None,
+        Mode::Story { index, .. } => Some(index),
+        Mode::Summary => Some(n_steps),
+        _ => None,
+    };
+    let number = |nth: usize| {
+        let (label, face) = match nth < n_steps {
+            true => (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string())),
+            false => (LEARNED.to_owned(), icon(icon::TICK)),
+        };
+        let room = layout.room.clone();
+        let onclick = layout.on_move.reform(move |_| {
+            room.open(None);
+            Move::OpenStep(nth)
+        });
+        html! {
+            <li key={nth}>
+                <button type="button" class={classes!((Some(nth) < open).then_some("seen"))} aria-label={label}
+                    aria-current={(open == Some(nth)).then_some("step")} disabled={open != Some(nth) && is_withheld(nth)}
+                    {onclick}>
+                    <i>{ face }</i>
+                </button>
+            </li>
+        }
+    };
+    html! { <ol class="story-steps" aria-label="Steps">{ for (0..=n_steps).map(number) }</ol> }
+}
+
+/// Renders "What you learned".
+pub fn summary(layout: &LabLayout) -> Html {
+    let sentences = layout.exercises.learned.iter();
+    html! {
+        <div class="learned">
+            <h2>{ dynamic_text(if sentences.len() == 0 { THE_END } else { LEARNED }) }</h2>
+            <ol hidden={sentences.len() == 0}>{ for sentences.map(|sentence| html! { <li dir="auto">{ with_terms(sentence) }</li> }) }</ol>
+        </div>
+    }
+}
+
+fn taken_over(index: usize) -> Html {
+    let text = format!("You have taken over, so try anything you like. The story will wait at step {}.", index + 1);
+    html! { <p class="say">{ dynamic_text(text) }</p> }
+}

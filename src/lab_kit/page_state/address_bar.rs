@@ -1,0 +1,81 @@
+//! Keeps the URL and the [`PageState`] in step.
+//!
+//! Opening another mode or challenge adds an entry to the browser's history. Any other change replaces the current
+//! entry, an edit only after a debounce, so that typing and dragging do not flood the history.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::{Cause, PageState};
+use crate::lab_kit::settings::setting::Config;
+use crate::platform::attachment::carried_over;
+use crate::platform::navigation::{Location, use_site};
+
+/// Debounce interval for writing the URL, in milliseconds.
+const URL_DEBOUNCE_MS: u32 = 300;
+
+thread_local! {
+    /// Computes the query of the latest state. Set before rendering and before the URL is updated.
+    static LATEST_QUERY: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
+}
+
+pub(crate) fn remember_latest<C: Config>(state: &Rc<PageState<C>>) {
+    let state = state.clone();
+    LATEST_QUERY.set(Some(Box::new(move || state.to_query())));
+}
+
+/// Returns the query of the latest state, even if rendering it panicked.
+pub fn latest_query() -> Option<String> {
+    LATEST_QUERY.with_borrow(|latest| latest.as_ref().map(|query| query()))
+}
+
+/// Writes `state` to the URL, and passes the query of every navigation by the user to `on_open`.
+#[hook]
+pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Callback<String>) {
+    let site = use_site();
+    // The query that the state has come from, or has just been pushed as.
+    let known = use_mut_ref(|| Some(site.location.query.clone()));
+    {
+        // Re-read the URL only on navigation. Our own debounced writes may be older than the latest edit.
+        let (known, query) = (known.clone(), site.location.query.clone());
+        use_effect_with(site.navigation_id, move |_| {
+            if known.take().as_ref() != Some(&query) {
+                on_open.emit(query);
+            }
+        });
+    }
+    let (previous, state) = (use_mut_ref(|| state.clone()), state.clone());
+    // The effect's closure keeps the state alive, so no other state can reuse its address.
+    use_effect_with((Rc::as_ptr(&state), site.navigation_id), move |_| {
+        let before = previous.replace(state.clone());
+        remember_latest(&state);
+        let (url_query, replace) = (site.location.query.clone(), site.replace_query.clone());
+        let next_query = |state: &PageState<C>| carried_over(&site.location.query, state.to_query());
+        // An equivalent URL stays as it is, such as an empty query for the first step.
+        let write = move |state: &PageState<C>| {
+            if !state.is_named_by(&url_query) {
+                replace.emit(carried_over(&url_query, state.to_query()));
+            }
+        };
+        let has_moved = before.mode() != state.mode() || before.is_presented != state.is_presented;
+        let mut timer = None;
+        if state.cause != Cause::Move || !has_moved {
+            timer = Some(Timeout::new(URL_DEBOUNCE_MS, move || {
+                // On a busy machine the timer can fire after the state has moved on, before the effect cancels it.
+                if latest_query() == Some(state.to_query()) {
+                    write(&state);
+                }
+            }));
+        } else if before.is_presented || before.mode().is_same_place(state.mode()) {
+            site.replace_query.emit(next_query(&state));
+        } else {
+            write(&before);
+            known.replace(Some(next_query(&state)));
+            site.push_in_page.emit(Location { route: site.location.route.clone(), query: next_query(&state) });
+        }
+        move || drop(timer)
+    });
+}

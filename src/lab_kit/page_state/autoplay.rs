@@ -1,0 +1,95 @@
+//! What the playhead does when a step, a question or another scene opens.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::session::Session;
+use super::{Cause, Mode, Phase, scene};
+use crate::content::Exercise;
+use crate::lab_kit::settings::setting::Config;
+use crate::viz::playback::{PlaySegment, Playhead};
+
+/// Estimated reading time of a caption, in milliseconds: a fixed cost plus a cost per word. Generous, because many
+/// students are not native speakers.
+const READING_BASE_MS: u64 = 1_500;
+const READING_PER_WORD_MS: u64 = 300;
+/// How long the run that answers a challenge's question takes, in milliseconds.
+const ANSWER_MS: u64 = 4_000;
+
+/// Starts playback as the mode requires, whenever the state calls for it. Returns the updated playhead.
+///
+/// Moving it in an effect would first render the end of the run, and a slow device would flash the answer.
+#[hook]
+pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
+    let (mode, n_cues) = (session.mode(), session.state.n_cues);
+    let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
+    match (mode, segment(&session.state.exercises().story, mode)) {
+        // On every render, because a slow run arrives later and may be longer than the one before.
+        (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() || mode.is_prediction() => {
+            playhead.jumped(start_time(exercise), false)
+        }
+        _ if !is_new => playhead,
+        _ if mode.is_text_only() => playhead.jumped(Tick::ZERO, false),
+        // The end of Play's run would answer the predictions about it.
+        (Mode::ChallengeList, _) if !playhead.is_open_ended() => playhead.jumped(Tick::ZERO, false),
+        (_, Some(segment)) => playhead.playing(segment),
+        _ if playhead.is_open_ended() => playhead,
+        (Mode::Challenge { phase: Phase::Answered(_), .. }, _) => {
+            playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
+        }
+        (Mode::Story { phase: Phase::TakenOver, .. }, _) if session.state.cause == Cause::Edit => {
+            playhead.playing(PlaySegment { from: None, until: None, lasts_ms: None })
+        }
+        _ => playhead.returned(),
+    }
+}
+
+/// Returns the part of the run that a mode plays. A finite step lasts as long as its caption takes to read, and a live
+/// run has its own pace.
+pub fn segment(story: &[Exercise], mode: &Mode) -> Option<PlaySegment> {
+    let (exercise, (_, phase)) = (mode.shown()?, mode.exercise()?);
+    let lasts_ms = match (mode, phase) {
+        _ if mode.free_goal().is_some() => return None,
+        (&Mode::Story { index, step, .. }, _) => {
+            let before = index.checked_sub(1).map(|before| &story[before]);
+            if mode.is_asking() && before.is_some_and(|before| before.scene.query == step.scene.query) {
+                return None;
+            }
+            match exercise.prompt.split_whitespace().count() as u64 {
+                0 => ANSWER_MS,
+                n_words => READING_BASE_MS + n_words * READING_PER_WORD_MS,
+            }
+        }
+        (_, Phase::Answered(_)) if mode.is_prediction() => ANSWER_MS,
+        _ => return None,
+    };
+    let until = scene::end_time(&exercise.scene);
+    Some(PlaySegment { from: Some(start_time(exercise)), until, lasts_ms: Some(lasts_ms) })
+}
+
+/// Returns whether the run has played as far as an exercise shows it. A picture without playback always has.
+pub fn has_played(exercise: &Exercise, playhead: Option<&Playhead>) -> bool {
+    playhead.is_none_or(|playhead| playhead.at >= end_time(exercise, playhead))
+}
+
+/// Returns the time at which an exercise's run stops.
+pub fn end_time(exercise: &Exercise, playhead: &Playhead) -> Tick {
+    scene::end_time(&exercise.scene).unwrap_or(playhead.end).min(playhead.end)
+}
+
+fn start_time(exercise: &Exercise) -> Tick {
+    Tick(exercise.scene.from_ms * 1_000)
+}
+
+/// Returns the handler that resumes a mode's part of the run at its own speed, or replays it if it has finished.
+pub fn resume(story: &[Exercise], mode: &Mode, playhead: Playhead) -> Callback<MouseEvent> {
+    let segment = segment(story, mode).unwrap_or(PlaySegment { from: None, until: None, lasts_ms: None });
+    let from = segment.from.unwrap_or_default();
+    let until = segment.until.unwrap_or(playhead.end).min(playhead.end);
+    Callback::from(move |_| {
+        let at = playhead.now();
+        let start = if at < until { at } else { from };
+        let lasts_ms = segment.lasts_ms.map(|ms| ms * (until.0 - start.0) / until.0.saturating_sub(from.0).max(1));
+        playhead.request_segment(PlaySegment { from: Some(start), until: Some(until), lasts_ms });
+    })
+}

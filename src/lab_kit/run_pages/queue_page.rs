@@ -1,0 +1,149 @@
+//! Page host for the queueing labs: an animated visualisation, its caption, and a few settings in the sidebar.
+
+use std::rc::Rc;
+
+use faultline_model::maths::confidence::Mean;
+use faultline_model::tick::Tick;
+use web_sys::Node;
+use yew::prelude::*;
+
+use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
+use crate::lab_kit::frame::{PageSlots, caption};
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::settings::controls::fields;
+use crate::lab_kit::settings::service_inputs::service_controls;
+use crate::lab_kit::settings::setting::Config;
+use crate::ui::format;
+use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
+use crate::ui::widgets::{client_only, panel};
+use crate::viz::playback::player::{Step, clip_clock};
+use crate::viz::playback::{Playhead, animated, use_playhead};
+use crate::viz::verdicts::{VerdictLine, verdicts};
+
+pub const GUARANTEES: &str = "Guarantees";
+
+/// Returns a sentence to append to a caption if the measured mean is far from the exact one, in microseconds.
+///
+/// Near full load, a queue changes so slowly that the confidence interval of a short run is too narrow.
+pub fn untypical_run(mean: Mean, exact: Option<f64>) -> String {
+    let is_far = |exact: &f64| (exact - mean.value).abs() > mean.half.max(0.05 * exact);
+    exact.filter(is_far).map_or_else(String::new, |exact| {
+        format!(" This run is too short to be typical: the formula gives a mean of {}.", format::response_time(exact))
+    })
+}
+
+/// Page state of a queueing lab. `R` is the lab's run type.
+pub struct QueuePage<C: Config, R: 'static> {
+    pub session: Session<C>,
+    pub layout: LabLayout,
+    /// The slots that do not depend on a run.
+    page: PageSlots<'static>,
+    prerendered: Option<Node>,
+    playhead: Playhead,
+    tabs: LazyHandle<QueueTabProps<C, R>>,
+}
+
+/// Props of the lazily loaded tabs.
+#[derive(Clone)]
+pub struct QueueTabProps<C: Config, R> {
+    pub session: Session<C>,
+    pub layout: LabLayout,
+    pub run: Rc<R>,
+    /// Whether `run` belongs to the current settings.
+    pub is_settled: bool,
+    pub playhead: Playhead,
+}
+
+/// A run and how to display it.
+pub struct QueuePageSpec<'a, R> {
+    pub run: Rc<R>,
+    /// The time that the picture shows.
+    pub clip: Playhead,
+    pub draw: Callback<Tick, Html>,
+    pub step: Option<Step>,
+    /// What the settings lead to and why. It may link glossary terms.
+    pub caption: String,
+    pub fingerprint: &'a dyn Fn() -> String,
+    /// Whether the run matches the current settings. If not, `progress_bar` shows the pending run's progress.
+    pub is_settled: bool,
+    pub progress_bar: Html,
+    /// The keys of the settings in the sidebar.
+    pub sidebar_keys: &'static [&'static str],
+    /// The working for the current settings, shown below the controls.
+    pub working: Option<Html>,
+    /// Takes the place of the animated picture.
+    pub other_picture: Option<Html>,
+    /// The result's figure.
+    pub figure: Option<Html>,
+}
+
+/// Creates the page host. The tabs load after the first render.
+#[hook]
+pub fn use_queue_page<C: Config, R: 'static>(
+    aria_labels: [&'static str; 2],
+    tabs: &'static LazyView<QueueTabProps<C, R>>,
+) -> QueuePage<C, R> {
+    let session = use_session::<C>();
+    let layout = use_layout(&session);
+    let (tabs, prerendered) = (use_lazy_idle(tabs), use_prerendered_view());
+    // The guarantees link to no point in time, so this playhead never moves.
+    let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
+    let page = PageSlots { class: "queues", aria_labels, ..PageSlots::default() };
+    QueuePage { session, layout, page, prerendered, playhead, tabs }
+}
+
+impl<C: Config, R> QueuePage<C, R> {
+    /// Renders the page while the first run is being computed.
+    pub fn pending(self, progress_bar: Html) -> Html {
+        self.layout.view(
+            &self.session,
+            PageSlots { picture: pending_picture(self.prerendered), progress: progress_bar, ..self.page },
+        )
+    }
+
+    /// Renders the page.
+    pub fn view(self, spec: QueuePageSpec<R>) -> Html {
+        let QueuePageSpec { run, clip, draw, step, .. } = spec;
+        let props = QueueTabProps {
+            session: self.session,
+            layout: self.layout,
+            run,
+            is_settled: spec.is_settled,
+            playhead: self.playhead,
+        };
+        let mut controls = service_controls(&props.session, spec.sidebar_keys);
+        controls.result = spec.working;
+        controls.figure = spec.figure;
+        let page = PageSlots {
+            fingerprint: Some(spec.fingerprint),
+            is_stale: !spec.is_settled,
+            clock: spec.other_picture.is_none().then(|| clip_clock(&clip, step)),
+            picture: spec.other_picture.unwrap_or_else(
+                || html! { <div class="squared played">{ animated(&clip, move |at| draw.emit(at)) }</div> },
+            ),
+            caption: caption(&spec.caption),
+            progress: spec.progress_bar,
+            controls,
+            tabs: self.tabs.render(&props),
+            ..self.page
+        };
+        props.layout.view(&props.session, page)
+    }
+}
+
+impl<C: Config, R> QueueTabProps<C, R> {
+    /// Returns a memoisation key for the settings and the run.
+    pub fn memo_key(&self) -> String {
+        format!("{} {} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize, self.is_settled)
+    }
+
+    /// Renders the verdicts on the run's guarantees.
+    pub fn guarantees(&self, lines: &[VerdictLine]) -> Html {
+        panel("guarantees", GUARANTEES, vec![verdicts(lines, &self.playhead)])
+    }
+
+    /// Renders a panel with the given settings.
+    pub fn settings(&self, heading: &'static str, keys: &[&str]) -> Html {
+        client_only(|| panel("more", heading, vec![fields(&self.session, "", keys)]))
+    }
+}

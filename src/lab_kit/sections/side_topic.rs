@@ -1,0 +1,44 @@
+//! A subject that a lesson teaches with a lab's model, but that the lab's picture does not show.
+//!
+//! A query that names one of its settings is about that subject. The Theory tab then begins with it.
+
+use yew::prelude::*;
+
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::frame::tabs::{OpenTab, Tab};
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::controls::fields;
+use crate::lab_kit::settings::setting::Config;
+use crate::platform::{embed, query};
+use crate::ui::widgets::panel;
+
+pub struct SideTopic {
+    /// The name by which an embed's `hide=` removes it.
+    pub part: &'static str,
+    pub title: &'static str,
+    /// The keys of its settings.
+    pub keys: &'static [&'static str],
+}
+
+impl SideTopic {
+    pub fn is_named_in(&self, query: &str) -> bool {
+        self.keys.iter().any(|key| query::value_of(query, key).is_some())
+    }
+
+    pub fn is_revealed<C: Config>(&self, session: &Session<C>) -> bool {
+        self.keys.iter().any(|key| session.reveals(key))
+    }
+
+    /// Renders `figure` below the controls of the settings that the link has set.
+    pub fn view<C: Config>(&self, session: &Session<C>, layout: &LabLayout, figure: Html) -> Html {
+        let keys: Vec<&str> = self.keys.iter().copied().filter(|key| session.reveals(key)).collect();
+        let opens_tab = layout.mode == Mode::Play && !embed::is_embedded() && !layout.is_editing();
+        html! {
+            <div class="side-topic">
+                { panel(self.part, self.title, vec![fields(session, "", &keys), figure]) }
+                <OpenTab room={layout.room.clone()} tab={opens_tab.then_some(Tab::Theory)} />
+            </div>
+        }
+    }
+}

@@ -129,7 +129,9 @@ test("a lesson underlines its glossary terms and fits a phone", async ({ site, e
 
 for (const [path, parts] of [
   ["labs/cap/?embed=1&step=6", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
-  ["labs/healing/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
+  ["labs/quorum/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
+  ["labs/healing/?embed=1&mode=play", [SELECTORS.picture, SELECTORS.slider]],
+  ["labs/quorum/?embed=1&lock=n", [SELECTORS.picture, `${SELECTORS.slider}:disabled`]],
   ["cards/quorums/?embed=1&card=leaderless-back-with-old-data", [SELECTORS.cardRun, SELECTORS.cardChoice]],
 ]) {
   test(`${path} fits a course page's column`, async ({ site, engine, baseURL }) => {
@@ -147,23 +149,6 @@ for (const [path, parts] of [
     await expect.poll(() => site.evaluate(misplaced, parts)).toEqual([]);
   });
 }
-
-test("the controls that do not fit an embed's row are clipped", async ({ site, engine, baseURL }) => {
-  await engine.goto(new URL("/", baseURL).href);
-  await site.evaluate(
-    (src) => document.body.prepend(Object.assign(document.createElement("iframe"), { src, width: 688, height: 600 })),
-    `${baseURL}labs/raft/?embed=1&mode=play`,
-  );
-  /** In the page: says for the first and the last checkbox whether a pointer would reach it. */
-  const reachable = () => {
-    const boxes = [...frames[0].document.querySelectorAll("[data-app=ready] .controls [type=checkbox]")];
-    return [boxes[0], boxes.at(-1)].filter(Boolean).map((box) => {
-      const { x, y, width, height } = box.getBoundingClientRect();
-      return box.ownerDocument.elementFromPoint(x + width / 2, y + height / 2) === box;
-    });
-  };
-  await expect.poll(() => site.evaluate(reachable)).toEqual([true, false]);
-});
 
 test("the protocol editor loads CodeMirror, and stops a JavaScript program that recurses for ever", async ({ site }) => {
   await site.open(`write/?language=js&p=${encodeURIComponent("const read = async () => read() + [[1]].flat()")}`);

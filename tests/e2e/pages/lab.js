@@ -95,6 +95,7 @@ export function labPage(page, id) {
     caption: page.locator("#picture .stage-caption").first(),
     /** The controls beside the picture, and the formula or verdict under them. */
     controls: page.locator(".beside .controls"),
+    result: page.locator(".lab-result"),
     working: page.locator(".lab .working").first(),
     /** A button in a simulator lab's picture: "Crash B", "Cut the link between Ana and C", "More faults for A". */
     target: (name) => page.locator("#picture .hands").getByRole("button", { name }).first(),
@@ -464,23 +465,22 @@ function embed(page) {
     /** A part that `hide=` can name. */
     part: (name) => page.locator(`#main .${name}`).first(),
     /** A setting that is edited inside a sentence. */
-    inlineSetting: (key) => page.locator(`.blank [data-key=${key}]`),
+    inlineSetting: (key) => page.locator(`.blanks [data-locked=${key}] input`),
     /** Checks that the settings are marked as locked and that their controls are disabled, even in a closed tab. */
     expectLocked: (...labels) => expectNoProblems(page, unlockedSettings, labels),
   };
 }
 
-/** In the page: lists the labels that belong to no locked setting with a disabled control. */
-function unlockedSettings({ all, isShown }, labels) {
+/** In the page: lists the labels of the settings that have no control, or one that is not locked. */
+function unlockedSettings({ all }, labels) {
   const words = (text) => text.trim().replace(/\s+/g, " ");
   const hasLabel = (element, label) => {
     const texts = element.matches(".field") ? [...element.querySelectorAll("label, span")] : [];
     return element.ariaLabel === label || texts.some((text) => words(text.textContent) === words(label));
   };
   return labels.filter((label) => {
-    const locked = all("[data-locked]").filter((element) => hasLabel(element, label));
-    const controls = locked.flatMap((element) => [...element.querySelectorAll("input, select, textarea, button, [role=button]")]);
-    const first = controls.find((control) => control.matches("input, select, textarea") || isShown(control));
-    return !first?.matches(":disabled, [aria-disabled=true], [aria-disabled=true] *");
+    const settings = all(".field, [aria-label]").filter((element) => hasLabel(element, label));
+    const controls = settings.flatMap((element) => [...element.querySelectorAll("input, select, textarea, button")]);
+    return controls.length === 0 || !controls.every((control) => control.matches("[data-locked] :disabled"));
   });
 }

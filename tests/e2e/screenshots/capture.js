@@ -13,7 +13,6 @@ import { TOURS } from "./tours.js";
  * @typedef {object} Shot
  * @property {string} label
  * @property {string} png The image, in Base64.
- * @property {number} top Its distance from the top of the page, in pixels.
  * @property {number} height
  * @property {Problem[]} problems
  */
@@ -77,7 +76,7 @@ async function takeShot(page, screen, label) {
   });
   const problems = await findTextProblems(page, "body");
   const image = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: screen.width, height }, caret: "initial" });
-  return { label, png: image.toString("base64"), top: 0, height, problems };
+  return { label, png: image.toString("base64"), height, problems };
 }
 
 /**

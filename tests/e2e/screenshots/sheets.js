@@ -100,8 +100,8 @@ function figure({ shot, label, offset, height }, screen, scale) {
   // The view box is in the page's coordinates.
   return `<figure style="width: ${screen.width * scale}px">
     <figcaption>${label.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</figcaption>
-    <svg viewBox="0 ${shot.top + offset} ${screen.width} ${height}">
-      <image y="${shot.top}" href="data:image/png;base64,${shot.png}"/>
+    <svg viewBox="0 ${offset} ${screen.width} ${height}">
+      <image href="data:image/png;base64,${shot.png}"/>
       ${shot.top === 0 ? `<line x2="${screen.width}" y1="${screen.height - 1}" y2="${screen.height - 1}"/>` : ""}
       ${outlines.join("")}
     </svg>

@@ -49,7 +49,8 @@ test("answered cards are counted and survive a reload", async ({ page }) => {
 
   await page.getByText("Your cards and reviews").click();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
-  await expect(row.getByRole("cell").nth(1)).toHaveText("1");
+  // The card that was answered wrongly is an extra one, so it is not among the essential cards being learnt.
+  await expect(row.getByRole("cell").nth(1)).toHaveText("0");
   await expect(row.getByRole("cell").nth(2)).toHaveText("1");
   await expect(page.getByRole("heading", { name: "Misconceptions to review" })).toBeVisible();
 });

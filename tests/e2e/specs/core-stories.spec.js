@@ -191,7 +191,7 @@ async function firstScreenProblems(lab) {
   const { width, height } = page.viewportSize();
   // A press may have scrolled the page.
   await page.evaluate(() => scrollTo(0, 0));
-  const buttonsTop = (await story.next.boundingBox()).y;
+  const { x: buttonsLeft, y: buttonsTop, height: buttonsHeight } = await story.next.boundingBox();
   const parts = [
     ["the picture", [lab.picture], buttonsTop],
     ["the text", [story.caption, story.region.locator(".words")], buttonsTop],
@@ -199,9 +199,11 @@ async function firstScreenProblems(lab) {
     ["a button", await story.moves.all(), height],
   ];
   const problems = [];
-  for (const [name, locators, limit] of parts) {
+  for (const [name, locators, above] of parts) {
     for (const locator of locators) {
       const box = (await locator.isVisible()) && (await locator.boundingBox());
+      // A control may share the buttons' row.
+      const limit = box && box.x + box.width <= buttonsLeft ? buttonsTop + buttonsHeight : above;
       if (!box) problems.push(`${name} is hidden`);
       else if (box.x < 0 || box.y < 0 || box.x + box.width > width + 0.5) problems.push(`${name} is off screen`);
       else if (box.y + box.height > limit + 0.5) problems.push(`${name} ends at ${box.y + box.height}, below ${limit}`);

@@ -44,7 +44,7 @@ test("a solved challenge offers the search for a shorter run", async ({ page }) 
   await showSolution();
   await expect(reached).toBeVisible();
   await lab.controls.getByRole("button", { name: "Is there a shorter one?" }).click();
-  await expect(card.locator(lab.verdicts.counterexample)).toContainText("is violated in 2 steps", SEARCH);
+  await expect(lab.controls.locator(lab.verdicts.counterexample)).toContainText("is violated in 2 steps", SEARCH);
 });
 
 test("a counterexample for AP says that CP keeps the guarantee", async ({ page }) => {

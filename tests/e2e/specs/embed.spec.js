@@ -143,9 +143,10 @@ test("what is locked stays, whatever the student does, and the host may change i
   await lab.getByRole("button", { name: "Start again" }).click();
   await expect(sliderOf(lab, "w")).toHaveValue("2");
   await n.evaluate((slider) => {
-    slider.disabled = false;
+    for (const lock of document.querySelectorAll("[data-locked]")) lock.disabled = false;
     slider.value = "5";
     slider.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    for (const lock of document.querySelectorAll("[data-locked]")) lock.disabled = true;
   });
   await slide(sliderOf(lab, "r"), 3);
   await expect(sliderOf(lab, "r")).toHaveValue("3");
@@ -555,15 +556,6 @@ test("the list of challenges warns if the embed saves nothing", async ({ page })
   await expect(warning).toBeHidden();
 });
 
-test("an embed offers no further controls if it has none", async ({ page }) => {
-  await page.setViewportSize({ width: 688, height: 600 });
-  const lab = await openLab(page, "queues", "step=1&embed=1");
-  const further = page.getByRole("button", { name: /more controls/ });
-  await expect(further).toBeVisible();
-  await lab.story.follow("Send more requests");
-  await expect(further).toBeHidden();
-});
-
 test.describe("in a course page's frame", () => {
   test.use({ viewport: { width: 688, height: 600 } });
 
@@ -585,15 +577,16 @@ test.describe("in a course page's frame", () => {
     await expect(condition("stopped_min")).toBeHidden();
   });
 
-  test("Tab follows the row of controls from left to right", async ({ page }) => {
+  test("Tab follows the controls in reading order", async ({ page }) => {
     const lab = await openLab(page, "alarm", "seed=1&embed=1");
     await lab.controls.getByRole("combobox").focus();
-    const focusedX = async () => (await page.locator(":focus").boundingBox()).x;
+    const focused = () => page.locator(":focus").boundingBox();
     for (const key of ["short", "load"]) {
-      const before = await focusedX();
+      const before = await focused();
       await page.keyboard.press("Tab");
       await expect(page.locator(`[data-setting=${key}] :focus`)).toBeInViewport();
-      expect(await focusedX()).toBeGreaterThan(before);
+      const after = await focused();
+      expect(after.x > before.x || after.y >= before.y + before.height, key).toBe(true);
     }
   });
 

@@ -269,3 +269,15 @@ test("a result from an earlier release opens with its answers and marks", async 
   await expect(prompt(page)).toContainText("N = 4, W = 2");
   await expect(question(page)).toContainText("✓ Correct");
 });
+
+test("on a small laptop, all six steps of a question are in view above the buttons", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await open(page, "exam/?seed=232198&n=20&minutes=30&topics=reliability,quorums,cap,store&edition=2");
+  await page.getByRole("button", { name: "Begin" }).click();
+  const next = page.getByRole("button", { name: "Next", exact: true });
+  for (let question = 1; question < 5; question += 1) await next.click();
+  const sixth = page.locator(".to-order li").nth(5);
+  for (const part of [sixth, next]) await expect(part).toBeInViewport({ ratio: 1 });
+  const { y, height } = await sixth.boundingBox();
+  expect(y + height).toBeLessThanOrEqual((await next.boundingBox()).y);
+});

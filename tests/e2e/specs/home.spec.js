@@ -25,7 +25,7 @@ test("the course is a numbered path, and a lesson's Next leads to its cards", as
 });
 
 test("on a phone the header is one row, and its menu closes after a choice @phone-only", async ({ page }) => {
-  await open(page, "labs/quorum/");
+  await open(page, "course/");
   expect((await page.getByRole("banner").boundingBox()).height).toBeLessThan(56);
   const menu = page.getByRole("button", { name: "Menu", exact: true });
   await menu.click();

@@ -21,6 +21,7 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   await page.getByRole("slider", { name: /\(R\)$/ }).first().press("End");
   await expect(page).toHaveURL(/r=3/);
 
+  await labPage(page, "quorum").menu.click();
   await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/quorums/");
   await expect(page).toHaveTitle("Cards: Leaderless replication and quorums · Faultline");
   await expect(page.getByRole("article").getByRole("heading").first()).toBeVisible();
@@ -35,8 +36,10 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   await expect(page.getByRole("slider", { name: /\(R\)$/ }).first()).toHaveValue("3");
   expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
 
-  await test.step("the search of the header leads to its page without a page load", async () => {
-    await (await openSearch(page)).fill("quorum");
+  await test.step("the search in a lab's menu leads to its page without a page load", async () => {
+    await labPage(page, "quorum").menu.click();
+    await page.getByRole("link", { name: "Search" }).click();
+    await page.getByRole("searchbox").fill("quorum");
     await expect(title(page)).toHaveText("Search");
     await expect(page).toHaveURL(/search\/\?q=quorum$/);
     expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
@@ -137,9 +140,8 @@ test("a lab's style sheet that does not arrive is fetched again", async ({ page,
   complaints.allow(/looks-commit/);
   await page.route("**/looks-commit.css", (route) => route.abort("connectionreset"), { times: 1 });
   await open(page, "labs/commit/?step=2");
-  // Only the lab's own sheet hides the control that answers this step's question.
-  await expect(page.getByLabel("A bank in doubt")).toBeAttached();
-  await expect(page.getByLabel("A bank in doubt")).toBeHidden();
+  const isLoaded = () => [...document.querySelectorAll('link[href$="looks-commit.css"]')].at(-1).sheet?.cssRules.length > 0;
+  await expect.poll(() => page.evaluate(isLoaded).catch(() => false)).toBe(true);
   await expect(page.locator('link[rel=stylesheet][href$="looks-commit.css"]')).toHaveCount(2);
 });
 

@@ -19,7 +19,7 @@ test("the story, the load and a user's own numbers drive the picture and the ver
   const queues = lab.controls.getByRole("combobox", { name: "Queues" });
   await expect(lab.caption).toContainText("201 ms: 101 ms in the queue plus 100 ms of service");
   await story.follow("Send more requests");
-  await expect(lab.slider("Utilisation")).toHaveAttribute("aria-valuetext", "75");
+  await expect(lab.sliderOf("busy")).toHaveAttribute("aria-valuetext", "75");
   await expect(lab.picture).toContainText("? ms");
   await expect(page.locator(".by-load, .working")).toHaveCount(0);
   await story.follow("300 ms");

@@ -12,11 +12,12 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
   const lab = await openLabWithAllTabs(page, "quorum");
   const { challenges, verdicts } = lab;
   await lab.reopen("challenge=stale-without-overlap");
+  // A prediction has no clock until it is answered.
+  await expect(lab.playback.playhead).toBeHidden();
   await challenges.choices.first().click();
   await lab.expectParameter("r", "1");
   await expect(challenges.verdict).toBeVisible();
-  // A prediction has no player until the student explores its run.
-  await expect(lab.playback.playhead).toBeHidden();
+  await expect(lab.playback.playhead).toBeVisible();
   await challenges.button("Explore this run").click();
   await lab.playback.playhead.press("End");
   await expect(verdicts.violated("No stale read")).toBeVisible();
@@ -60,9 +61,9 @@ test("the sliders fill in the quorum condition, and a term opens its definition"
   }
   await lab.sliderOf("w").fill("2");
   await lab.sliderOf("r").fill("1");
-  await expect(lab.controls).toContainText(/1\s\+\s2\s≤\s3/);
+  await expect(lab.result).toContainText(/1\s\+\s2\s≤\s3/);
   await lab.sliderOf("r").fill("2");
-  await expect(lab.controls).toContainText(/2\s\+\s2\s>\s3/);
+  await expect(lab.result).toContainText(/2\s\+\s2\s>\s3/);
 
   await lab.modes.open("Story");
   await lab.story.goToSummary();
@@ -160,7 +161,7 @@ test("a copied link restores the run, and a different fingerprint is reported", 
 
 test("on a small screen the picture comes first, is legible, and fits with the first slider", async ({ page }) => {
   await page.setViewportSize(FRAME);
-  const lab = await openLabWithAllTabs(page, "quorum");
+  const lab = await openLab(page, "quorum", "seed=1");
   const smallestFont = () =>
     lab.picture.locator("text").evaluateAll((texts) => {
       const size = (text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
@@ -181,8 +182,8 @@ test("on a small screen the picture comes first, is legible, and fits with the f
 });
 
 test("the sliders wait while the story asks what Ben gets", async ({ page }) => {
-  await open(page, "labs/quorum/?step=3");
-  await expect(page.getByRole("slider", { name: /Read quorum/ })).toBeDisabled();
+  const lab = await openLab(page, "quorum", "step=3");
+  await expect(lab.sliderOf("r")).toBeDisabled();
   await page.getByRole("button", { name: "The old 1" }).click();
   await expect(page.getByRole("slider", { name: /Read quorum/ })).toBeEnabled();
 });

@@ -7,6 +7,7 @@ test.use({ ...STILL, ...WARM });
 
 test("a weighted voting exercise is entered through the controls", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
+  await lab.tabs.open("Settings");
   await lab.button("Count votes").click();
   const votes = page.getByRole("textbox", { name: /^Votes/ });
   await enter(votes, "2 x 1");
@@ -17,8 +18,9 @@ test("a weighted voting exercise is entered through the controls", async ({ page
   await lab.expectParameter("votes", "2 1 1");
   await expect(lab.stage).toContainText("2 votes");
 
+  await lab.tabs.open("Working");
   await lab.button("Availability", { exact: true }).click();
-  await expect(lab.controls).toContainText("Probability of blocking: 0.0101");
+  await expect(lab.tabs.panel("Working")).toContainText("Probability of blocking: 0.0101");
   await lab.button("Minimal sets").click();
   const reads = page.getByRole("group", { name: "Minimal read quorums" });
   const quorum = reads.getByRole("button", { name: "BC", exact: true });
@@ -32,30 +34,33 @@ test("a weighted voting exercise is entered through the controls", async ({ page
 
 test("the table of pairs is used by keyboard, and disjoint quorums can be played", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
+  await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Examples" }).selectOption("Twelve replicas");
+  await lab.tabs.open("Working");
   await lab.button("Legal pairs").click();
-  await expect(lab.controls).toContainText("57 legal");
+  await expect(lab.tabs.panel("Working")).toContainText("57 legal");
   await lab.button(/^R = 7, W = 6:/).press("ArrowLeft");
   await expect(lab.button(/^R = 6, W = 6:/)).toBeFocused();
   await expect(lab.sliderOf("r")).toHaveValue("6");
   await expectNoViolations(page);
   const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play that case" }).click();
   await play("Read-write overlap");
-  await expect(lab.stage).toContainText(/\d stale reads/);
+  await expect(lab.live.tally).toContainText(/\d stale reads/);
   await play("Write-write overlap");
   await expect(lab.stage).toContainText("Ben saved");
 });
 
 test("sets are typed, and an error gives its place", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
+  await lab.tabs.open("Settings");
   await lab.button("List the sets").click();
   const reads = page.getByRole("textbox", { name: "Read quorums" });
   await enter(reads, "A | B > X");
   await expect(lab.controls).toContainText("at character 9, expected a replica from A to L");
   await enter(reads, "A | B > C");
-  await expect(lab.controls).toContainText("After a write to BC, a read from A is stale");
+  await expect(lab.result).toContainText("After a write to BC, a read from A is stale");
   await enter(page.getByRole("textbox", { name: "Write quorums" }), "");
-  await expect(lab.controls).toContainText("Every read overlaps every write");
+  await expect(lab.result).toContainText("Every read overlaps every write");
 });
 
 test("a refusal on Riak leads to the same steps in the simulator", async ({ page }) => {

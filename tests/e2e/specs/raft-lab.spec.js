@@ -29,7 +29,7 @@ test("logs can be typed, are part of the link, and can be played on", async ({ p
   await expect(editor).toContainText("A, B and C can become leader. The commit index is at most 3");
 
   await lab.setting("B’s log").fill("1 2 1");
-  await expect(lab.controls).toContainText("In B’s log, term 1 comes after term 2");
+  await expect(page.locator(".guide")).toContainText("In B’s log, term 1 comes after term 2");
   await expect(lab.button(/^Start an election/)).toBeDisabled();
   await lab.setting("B’s log").fill("1 x");
   await expect(editor).toContainText("expected a term from 1 to 99");
@@ -37,7 +37,7 @@ test("logs can be typed, are part of the link, and can be played on", async ({ p
   await lab.setting("B’s log").fill("S1: 1 1; S2: 1 2; S3: 1");
   await lab.expectParameter("logs", "1 1;1 2;1");
   await lab.button(/^C gets 1 of 3: cannot win/).click();
-  await expect(lab.controls).toContainText("last term 2 > 1");
+  await expect(page.locator(".guide")).toContainText("last term 2 > 1");
   await lab.button(/^B gets 3 of 3/).click();
   await lab.button("Start an election at B").click();
   await lab.expectParameter("do", "2 stand r1");
@@ -52,7 +52,7 @@ test("the thousand runs follow the rules, and a run that lost a write can be ope
   const runs = lab.region("A thousand runs");
   await lab.tabs.open("This run");
   await expect(runs).toContainText("No acknowledged write was lost in 1,000 runs", { timeout: 40_000 });
-  await lab.setting("The term and vote survive a crash").click();
+  await page.getByRole("checkbox", { name: "The term and vote survive a crash" }).click();
   await expect(runs).toContainText(/Acknowledged writes were lost in \d\.\d % of 1,000 runs/, { timeout: 40_000 });
   await lab.button("Watch a run that lost a write").click();
   await lab.expectParameter("vote", "off");

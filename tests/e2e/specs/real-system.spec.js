@@ -15,7 +15,7 @@ test("one press leads from a lost write to the same loss on PostgreSQL", async (
   await expect(section).toContainText(/Recorded on PostgreSQL \d+/);
   await expect(section.getByRole("img", { name: /recorded cluster/ })).toContainText("lost write");
   await expect(current).toContainText("Ben’s read of x from B returned 1");
-  await expect(section.getByRole("combobox")).toBeFocused();
+  await expect(section).toBeFocused();
   await section.getByRole("button", { name: "Previous step" }).click();
   await expect(current).toContainText("B is promoted");
   await expectNoViolations(page);

@@ -63,7 +63,8 @@ test("the story is followed in the picture, by pointer and by keyboard", async (
 
   await test.step("Play leads on to generated keys", async () => {
     await lab.modes.open("Play");
-    await lab.button("Try it with 10,000 keys").click();
+    await lab.tabs.open("Settings");
+    await page.locator("[data-setting=data] select").selectOption("generated");
     await expect(caption).toContainText("of 10,000 keys move");
   });
 });

@@ -12,20 +12,21 @@ test("the story can be followed in the picture and with the switches", async ({ 
   await button(lab.stage, "Insert with NOW()").click();
   await expect(lab.story.currentStep).toHaveText("2");
   await expect(lab.stage).not.toContainText("12:00:05");
-  await expect(button(lab.controls, "Rows")).toBeDisabled();
+  const format = page.locator("[data-setting=log] select");
+  await expect(format).toBeDisabled();
   await lab.story.choices.filter({ hasText: "12:00:05" }).click();
   await expect(lab.stage).toContainText("reran it at 12:00:05");
 
   await button(lab.stage, "Insert with RANDOM()").press("Enter");
   await expect(lab.stage).toContainText("2 rows differ on B");
   await expect(button(lab.stage, "Update 10,000 old rows")).toBeFocused();
-  await button(lab.controls, "Rows").click();
+  await format.selectOption({ label: "Rows" });
   await expect(lab.stage).toContainText("B matches A");
   await button(lab.stage, "Update 10,000 old rows").press("Space");
   await expect(lab.stage).toContainText("130 kB");
   await expect(button(page, "Undo")).toBeFocused();
 
-  await button(lab.controls, "Write-ahead log (WAL)").click();
+  await format.selectOption({ label: "Write-ahead log (WAL)" });
   await button(lab.controls, "Newer").click();
   await expect(lab.story.currentStep).toHaveText("7");
   await expect(lab.story.caption).toContainText("B rejects every entry");

@@ -26,7 +26,8 @@ test("a zone's crash stops a third of the keys until the replicas are spread, an
   await lab.waitUntilLoaded();
   await expect(lab.picture).toContainText(/67\s%/);
 
-  await lab.controls.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
+  await lab.tabs.open("Settings");
+  await page.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
   await expect(lab.score).toContainText("zone: yes");
   await expect(lab.picture).not.toContainText(/67\s%/);
   await expect(lab.target(/^Restart .*zone 2/)).toBeAttached();
@@ -69,7 +70,8 @@ test("saying so is the answer to the impossible brief", async ({ page }) => {
   const lab = await openStore(page, "challenge=concert-tickets");
   await lab.pressAll("It is impossible");
   await expect(lab.challenges.reached).toHaveText(/^Right: no design/);
-  await expect(lab.modes.button("Challenges")).toContainText("1/8");
+  await lab.challenges.open();
+  await expect(lab.challenges.region).toContainText("1 of 8 solved");
 });
 
 test("a textbook's ring is entered in the form, which keeps what it cannot read", async ({ page }) => {

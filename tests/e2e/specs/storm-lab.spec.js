@@ -15,6 +15,7 @@ test("the story drives the picture and the verdicts, and a mitigation can be tri
   await expect(lab.caption).toContainText("the load is 560 a second");
   await lab.tabs.open("This run");
   await expect(verdicts.violated("The service recovers")).toBeVisible();
+  await lab.tabs.open("Guide");
   await story.follow("Hold back the retries");
   await expect(lab.caption).toContainText("the load is 308 a second");
   await story.follow("Limit the queue");
@@ -53,5 +54,5 @@ test("the story's run cannot be played ahead until its question is answered", as
   await lab.stage.getByRole("group", { name: "The picture" }).press("End");
   await expect(lab.caption).not.toContainText("cannot drain");
   await lab.story.follow("Predict the recovery", "At once");
-  await expect(scrubber).toBeVisible();
+  await expect(lab.playback.keyboardTarget).toBeVisible();
 });

@@ -47,7 +47,7 @@ test("a definition opens, playback waits for it, and Escape returns the focus", 
   const term = page.locator(".working [data-term]").first();
   await term.press("Enter");
   await expect(terms.definition.getByRole("link")).toHaveAttribute("href", /glossary/);
-  const drawing = () => live.region.locator(".playing-area").innerHTML();
+  const drawing = () => live.region.locator("#picture").innerHTML();
   await frames(page, 40); // for a render that is already due
   const waiting = await drawing();
   await frames(page, 40);
@@ -61,7 +61,7 @@ test("a definition opens, playback waits for it, and Escape returns the focus", 
 for (const id of ["storm", "healing"]) {
   test(`${id}: a change in the first step leaves the story and plays to the end`, async ({ page }) => {
     const lab = await openLab(page, id);
-    await expect(lab.replay).toBeVisible();
+    await expect(lab.playback.pause.or(lab.replay)).toBeVisible();
     await lab.controls.locator("input, select").first().press("ArrowDown");
     await expect(lab.story.button("Back to the story")).toBeVisible();
     const { playhead } = lab.playback;
@@ -147,15 +147,15 @@ test.describe("with reduced motion", () => {
   test("doing what a step asks keeps the step and confirms it", async ({ page }) => {
     const lab = await openLab(page, "clocks", "step=6");
     await lab.waitUntilLoaded();
-    await lab.stage.getByText("FIFO").first().click();
+    await lab.controls.getByText("FIFO").first().click();
     await expect(lab.story.verdict).toHaveText("Goal reached.");
     await expect(lab.story.caption).toContainText("different senders");
   });
 
   test("at most one tab is open, and the picture stays", async ({ page }) => {
     const { tabs, share, cluster } = await openLab(page, "quorum");
-    await expect(tabs.panels).toHaveCount(4);
-    await expect(tabs.selected).toHaveCount(0);
+    await expect(tabs.panels).toHaveCount(3);
+    await expect(tabs.selected).toHaveText("Guide");
     await tabs.open("Theory");
     await expect(tabs.panel("Theory")).toBeVisible();
     await tabs.open("Settings");

@@ -30,6 +30,6 @@ test("a translated result follows what is typed", async ({ page }) => {
   await openTranslated(page, "labs/availability/?d=a+99%25");
   await labPage(page, "availability").tabs.open("Settings");
   await page.getByRole("textbox", { name: /DIAGRAM AS TEXT/ }).fill("a 99% > b 99%");
-  await expect(page.locator(".controls")).toContainText("98.01 %");
+  await expect(page.locator(".lab-result")).toContainText("98.01 %");
   await expect(page.locator(".calculation .formula")).toContainText("0.99 × 0.99 = 0.9801");
 });

@@ -201,7 +201,7 @@ mod tests {
                 "index.html",
                 r#"<link href="./static/css/a.css"><script src="./static/boot.js" data-js="./program/faultline.js" data-wasm-bytes="0">"#,
             ),
-            ("static/css/a.css", "@import './more.css'; p { background: url(\"../dot.svg\") url(#mask) url(data:x) }"),
+            ("static/css/a.css", "@import './more.css' layer(base); p { background: url(\"../dot.svg\") url(#mask) url(data:x) }"),
             ("static/css/more.css", "b { src: url(../dot.svg) }"),
             ("static/dot.svg", "<svg/>"),
             ("static/boot.js", "a(\"b\").c(\"1\");import \"./more.js\"; // it's './boot.js' itself"),
@@ -213,7 +213,7 @@ mod tests {
         assert_eq!(
             render(&files),
             r##"<link href="./assets/a-#.css"><script src="./assets/boot-#.js" data-js="./assets/program-#/faultline.js" data-wasm-bytes="4">
-assets/a-#.css: @import './more-#.css'; p { background: url("./dot-#.svg") url(#mask) url(data:x) }
+assets/a-#.css: @import './more-#.css' layer(base); p { background: url("./dot-#.svg") url(#mask) url(data:x) }
 assets/boot-#.js: a("b").c("1");import "./more-#.js"; // it's './boot.js' itself
 assets/dot-#.svg: <svg/>
 assets/more-#.css: b { src: url(./dot-#.svg) }

@@ -70,14 +70,14 @@ fn find_quoted(text: &str, quotes: &[char], is_path: fn(&str, &str) -> bool) -> 
     references
 }
 
-/// Finds `url(path)` and `@import "path"`.
+/// Finds `url(path)` and `@import "path"`, which may name a cascade layer.
 fn find_in_css(text: &str) -> Vec<Reference> {
     let mut references = Vec::new();
     for (opener, terminator) in [("url(", ")"), ("@import ", ";")] {
         for (offset, _) in text.match_indices(opener) {
             let start = offset + opener.len();
             let end = text[start..].find(terminator).map_or(text.len(), |i| start + i);
-            let value = text[start..end].trim();
+            let value = text[start..end].split(" layer(").next().unwrap_or_default().trim();
             let path = value.trim_matches(['"', '\'']);
             let is_local = !path.is_empty() && !path.starts_with(['#', '/']) && !path.contains([':', '(', ' ']);
             if is_local {

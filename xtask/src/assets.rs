@@ -201,7 +201,10 @@ mod tests {
                 "index.html",
                 r#"<link href="./static/css/a.css"><script src="./static/boot.js" data-js="./program/faultline.js" data-wasm-bytes="0">"#,
             ),
-            ("static/css/a.css", "@import './more.css' layer(base); p { background: url(\"../dot.svg\") url(#mask) url(data:x) }"),
+            (
+                "static/css/a.css",
+                "@import './more.css' layer(base); p { background: url(\"../dot.svg\") url(#mask) url(data:x) }",
+            ),
             ("static/css/more.css", "b { src: url(../dot.svg) }"),
             ("static/dot.svg", "<svg/>"),
             ("static/boot.js", "a(\"b\").c(\"1\");import \"./more.js\"; // it's './boot.js' itself"),

@@ -17,37 +17,28 @@ use crate::ui::widgets::{dynamic_text, select};
 
 /// Renders the switch for the view, and the one for its timestamps or its delivery order.
 pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_asking: bool) -> Controls {
-    let choose = |key: &str, set: fn(&mut ClocksConfig, usize)| {
+    let field = |key: &'static str, label, names: &[&str], current: usize, set: fn(&mut ClocksConfig, usize)| {
         let session = session.clone();
-        (!is_asking && !session.access.locks(key))
-            .then(|| Callback::from(move |nth| session.change(false, move |config| set(config, nth))))
+        let on_choose = Callback::from(move |nth| session.change(false, move |config| set(config, nth)));
+        html! { <fieldset data-setting={key} disabled={is_asking}>{ switch_field(label, names, Some(current), on_choose) }</fieldset> }
     };
     let views: Vec<&str> = VIEWS.iter().map(|it| strings::view_name(it.1)).collect();
-    let on_view = choose("view", |config, nth| (config.view, config.pick) = (VIEWS[nth].1, String::new()));
-    let (label, names, current, on_choose): (_, Vec<&str>, _, _) = if config.view == View::Broadcast {
-        let names = ORDERS.iter().map(|it| strings::order_name(it.1)).collect();
-        (
-            strings::ORDER_LABEL,
-            names,
-            config.order as usize,
-            choose("order", |config, nth| config.order = ORDERS[nth].1),
-        )
-    } else {
-        let names = STAMPS.iter().map(|it| strings::stamp_name(it.1)).collect();
-        (
-            strings::STAMP_LABEL,
-            names,
-            config.stamp as usize,
-            choose("stamp", |config, nth| config.stamp = STAMPS[nth].1),
-        )
-    };
-    let field = |keys: &'static str, label, names: &[&str], current, on_choose: Option<Callback<usize>>| {
-        let disabled = on_choose.is_none();
-        html! { <fieldset data-setting={keys} {disabled}>{ switch_field(label, names, Some(current), on_choose.unwrap_or_default()) }</fieldset> }
-    };
-    Controls::default()
-        .with("view", field("view", strings::VIEW_LABEL, &views, config.view as usize, on_view))
-        .with("stamp order", field("stamp order", label, &names, current, on_choose))
+    let view = field("view", strings::VIEW_LABEL, &views, config.view as usize, |config, nth| {
+        config.view = VIEWS[nth].1;
+        config.pick.clear();
+    });
+    let controls = Controls::default().with("view", view);
+    if config.view == View::Broadcast {
+        let names: Vec<&str> = ORDERS.iter().map(|it| strings::order_name(it.1)).collect();
+        let order = field("order", strings::ORDER_LABEL, &names, config.order as usize, |config, nth| {
+            config.order = ORDERS[nth].1
+        });
+        return controls.with("order", order);
+    }
+    let names: Vec<&str> = STAMPS.iter().map(|it| strings::stamp_name(it.1)).collect();
+    let stamp =
+        field("stamp", strings::STAMP_LABEL, &names, config.stamp as usize, |config, nth| config.stamp = STAMPS[nth].1);
+    controls.with("stamp", stamp)
 }
 
 /// Renders the row below the caption, whose content depends on the view.

@@ -14,6 +14,7 @@ use super::view_model::{Geometry, Scene, Window, last_tick};
 use super::{results, strings};
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::{Controls, PageSlots};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::ui::widgets::placeholder;
 
@@ -115,8 +116,9 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
             <p id="history-keys" hidden=true>{ strings::KEYS }</p>
         </div>
     };
+    let open_button = (*session.mode() == Mode::Play).then(|| props.open_button.clone());
     let tools = html! {
-        <div class="sheet-row sheet-tools whole-row">{ add_buttons(history, selected, on_edit.as_ref()) }{ props.open_button.clone() }</div>
+        <div class="sheet-row sheet-tools whole-row">{ add_buttons(history, selected, on_edit.as_ref()) }{ for open_button }</div>
     };
     let mut controls = Controls::default().with("h", tools);
     controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));

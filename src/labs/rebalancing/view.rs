@@ -81,8 +81,12 @@ pub fn RebalancingLab() -> Html {
     let picture = interaction.view(&session, vm, frame);
     let class = classes!("key-picture", (!job.is_settled && job.progress.is_slow).then_some("stale"));
     let mut controls = if config.has_photos() { photo_controls(&session) } else { settings(&session) };
-    controls.working = (!vm.has_photos()).then(|| key_lookup(&session, vm));
-    controls.result = (!config.has_photos() && displayed.changes.len() > 1).then(|| changes(&session, &displayed));
+    if !vm.has_photos() {
+        // The guide has the list of changes only if there is a choice.
+        let mut list = Some(changes(&session, &displayed));
+        controls.result = list.take_if(|_| displayed.changes.len() > 1);
+        controls.working = Some(html! { <>{ key_lookup(&session, vm) }<div>{ for list }</div></> });
+    }
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
         is_stale: !job.is_settled,

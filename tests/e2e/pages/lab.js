@@ -346,7 +346,7 @@ function tabs(page) {
       page.evaluate(() => {
         globalThis.showOneTab?.();
         const sheet = new CSSStyleSheet();
-        sheet.replaceSync(".drawer:not([hidden]) { display: block !important; }");
+        sheet.replaceSync(".drawer:not([hidden]) { display: block !important; } .controls { position: static; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
         const unfold = () => {
           for (const details of document.querySelectorAll(".fold:not([open])")) details.open = true;

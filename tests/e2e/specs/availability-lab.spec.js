@@ -499,7 +499,8 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
 
   await test.step("the labels of the simulated year are legible", async () => {
     await lab.reopen("seed=1");
-    const name = lab.stage.getByRole("img", { name: /first simulated year/ }).getByText("the system");
+    await lab.tabs.open("This run");
+    const name = page.getByRole("img", { name: /first simulated year/ }).getByText("the system");
     expect((await name.boundingBox()).height).toBeGreaterThan(9);
   });
 

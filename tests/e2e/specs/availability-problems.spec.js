@@ -69,7 +69,7 @@ test("an example is solved for one component on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const lab = await play(page, "mode=play");
   await lab.tabs.open("Settings");
-  await page.getByLabel("Examples").selectOption("Composite SLA of a web app");
+  await page.getByRole("combobox", { name: "Examples" }).selectOption("Composite SLA of a web app");
   const solve = await lab.panel("Solve");
   await solve.getByLabel("Target availability").fill("99.97");
   await expect(solve).toContainText("8 min 38.7 s over");

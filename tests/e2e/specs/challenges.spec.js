@@ -12,7 +12,7 @@ test("Theory's buttons work on the open goal", async ({ page }) => {
 
   const quorum = await openLab(page, "quorum", "challenge=survive-two-crashes");
   await quorum.tabs.open("Theory");
-  await quorum.button("Raise N").click();
+  await quorum.sliderOf("n").press("ArrowRight");
   await expect(quorum.tabs.panel("Theory")).toContainText("of your 4 replicas");
   await quorum.modes.expectCurrent("Challenges");
 

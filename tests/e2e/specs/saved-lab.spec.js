@@ -6,7 +6,7 @@ test.use({ ...STILL, ...WARM });
 
 /** Drags a handle sideways by a number of steps, whose distance in the wide picture is 108 of its 688 units. */
 async function drag(lab, handle, steps) {
-  const [box, picture] = await Promise.all([handle.boundingBox(), lab.stage.locator("svg").boundingBox()]);
+  const [box, picture] = await Promise.all([handle.boundingBox(), lab.picture.boundingBox()]);
   const [x, y] = [box.x + box.width / 2, box.y + box.height - 20];
   await lab.page.mouse.move(x, y);
   await lab.page.mouse.down();

@@ -34,7 +34,7 @@ fn listen() -> Option<EventListener> {
 pub fn key_hint(card: &Card) -> &'static str {
     match card.kind {
         CardKind::Choice | CardKind::Predict(_) => "Keys: letters choose, and Enter continues.",
-        CardKind::Recall => "Keys: Enter reveals the answer, letters tick its points, and 1 to 4 rate.",
+        CardKind::Recall => "Keys: Enter reveals the answer, letters tick its points, and 1 to 4 or Enter rate.",
         CardKind::Numeric(_) => "Keys: type the number, and Enter continues.",
         CardKind::Order(_) => "Keys: Alt and an arrow move the step that has the focus.",
     }

@@ -207,6 +207,13 @@ pub fn rewind(selector: &str) {
     }
 }
 
+/// Scrolls the content of the first matching element sideways to its middle.
+pub fn scroll_to_middle(selector: &str) {
+    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+        element.set_scroll_left((element.scroll_width() - element.client_width()) / 2);
+    }
+}
+
 /// Returns whether any element matches.
 pub fn exists(selector: &str) -> bool {
     document().is_some_and(|document| matches!(document.query_selector(selector), Ok(Some(_))))

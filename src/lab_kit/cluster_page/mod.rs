@@ -54,8 +54,7 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
 const NEXT_TENTH: Tick = Tick(100);
-const FINITE_PROMPT: &str =
-    "This scenario has a fixed list of requests. Run it, then add a fault and see what changes.";
+const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
 const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 #[derive(Properties)]

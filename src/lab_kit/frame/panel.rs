@@ -93,7 +93,7 @@ fn guide(layout: &LabLayout, page: &PageSlots) -> Html {
 
 fn result(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let controls = &page.controls;
-    let has_place = shown.controls || layout.mode.is_prediction() || layout.is_open(Tab::Working);
+    let has_place = shown.controls || layout.mode.is_prediction() && shown.picture || layout.is_open(Tab::Working);
     if !shown.results || !has_place || controls.result.is_none() && controls.figure.is_none() {
         return placeholder();
     }

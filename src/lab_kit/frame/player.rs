@@ -11,10 +11,12 @@ use crate::platform::browser;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;
 
+const REPLAY: &str = "Replay";
+
 pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let steps = (layout.mode.is_story() && !layout.is_presented).then(|| step_numbers(layout));
     // A clip that the text does not play keeps its clock beside the steps.
-    let has_clock = shown.clock || shown.results && page.playhead.is_none();
+    let has_clock = shown.clock || shown.results && layout.mode.is_story() && page.playhead.is_none();
     let clock = if has_clock && page.controls.editor.is_none() { page.clock.clone() } else { None };
     let on_redo = layout.on_move.reform(|_| {
         // The button goes with the last step that can be redone.
@@ -35,7 +37,7 @@ pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html
             <div class={classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"))} hidden={steps.is_none()}>{ for steps }</div>
             <div class="player-clock" hidden={clock.is_none()}>{ for clock }</div>
             <button type="button" class="flat restart" hidden={name.is_none()} {onclick}>
-                { dynamic_text(name.unwrap_or_default()) }
+                { dynamic_text(name.unwrap_or(REPLAY)) }
             </button>
         </div>
     }
@@ -52,7 +54,7 @@ fn last_button(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Option<(&'
     }
     let playhead = page.playhead.clone()?;
     if shown.clock || has_played(mode.shown()?, Some(&playhead)) {
-        return Some(("Replay", layout.on_move.reform(|_| Move::Replay)));
+        return Some((REPLAY, layout.on_move.reform(|_| Move::Replay)));
     }
     if playhead.is_playing {
         return Some(("Pause", Callback::from(move |_| playhead.seek(playhead.now()))));

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::CANVAS_ID;
 use super::tabs::Tab;
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::ui::viewport::Viewport;
@@ -67,7 +68,12 @@ impl Room {
     /// Opens a tab, or the guide for `None`.
     pub fn open(&self, tab: Option<Tab>) {
         self.tab.set(tab);
-        self.expanded.set(matches!(tab, Some(Tab::Theory | Tab::Run)).then_some(Expanded::Panel));
+        let needs_room = match tab {
+            Some(Tab::Theory | Tab::Run) => true,
+            Some(Tab::Working) => browser::matches_media("(width < 58rem)"),
+            Some(Tab::Settings) | None => false,
+        };
+        self.expanded.set(needs_room.then_some(Expanded::Panel));
     }
 
     /// Brings the picture back on a phone, where Theory takes its place.
@@ -94,7 +100,12 @@ impl Room {
     pub(super) fn toggle(&self, part: Expanded) -> Callback<MouseEvent> {
         let next = (!self.is_expanded(part)).then_some(part);
         let expanded = self.expanded.setter();
-        Callback::from(move |_| expanded.set(next))
+        Callback::from(move |_| {
+            expanded.set(next);
+            if next == Some(Expanded::Picture) {
+                browser::focus_after_render(format!("#{CANVAS_ID}"), browser::scroll_to_middle);
+            }
+        })
     }
 
     /// Returns the value of `data-room`.

@@ -210,7 +210,7 @@ impl LabLayout {
         let contents = |tab: Option<Tab>| {
             let is_withheld = match tab {
                 Some(Tab::Theory) => !self.access.shown.theory,
-                Some(Tab::Run) => !self.access.shown.run,
+                Some(Tab::Run) => !self.access.shown.results,
                 _ => false,
             };
             if is_withheld {

@@ -24,10 +24,8 @@ pub struct Shown {
     pub picture: bool,
     /// Whether the guide has main controls. Otherwise they are all under Settings.
     pub controls: bool,
-    /// Whether the result and the working are shown. They could answer a question.
+    /// Whether the result, Working and This run are shown. They could answer a question.
     pub results: bool,
-    /// Whether This run is shown. During a story's task it only shows the attempt.
-    pub run: bool,
     /// Whether Theory is shown. It would answer a question, and solve a story's task too.
     pub theory: bool,
     /// Whether the student plays the run. Otherwise the text does.
@@ -68,8 +66,7 @@ impl Shown {
         Shown {
             picture,
             controls: host.is_editing || invites_changes,
-            results: picture && !is_asking && *mode != Mode::ChallengeList,
-            run: !is_asking,
+            results: !is_asking,
             theory: !mode.awaits_answer(),
             clock: picture && !is_asking && (mode.is_prediction() || !mode.is_scripted()),
         }

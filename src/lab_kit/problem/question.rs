@@ -116,7 +116,7 @@ impl Question<'_> {
         html! {
             <>
                 <p class={classes!("verdict", is_solved.then_some("right"))}>{ for is_solved.then(|| sign(Some(true))) }{ dynamic_text(text) }</p>
-                { for mistake.filter(|_| !is_solved).map(hint) }
+                { for mistake.filter(|_| !is_solved).map(|why| hint(format!("About your answer: {why}"))) }
                 { working(self.part) }
             </>
         }

@@ -51,7 +51,9 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
             responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
         }),
     };
-    if !has_lost_write || layout.is_asking() || layout.is_open(Tab::Theory) || embed::is_embedded() {
+    // A story may have gone on to the remedy, which would then seem to have lost the write.
+    let is_misleading = layout.is_asking() || layout.mode.is_story();
+    if !has_lost_write || is_misleading || layout.is_open(Tab::Theory) || embed::is_embedded() {
         return placeholder();
     }
     let room = layout.room.clone();

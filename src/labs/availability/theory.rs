@@ -268,6 +268,7 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::page_state::scene;
 
     #[test]
     fn a_spare_component_is_not_offered_in_the_place_of_several() {

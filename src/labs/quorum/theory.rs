@@ -327,6 +327,7 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::settings::setting::Config;
 
     #[test]
     fn a_scene_with_hard_disks_has_the_same_percentiles_as_its_goal() {

@@ -76,9 +76,9 @@ test("a draft survives a reload and a second tab, and an unfinished step stops S
   await editor.steps.last().click();
   await editor.press("Share");
   await expect(editor.form).toContainText("Step 1 needs a number.");
-  await editor.press("Undo");
+  await editor.press("Undo edit");
   await editor.press("Delete this step");
-  await editor.press("Undo");
+  await editor.press("Undo edit");
   await expect(editor.steps.first()).toContainText("1 · Number");
   await asPhone(page, () => expectToFit(page));
 });

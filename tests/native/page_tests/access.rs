@@ -11,7 +11,6 @@ fn describe(query: &str, host: HostOptions) -> String {
         ("picture", shown.picture),
         ("controls", shown.controls),
         ("results", shown.results),
-        ("run", shown.run),
         ("theory", shown.theory),
         ("clock", shown.clock),
         ("faults", access.can_inject_faults),
@@ -38,15 +37,15 @@ fn each_mode_withholds_what_would_give_its_answer_away() {
     ];
     expect![[r#"
         step=1 withholds [clock]
-        step=3 withholds [controls, results, run, theory, clock]
+        step=3 withholds [controls, results, theory, clock]
         step=4 withholds [theory, clock]
         step=summary withholds [controls, clock]
         mode=play withholds []
-        mode=challenges withholds [controls, results, clock]
+        mode=challenges withholds [controls, clock]
         challenge=stale-read withholds []
-        challenge=new-then-old withholds [controls, results, run, theory, clock, faults]
+        challenge=new-then-old withholds [controls, results, theory, clock, faults]
         challenge=new-then-old&guess=1 withholds [controls]
-        present=Why withholds [results, run, theory, clock, faults]
+        present=Why withholds [results, theory, clock, faults]
     "#]]
     .assert_eq(&queries.map(|query| describe(query, HostOptions::default())).concat());
 }

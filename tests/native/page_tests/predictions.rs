@@ -90,10 +90,10 @@ fn picture_problem(lab: &str, question: &Exercise, before: &Page, after: &Page) 
 }
 
 #[test]
-fn the_player_is_withheld_only_before_a_question_about_the_same_run() {
+fn seeking_is_withheld_only_before_a_question_about_the_same_run() {
     use faultline::labs::{alarm, healing, storm};
     fn limits<C: Config>() -> [bool; 3] {
-        ["step=1", "step=5", "mode=play"].map(|query| Page::new(&open::<C>(query)).attribute("data-limit").is_some())
+        ["step=1", "step=5", "mode=play"].map(|query| open::<C>(query).has_question_ahead())
     }
     assert_eq!(limits::<storm::Spec>(), [true, false, false]);
     assert_eq!(limits::<healing::Spec>(), [true, false, false]);

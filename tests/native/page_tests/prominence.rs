@@ -62,7 +62,8 @@ fn a_story_has_only_the_controls_that_it_needs_or_that_a_link_has_changed() {
     let page = Page::new(&step);
     assert!(page.has_control("queue") && !page.has_control("breaker"));
     let changed = set(&step, "breaker", "polly");
-    assert!(Page::new(&changed).has_control("breaker"));
+    // The guide has three main controls, and the others begin the Settings tab.
+    assert_eq!(Page::new(&changed).controls_in_tabs("breaker"), [true]);
     assert!(!set(&changed, "breaker", "off").story_omits("breaker"));
-    assert!(Page::new(&press(&step, Move::Play)).has_control("breaker"));
+    assert_eq!(Page::new(&press(&step, Move::Play)).controls_in_tabs("breaker"), [true]);
 }

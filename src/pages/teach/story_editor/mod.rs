@@ -131,7 +131,7 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
                 <h1 tabindex="-1">{ title_field("Title of your story", &editor.story.title, TITLE_MAX, on_title) }</h1>
                 <p role="status" class={classes!(is_unsaved.then_some("fault"))}>{ dynamic_text(editor.status.text()) }</p>
                 <nav aria-label="This story">
-                    { tool_button("Undo", editor.can_undo, editor.callback(|editor, _| editor.undo())) }
+                    { tool_button("Undo edit", editor.can_undo, editor.callback(|editor, _| editor.undo())) }
                     <Link to={Route::Teachers}>{ "Close" }</Link>
                     <button type="button" onclick={on_preview}>{ icon(icon::PLAY) }{ "Preview" }</button>
                     <button type="button" aria-haspopup="dialog" onclick={on_share}>{ "Share" }</button>

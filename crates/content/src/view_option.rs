@@ -107,3 +107,15 @@ impl ViewOption {
         options.iter().filter_map(word).collect::<Vec<_>>().join(" ")
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_words_survive_a_round_trip_and_others_are_skipped() {
+        let options = ViewOption::parse_all(" fog no-rules  as-s3");
+        assert_eq!(options, [ViewOption::Fog, ViewOption::AsS3]);
+        assert_eq!(ViewOption::write_all(&options), "fog as-s3");
+    }
+}

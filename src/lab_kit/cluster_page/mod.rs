@@ -55,6 +55,7 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
 const NEXT_TENTH: Tick = Tick(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
+const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
 const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 #[derive(Properties)]
@@ -161,7 +162,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         fingerprint: (live.is_none() || live_fingerprint.is_some()).then_some(&fingerprint),
         is_stale: live.is_none() && finite.is_err(),
         playhead: Some(playhead.clone()),
-        play_prompt: live.is_none().then_some(FINITE_PROMPT),
+        play_prompt: live.is_none().then_some(if can_act { FINITE_PROMPT } else { FIXED_PROMPT }),
         controls,
         selection: menu.map(|menu| lockable(FAULTS_KEY, menu)),
         tabs: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),

@@ -13,7 +13,7 @@ use super::mission_controls::rounded_time;
 use super::play_panels::play_panels;
 use super::settings::AvailabilityConfig;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::settings::lockable::{Lockable, lockable};
 use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
@@ -61,7 +61,7 @@ pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, 
     };
     controls.working = Some(play_panels(props));
     controls.opens_working = config.panel.is_some();
-    let note = conversion_note(context).or_else(|| example.is_none().then(|| play_text(context)));
+    let note = conversion_note(context).or_else(|| example.is_none().then(|| lockable("d", play_text(context))));
     (controls, note.unwrap_or_else(placeholder))
 }
 

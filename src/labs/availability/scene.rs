@@ -106,13 +106,14 @@ impl Scene {
         let reason = equation.map_or_else(|| with_terms(&reason), |equation| math(&equation.title));
         // A diagram that would be illegible at the frame's size scrolls instead.
         let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
-        let is_tall = height > 560;
+        let is_tall = height > if self.is_narrow { 380 } else { 560 };
         let is_up = survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0);
         let is_up = Some(is_up).filter(|_| !asks_about_crash(&context.session));
         // The wires would show whether a path is left.
         let wired =
             AvailabilityConfig { crashed: is_up.map(|_| config.crashed.clone()).unwrap_or_default(), ..config.clone() };
-        let drawn_width = (width * 7 / 10).to_string();
+        let drawn_tenths = if is_tall && !is_wide { 9 } else { 7 };
+        let drawn_width = (width * drawn_tenths / 10).to_string();
         html! {
             <div class="scene">
                 <div class={classes!("picture", is_wide.then_some("wide"), is_tall.then_some("tall"))}>

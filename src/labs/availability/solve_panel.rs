@@ -63,9 +63,7 @@ fn question(props: &PlayProps, name: &Name) -> Html {
     html! {
         <div class="question">
             <Lockable setting="target">
-                <div>
-                    <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true quantity={Quantity::Availability} />
-                </div>
+                <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true quantity={Quantity::Availability} />
             </Lockable>
             { lockable("solve", select(strings::SOLVE_FOR, options, name.as_str(), on_select)) }
         </div>

@@ -108,13 +108,6 @@ pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html 
             session.change(is_gesture, move |config| config.set_diagram(diagram, None));
         }
     });
-    lockable(
-        key,
-        notation_field(
-            [label, strings::DIAGRAM_HINT],
-            text,
-            |text| Ok(text.parse::<Diagram>()?.to_text("\n")),
-            on_input,
-        ),
-    )
+    let canonical = |text: &str| Ok(text.parse::<Diagram>()?.to_text("\n"));
+    lockable(key, notation_field([label, strings::DIAGRAM_HINT], text, canonical, on_input))
 }

@@ -133,11 +133,9 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
     let fields = html! {
         <div class="fields">
             <Lockable setting="script">
-                <div>
-                    <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
-                        value={format_script(&session.config.statements)} {validate} {on_input}
-                        is_multiline=true chars_max=2000 />
-                </div>
+                <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
+                    value={format_script(&session.config.statements)} {validate} {on_input}
+                    is_multiline=true chars_max=2000 />
             </Lockable>
             { field(session, "older") }
         </div>

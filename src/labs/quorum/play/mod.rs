@@ -17,7 +17,7 @@ use super::settings::{OpenPanel, QuorumConfig};
 use super::strings::panel_name;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::{field, fields};
-use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::settings::lockable::lockable;
 use crate::ui::icon::{self, icon};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::placeholder;
@@ -26,7 +26,7 @@ type QuorumSession = Session<QuorumConfig>;
 
 /// Renders the fields of the sets. A lock on W or R disables them too.
 fn sets_editor(session: &QuorumSession) -> Html {
-    let side = |(size, sets): (&'static str, &str)| html! { <Lockable setting={size}><div>{ field(session, sets) }</div></Lockable> };
+    let side = |(size, sets): (&'static str, &str)| lockable(size, field(session, sets));
     html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
 }
 

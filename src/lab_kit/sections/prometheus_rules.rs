@@ -357,9 +357,9 @@ mod tests {
     #[test]
     fn rules_match_the_golden_files() {
         let workbook = rules_yaml(&workbook_settings(1_000), Tick(300_000));
-        expect_file!["../../tests/native/prometheus/workbook.rules.yml"].assert_eq(&workbook);
+        expect_file!["../../../tests/native/prometheus/workbook.rules.yml"].assert_eq(&workbook);
         let custom = rules_yaml(&settings(500, [true, false, false], false, 2), Tick::SECOND);
-        expect_file!["../../tests/native/prometheus/own.rules.yml"].assert_eq(&custom);
+        expect_file!["../../../tests/native/prometheus/own.rules.yml"].assert_eq(&custom);
         assert_eq!(rules_yaml(&settings(1_000, [false; 3], true, 1), Tick::SECOND), NO_RULES);
     }
 }

@@ -388,10 +388,10 @@ async function search() {
 
 async function trials() {
   const page = await settled(target);
-  await page.click("[data-drawer=tab-guide]");
+  await page.click("[data-drawer=tab-run]");
   await page.locator(".trials-said").waitFor();
   await page.locator("main progress").waitFor({ state: "detached" });
-  await pressAndWait(page.getByLabel("The term and vote survive a crash"), ".trials-said.lost");
+  await pressAndWait(page.locator("[data-setting=vote] input"), ".trials-said.lost");
 }
 
 async function brief() {

@@ -19,6 +19,7 @@ test("the home page leads to a lesson, its lab and its cards, and Back returns",
   await expect(heading).toHaveText("CAP and consistency");
   await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/cap/**");
   await expect(labPage(page, "cap").story.region).toBeVisible();
+  await page.locator(".lab-menu > summary").click();
   await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/cap/");
   await expect(cardPage(page).question).toBeVisible();
   await page.goBack();

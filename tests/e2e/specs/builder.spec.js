@@ -30,7 +30,7 @@ test("a lab's state goes by Share into a page of another origin", async ({ page,
   const [, , label] = knobsOf("quorum", "key").find(([, key]) => key === "n");
   await page.getByRole("checkbox", { name: label }).check();
   await page.getByText("Hide parts").click();
-  await page.getByRole("checkbox", { name: "Challenges" }).check();
+  await page.getByRole("checkbox", { name: "Challenges", exact: true }).check();
   await expect(sliderOf(preview, "n")).toBeDisabled();
 
   const html = await text("element").textContent();

@@ -25,8 +25,8 @@ for (const id of LAB_IDS) {
     const check = async (size, screen) => {
       await expect(page.locator("[data-stale], #picture progress")).toHaveCount(0, { timeout: 30_000 });
       const found = await problemsOf(page, frameProblems);
-      const isFinite = (await page.locator(".bench:has(.living):has(.scrubber)").count()) > 0;
-      if (size !== SIDEWAYS && !UNFITTED.includes(id) && !isFinite) {
+      const isFiniteRun = (await page.locator(".bench:has(.living):has(.scrubber)").count()) > 0;
+      if (size !== SIDEWAYS && !UNFITTED.includes(id) && !isFiniteRun) {
         found.push(...(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT)).slice(0, 1));
       }
       problems.push(...found.map((problem) => `${size.width} px, ${screen}: ${problem}`));

@@ -102,7 +102,7 @@ function figure({ shot, label, offset, height }, screen, scale) {
     <figcaption>${label.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</figcaption>
     <svg viewBox="0 ${offset} ${screen.width} ${height}">
       <image href="data:image/png;base64,${shot.png}"/>
-      ${shot.top === 0 ? `<line x2="${screen.width}" y1="${screen.height - 1}" y2="${screen.height - 1}"/>` : ""}
+      <line x2="${screen.width}" y1="${screen.height - 1}" y2="${screen.height - 1}"/>
       ${outlines.join("")}
     </svg>
   </figure>`;

@@ -500,8 +500,9 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
   await test.step("the labels of the simulated year are legible", async () => {
     await lab.reopen("seed=1");
     await lab.tabs.open("This run");
-    const name = page.getByRole("img", { name: /first simulated year/ }).getByText("the system");
-    expect((await name.boundingBox()).height).toBeGreaterThan(9);
+    const names = page.getByRole("img", { name: /first simulated year/ }).getByText("the system");
+    await expect(names).toHaveCount(2);
+    for (const name of await names.all()) expect((await name.boundingBox()).height).toBeGreaterThan(9);
   });
 
   await test.step("the diagram is edited by touch", async () => {

@@ -320,7 +320,7 @@ pub static STORY_LENGTHS: &[u8] = &[
     5,
     7,
     4,
-    7,
+    8,
     6,
     6,
     6,

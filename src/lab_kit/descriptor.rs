@@ -151,3 +151,7 @@ pub struct Report {
     /// Warnings about invalid parts of the query.
     pub warnings: Vec<QueryWarning>,
 }
+
+/// The context of a static view in a lesson, where whatever looks like one of the lab's controls should work.
+#[derive(Clone, PartialEq)]
+pub struct InLesson;

@@ -1,4 +1,4 @@
-//! SVG primitives: text, squares and server boxes.
+//! SVG primitives: text, plain shapes and server boxes.
 //!
 //! All positions and sizes are integers in SVG units.
 
@@ -41,8 +41,22 @@ pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], ov
         <>
             <rect class="fill" x={left.to_string()} y={top.to_string()} width={width.to_string()}
                 height={height.to_string()} />
-            <path d={thin} />
+            <path class="thin" d={thin} />
             <path class="thick" d={thick} />
         </>
     }
+}
+
+/// Renders a rectangle with slightly rounded corners, from its top left corner.
+pub fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
+    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
+    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
+}
+
+pub fn circle(class: &'static str, [x, y]: [i32; 2], radius: i32) -> Html {
+    html! { <circle {class} cx={x.to_string()} cy={y.to_string()} r={radius.to_string()} /> }
+}
+
+pub fn path(class: &'static str, d: String) -> Html {
+    html! { <path {class} {d} /> }
 }

@@ -44,7 +44,7 @@ fn Frame(props: &FrameProps) -> Html {
     props.draw.emit(())
 }
 
-fn draw(view: impl Fn() -> Html + 'static) -> Vec<Element> {
+pub fn draw(view: impl Fn() -> Html + 'static) -> Vec<Element> {
     markup::parse(&render::<Frame>(FrameProps { draw: Callback::from(move |()| view()) })).expect("well-formed markup")
 }
 

@@ -15,9 +15,9 @@ use faultline_content::types::Catalog;
 use crate::{project, reports};
 
 /// A claim and its source, such as ``content/reliability/cards.toml, `nines-of-995` ``.
-type Claim = (String, Evidence);
+pub type Claim = (String, Evidence);
 
-fn claims() -> Vec<Claim> {
+pub fn claims() -> Vec<Claim> {
     // A numeric card's evidence is a template. It is tested separately, with drawn values.
     let cards = catalog().cards().flat_map(|(topic, card)| {
         let source = format!("content/{topic}/cards.toml, `{}`", card.id);

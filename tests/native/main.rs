@@ -21,6 +21,7 @@ mod lab_claims;
 mod laws;
 mod library;
 mod links;
+mod one_picture;
 mod own_material;
 mod page_tests;
 mod pages;

@@ -9,7 +9,7 @@ use crate::ui::term::with_terms;
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{dynamic_text, hint, panel};
 use crate::viz::cluster::actions::DescribeChange;
-use crate::viz::cluster::draw::coord;
+use crate::viz::cluster::draw::{arrowhead, coord};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{
     ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, Speech, TimeSeries,
@@ -146,15 +146,6 @@ fn downtimes(views: &TimeSeries<ServerView>, [from, until]: [Tick; 2]) -> Vec<[T
     }
     spans.extend(since.map(|since| [since, until]));
     spans
-}
-
-/// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
-fn arrowhead(dx: f64, dy: f64) -> String {
-    let length = (dx * dx + dy * dy).sqrt().max(1.0);
-    let (dx, dy) = (dx / length * 8.0, dy / length * 8.0);
-    let barb = |side: f64| (-dx + side * dy * 0.45, -dy - side * dx * 0.45);
-    let [(x1, y1), (x2, y2)] = [barb(1.0), barb(-1.0)];
-    format!("m{} {}l{} {}l{} {}", coord(x1), coord(y1), coord(-x1), coord(-y1), coord(x2), coord(y2))
 }
 
 /// Renders what each row of the history chart has experienced so far, and the latest events.

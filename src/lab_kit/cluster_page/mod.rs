@@ -37,7 +37,7 @@ use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::settings::lockable::lockable;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::live_params::{CHANGES_MAX, config_at};
-use crate::lab_kit::sim::page::{LivePart, SimPage, fork_at_playhead};
+use crate::lab_kit::sim::page::{LivePart, PageRun, SimPage, fork_at_playhead};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::use_stable_callback;
@@ -75,15 +75,13 @@ impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
 pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
     let mut session = use_session::<C>();
     let mut layout = use_layout(&session);
-    if let Some(config) = session.config.for_phone().filter(|_| layout.viewport.is_narrow && browser::is_narrow()) {
-        session.config = config;
-    }
     let suggested = suggestion(&session.state);
     if let Some(UserActionKind::Set(key, _)) = suggested {
         session.highlighted.push(key);
     }
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
-    let (live, finite, playhead) = use_playback(spec, &session, &layout, &rewind);
+    let (staged, playhead) = use_playback(spec, &session, &layout, &rewind);
+    let live = if let Staged::Live(run) = &staged { Some(run) } else { None };
     use_pause_at_goal(&session, &playhead);
     let notice_span = replay_notice::use_replay_notice(&session, &playhead);
     layout.on_move = moves_that_keep_progress(&session, &playhead);
@@ -113,16 +111,24 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::TIMED_KEYS, on_set),
         None => session.clone(),
     };
-    let run = live.as_ref().or(finite.as_ref().ok().map(|finite| &finite.run));
+    let run = if let Staged::Finite(finite) = &staged { Some(&finite.run) } else { live };
     let latest = if live.is_some() { playhead.at + NEXT_TENTH } else { playhead.at };
     let actions = run.iter().flat_map(|run| run.actions.iter()).take_while(|action| action.at <= latest);
     let current = current.with_faults(actions.cloned().collect(), on_press.reform(Press::Act));
-    let sim_page = finite.as_ref().ok().map(|finite| SimPage {
+    let page_run = match &staged {
+        Staged::Live(run) => Some(PageRun::Live(LivePart {
+            config: session.config.clone(),
+            run: run.clone(),
+            rewound_from: rewind.get().from,
+        })),
+        Staged::Finite(finite) => Some(PageRun::Finite(finite.systems.clone())),
+        Staged::Loading(_) => None,
+    };
+    let sim_page = page_run.map(|run| SimPage {
         session: current.clone(),
-        systems: finite.systems.clone(),
+        run,
         playhead: playhead.clone(),
         layout: layout.with_controls_of(&current),
-        live: live.clone().map(|run| LivePart { config: session.config.clone(), run, rewound_from: rewind.get().from }),
         selection: selection.clone(),
         shows_routine,
     });
@@ -131,10 +137,10 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
     let with_rule = |stage: Stage, scrubber| (C::RULE.map(|rule| stage.rule(rule)), stage.slots(scrubber));
-    let (rule, stage) = match (&live, &finite) {
-        (Some(run), _) => with_rule(page.live_stage(run, &current.config, input, notice_span), None),
-        (None, Ok(finite)) => with_rule(page.finite_stage(finite, input), Some((finite.scrubber)(playhead))),
-        (None, Err(loading)) => {
+    let (rule, stage) = match &staged {
+        Staged::Live(run) => with_rule(page.live_stage(run, &current.config, input, notice_span), None),
+        Staged::Finite(finite) => with_rule(page.finite_stage(finite, input), Some((finite.scrubber)(playhead))),
+        Staged::Loading(loading) => {
             let picture = html! { <div class="squared unfinished">{ loading.clone() }</div> };
             (None, PageSlots { picture, ..PageSlots::default() })
         }
@@ -149,8 +155,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         (None, _) if selection.is_open() => sim_page.as_ref().map(|sim_page| action_menu.render(sim_page)),
         _ => None,
     };
-    let fingerprint = || match &finite {
-        Ok(finite) if live.is_none() => (finite.fingerprint)(),
+    let fingerprint = || match &staged {
+        Staged::Finite(finite) => (finite.fingerprint)(),
         _ => (*live_fingerprint).clone().unwrap_or_default(),
     };
     let memo_key = format!("{} {} {}", current.memo_key(), current.actions_so_far().len(), layout.is_asking());
@@ -160,9 +166,12 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         class: spec.class,
         aria_labels: ["The system", "Guide and controls"],
         fingerprint: (live.is_none() || live_fingerprint.is_some()).then_some(&fingerprint),
-        is_stale: live.is_none() && finite.is_err(),
+        is_stale: matches!(staged, Staged::Loading(_)),
         playhead: Some(playhead.clone()),
-        play_prompt: live.is_none().then_some(if can_act { FINITE_PROMPT } else { FIXED_PROMPT }),
+        play_prompt: match live {
+            Some(_) => session.config.play_prompt(),
+            None => Some(if can_act { FINITE_PROMPT } else { FIXED_PROMPT }),
+        },
         controls,
         selection: menu.map(|menu| lockable(FAULTS_KEY, menu)),
         tabs: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
@@ -171,14 +180,22 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     layout.view(session, slots)
 }
 
-/// Returns the live run if there is one, the finite scenario or a message while its code loads, and the playhead.
+/// What the stage shows.
+enum Staged {
+    Live(ClusterRun),
+    Finite(FiniteRun),
+    /// A message, while the code for the run loads.
+    Loading(Html),
+}
+
+/// Returns the run and its playhead.
 #[hook]
 fn use_playback<C: LiveLab>(
     spec: &'static ClusterSpec<C>,
     session: &Session<C>,
     layout: &LabLayout,
     rewind: &Rc<Cell<Rewind>>,
-) -> (Option<ClusterRun>, Result<FiniteRun, Html>, Playhead) {
+) -> (Staged, Playhead) {
     let (config, scenario) = (&session.config, session.config.scenario());
     let (until, past) = (scenario.live.until, scenario.live.until.and(scenario.at));
     let lazy_simulate = use_lazy_fn(spec.simulate, config.first_simulate().is_none());
@@ -192,20 +209,23 @@ fn use_playback<C: LiveLab>(
     let previous = use_mut_ref(|| None::<Playhead>);
     let reached = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now).max(until).unwrap_or_default();
     let live = use_live_run(simulate, config, reached, session.is_user_edit);
-    let run_finite = use_lazy_fn(spec.finite, live.is_none());
-    let finite_key = (finite_config(config, reached), layout.viewport.is_narrow);
-    let finite = use_memo((run_finite.is_ok(), finite_key), |(_, key)| run_finite.as_ref().ok().map(|run| run(key)));
-    let finite = match lazy_simulate {
-        Err(loading) if until.is_some() && live.is_none() => Err(loading),
-        _ => (*finite).clone().ok_or_else(|| run_finite.err().unwrap_or_default()),
+    let run_finite = use_lazy_fn(spec.finite, until.is_none());
+    let finite_key =
+        (until.is_none() && run_finite.is_ok()).then(|| (config.without_playhead(), layout.viewport.is_narrow));
+    let finite = use_memo(finite_key, |key| Some(run_finite.as_ref().ok()?(key.as_ref()?)));
+    let staged = match (live, &*finite) {
+        (Some(run), _) => Staged::Live(run),
+        (None, Some(finite)) => Staged::Finite(finite.clone()),
+        (None, None) if until.is_some() => Staged::Loading(lazy_simulate.err().unwrap_or_default()),
+        (None, None) => Staged::Loading(run_finite.err().unwrap_or_default()),
     };
-    let timeline: Rc<dyn Timeline> = match (&live, &finite) {
-        (Some(run), _) => {
+    let timeline: Rc<dyn Timeline> = match &staged {
+        Staged::Live(run) => {
             let (run, is_coarse) = (run.clone(), browser::prefers_reduced_motion());
             Rc::new(LiveTimeline { run, time_scale: config.strings().time_scale, is_coarse })
         }
-        (None, Ok(finite)) => finite.timeline.clone(),
-        (None, Err(_)) => Rc::new(Tick::ZERO),
+        Staged::Finite(finite) => finite.timeline.clone(),
+        Staged::Loading(_) => Rc::new(Tick::ZERO),
     };
     let at = past.or(until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
     let on_rest = {
@@ -217,13 +237,13 @@ fn use_playback<C: LiveLab>(
         })
     };
     let playhead = use_timeline(timeline, at, &on_rest);
-    let playhead = match has_moved && live.is_some() {
+    let playhead = match has_moved && matches!(staged, Staged::Live(_)) {
         true => playhead.jumped(at, past.is_none() && layout.mode.runs_on()),
         false => playhead,
     };
     let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));
-    (live, finite, playhead)
+    (staged, playhead)
 }
 
 /// Returns the handler of moves. One that leaves Play first records how far its live run has got.
@@ -250,17 +270,6 @@ fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
             });
         }
     });
-}
-
-/// Returns the finite scenario to run: the configuration's own, or for a live run the lab's default one with the
-/// settings at `at`.
-fn finite_config<C: LiveLab>(config: &C, at: Tick) -> C {
-    if config.scenario().live.until.is_none() {
-        return config.without_playhead();
-    }
-    let mut current = config_at(config, at);
-    *current.scenario_mut() = C::default().scenario().clone();
-    current
 }
 
 /// The page's state, as of the current render.

@@ -45,7 +45,7 @@ impl<C: LiveLab> SimPage<C> {
     /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
     pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &str) -> Html {
         let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
-        let is_live = self.live.is_some();
+        let is_live = self.live().is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
         let own = self.layout.render_sections(&props, own, memo_key);
         // A lab's own sections describe other runs than the live one, so they follow it.
@@ -53,13 +53,13 @@ impl<C: LiveLab> SimPage<C> {
             if is_live { (self.live_sections(memo_key), own) } else { (own, self.finite_sections(memo_key)) };
         all.extend(rest);
         let of_settings = tab_set.judge(&props, memo_key);
-        let judge = self.live.as_ref().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
+        let judge = self.live().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
         let reported = page.clone();
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
         let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
         let ahead = page.clone();
         let mut shared = Shared::new(move || page.permalink_query(), report);
-        if let Some(LivePart { config, run, .. }) = self.live.clone() {
+        if let Some(LivePart { config, run, .. }) = self.live().cloned() {
             shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
             shared.replay = Some(replay::<C>);
             shared.unaided_counts =
@@ -69,7 +69,7 @@ impl<C: LiveLab> SimPage<C> {
     }
 
     /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.
-    /// `of_settings` judges a finite scenario with the settings at the playhead.
+    /// `of_settings` judges the settings at the playhead.
     fn live_judge(&self, LivePart { run, rewound_from, .. }: &LivePart<C>, of_settings: &Judge) -> Judge {
         let ClusterRun { model, actions, stale_from, .. } = run.clone();
         // The run is about to be recomputed from `stale_from` on.
@@ -92,12 +92,12 @@ impl<C: LiveLab> SimPage<C> {
         }
         let mut config = self.config().clone();
         config.scenario_mut().at = Some(self.playhead.now());
-        config.to_permalink_query(&fingerprint(&self.systems))
+        config.to_permalink_query(&fingerprint(self.systems()))
     }
 
     /// Returns the configuration that replays the live run so far, or `None` in a finite scenario.
     fn live_config(&self) -> Option<C> {
-        let (LivePart { config, rewound_from, .. }, at) = (self.live.as_ref()?, self.playhead.now());
+        let (LivePart { config, rewound_from, .. }, at) = (self.live()?, self.playhead.now());
         let mut config = config.clone();
         let scenario = config.scenario_mut();
         (scenario.live.until, scenario.at) = (Some(at.max(*rewound_from)), (at < *rewound_from).then_some(at));
@@ -115,7 +115,7 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
     fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
-        let Some(live) = self.live.as_ref().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
+        let Some(live) = self.live().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
         let (run, at) = (&live.run, self.playhead.at);
         let layouts =
             (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, false)).collect();
@@ -150,14 +150,14 @@ impl<C: SimConfig> SimPage<C> {
         if !self.layout.is_open(Tab::Run) {
             return placeholder();
         }
-        let (runs, until): (Vec<_>, _) = match &self.live {
+        let (runs, until): (Vec<_>, _) = match self.live() {
             Some(LivePart { run, rewound_from, .. }) => {
                 // A title may go on to describe its system.
                 let titles = run.model.panels.iter().filter_map(|panel| panel.title.split(':').next());
                 let operations = run.model.traces.iter().map(|trace| history_link::operations_of(&**trace));
                 (titles.zip(operations).collect(), self.playhead.at.max(*rewound_from))
             }
-            None => (self.systems.iter().map(|it| (it.name, it.experiment.recording.operations())).collect(), NEVER),
+            None => (self.systems().iter().map(|it| (it.name, it.experiment.recording.operations())).collect(), NEVER),
         };
         history_link::links(C::LAB, &runs, until)
     }
@@ -186,7 +186,7 @@ impl<C: SimConfig> SimPage<C> {
         panel(
             "through-time",
             strings::SPACE_TIME,
-            vec![routine_checkbox(&self.systems, &self.shows_routine), self.per_system(diagram)],
+            vec![routine_checkbox(self.systems(), &self.shows_routine), self.per_system(diagram)],
         )
     }
 
@@ -194,21 +194,21 @@ impl<C: SimConfig> SimPage<C> {
     fn legends(&self) -> Html {
         let system_legend =
             |system: &System| html! { <div key={system.name}><h3>{ system.name }</h3>{ legend(system.styles) }</div> };
-        let legends = self.systems.iter().map(system_legend);
+        let legends = self.systems().iter().map(system_legend);
         html! { <details class="legends"><summary>{ strings::LEGEND }</summary>{ for legends }</details> }
     }
 
     /// Renders the event logs.
     fn logs(&self) -> Html {
         let log = |system: &System, id| {
-            let name = if self.systems.len() > 1 { system.name } else { "" };
+            let name = if self.systems().len() > 1 { system.name } else { "" };
             let (index, playhead) = (&system.index, &self.playhead);
             html! { <><p class="summary">{ summary_at(index, playhead.at) }</p>{ event_log(id, name, index, playhead) }</> }
         };
         panel(
             "log-panel",
             strings::LOG,
-            vec![routine_checkbox(&self.systems, &self.shows_routine), self.per_system(log)],
+            vec![routine_checkbox(self.systems(), &self.shows_routine), self.per_system(log)],
         )
     }
 
@@ -219,7 +219,7 @@ impl<C: SimConfig> SimPage<C> {
 
     fn tables(&self) -> Html {
         let table = |system: &System, _: &'static str| {
-            let name = if self.systems.len() > 1 { system.name } else { "" };
+            let name = if self.systems().len() > 1 { system.name } else { "" };
             let state = ClusterState::at(system.index.recording(), self.playhead.at);
             let names = Names::of(system.index.recording());
             replica_table(name, names, &state, &stored_details(&(system.stored_at)(self.playhead.at), names))
@@ -235,7 +235,7 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the step editor below a goal that needs it.
     fn brought_steps(&self) -> Html {
-        let editor = (self.session.is_brought(FAULTS_KEY) && self.live.is_none()).then(|| self.steps_editor());
+        let editor = (self.session.is_brought(FAULTS_KEY) && self.live().is_none()).then(|| self.steps_editor());
         editor.map_or_else(placeholder, |editor| {
             html! {
                 <details class="steps-panel" data-setting={FAULTS_KEY} aria-label={strings::STEPS}>
@@ -253,7 +253,7 @@ impl<C: SimConfig> SimPage<C> {
         });
         let n_replicas = self.config().n_replicas();
         let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));
-        let names = Names::of(self.systems[0].index.recording());
+        let names = Names::of(self.systems()[0].index.recording());
         let [first, second] = [0, 1].map(|server| names.server(server));
         let key = format!("Times are in ms. c0 is Ana and c1 is Ben; r0 is server {first}, r1 is {second}, and so on.");
         html! { <>{ hint(key) }{ lockable(FAULTS_KEY, steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps)) }</> }
@@ -266,8 +266,8 @@ impl<C: SimConfig> SimPage<C> {
             System { index: (*self.playhead.cached(name, || system.index.with_routine())).clone(), ..system.clone() }
         };
         let systems = match *self.shows_routine {
-            true => Rc::new(self.systems.iter().map(with_routine).collect()),
-            false => self.systems.clone(),
+            true => self.systems().iter().map(with_routine).collect(),
+            false => self.systems().to_vec(),
         };
         match systems.as_slice() {
             [only] => part(only, LOGS[0]),

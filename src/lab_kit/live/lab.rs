@@ -68,6 +68,11 @@ pub trait LiveLab: SimConfig {
         Self::STRINGS
     }
 
+    /// Returns the guide's text in Play, if the story's own does not fit this configuration.
+    fn play_prompt(&self) -> Option<&'static str> {
+        None
+    }
+
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
 
@@ -100,11 +105,6 @@ pub trait LiveLab: SimConfig {
     /// Returns how the picture presents a story step, apart from its heading.
     fn staging(_: &Exercise) -> Staging {
         Staging::default()
-    }
-
-    /// Returns what a phone shows instead, if it has no room for this configuration's picture.
-    fn for_phone(&self) -> Option<Self> {
-        None
     }
 
     /// Returns each system's name with its row of the history chart, if several are side by side.

@@ -250,7 +250,7 @@ fn aligned_logs(
             let is_stale = is_leader && leader.at(at) != Some(&index);
             let (is_leader, notes) =
                 if is_stale { (false, vec!["stale leader".to_owned()]) } else { (is_leader, notes) };
-            server.push(at, ServerView { is_down, is_leader, notes, cards });
+            server.push(at, ServerView { is_down, is_leader, notes, cards, values: Vec::new() });
         }
     }
     servers

@@ -42,7 +42,10 @@ pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&(C
     let kind = RunKind::Live { time_scale: config.strings().time_scale };
     let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(config)), stale_from: NEVER, kind };
     let canvas = Canvas::new(run, layouts, config.strings().label, C::overlay);
-    html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.image(panel, at)) }</> }
+    match canvas.layouts.len() {
+        1 => canvas.image(0, at),
+        _ => canvas.static_view(at, canvas.label.to_owned()),
+    }
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.

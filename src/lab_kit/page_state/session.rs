@@ -147,6 +147,7 @@ impl<C: Config> Session<C> {
                 if let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) {
                     // The control has already validated the text.
                     let _ = setting.value.read(config, &input.text);
+                    config.follow_edit(key);
                 }
             }),
         }

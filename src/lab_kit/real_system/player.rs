@@ -19,31 +19,48 @@ use crate::ui::term::with_terms;
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, error_message, hint, select};
 use crate::viz::cluster::canvas::Canvas;
+use crate::viz::cluster::cast::Cast;
+use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::playback::{Playhead, Timeline, animated, use_timeline};
 
 const METHOD: &str = "A script ran real servers on one machine and injected the faults. It recorded requests, \
                       responses and each server’s value, but not the messages between servers. Playback gives every \
                       step the same time.";
 
+/// A lab that offers recordings.
+#[derive(Clone, Copy)]
+pub struct Gallery {
+    pub lab: &'static str,
+    /// Lays out the lab's picture. The flag selects the narrow layout.
+    pub picture: fn(&Cast, bool) -> ClusterLayout,
+}
+
+/// Compares the labs, each of which has one picture.
+impl PartialEq for Gallery {
+    fn eq(&self, other: &Gallery) -> bool {
+        self.lab == other.lab
+    }
+}
+
 /// Renders the recordings that a lab offers.
-pub fn render(lab: &&'static str) -> Html {
-    html! { <Recordings lab={*lab} /> }
+pub fn render(&gallery: &Gallery) -> Html {
+    html! { <Recordings {gallery} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct RecordingsProps {
-    lab: &'static str,
+    gallery: Gallery,
 }
 
 #[component]
-fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
-    let offered = || EXHIBITS.iter().enumerate().filter(|(_, exhibit)| exhibit.labs.contains(lab));
+fn Recordings(&RecordingsProps { gallery }: &RecordingsProps) -> Html {
+    let offered = || EXHIBITS.iter().enumerate().filter(|(_, exhibit)| exhibit.labs.contains(&gallery.lab));
     let chosen = use_state(|| offered().next().map_or(0, |(index, _)| index));
     let options = offered().map(|(index, exhibit)| (index.to_string(), exhibit.title.to_owned())).collect();
     let setter = chosen.setter();
     let on_select = Callback::from(move |index: String| setter.set(index.parse().unwrap_or_default()));
     let player = match RealRun::parse(EXHIBITS[*chosen].recording) {
-        Ok(real) => html! { <Player key={*chosen} lab={*lab} index={*chosen} {real} /> },
+        Ok(real) => html! { <Player key={*chosen} {gallery} index={*chosen} {real} /> },
         Err(error) => error_message(error),
     };
     html! { <>{ select("Recording", options, &chosen.to_string(), on_select) }<div>{ for [player] }</div></> }
@@ -51,17 +68,19 @@ fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct PlayerProps {
-    lab: &'static str,
+    gallery: Gallery,
     /// An index into [`EXHIBITS`].
     index: usize,
     real: RealRun<'static>,
 }
 
 #[component]
-fn Player(PlayerProps { lab, index, real }: &PlayerProps) -> Html {
+fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
     let exhibit = &EXHIBITS[*index];
     let viewport = use_viewport();
-    let replay = use_memo(viewport.is_narrow, |is_narrow| Replay::new(real, *is_narrow));
+    let replay = use_memo(viewport.is_narrow, |is_narrow| {
+        Replay::new(real, *is_narrow, &|cast| (gallery.picture)(cast, *is_narrow))
+    });
     let opening = replay.time_of(exhibit.opens_at).unwrap_or(replay.end());
     let playhead = use_timeline(replay.clone(), opening, &Callback::noop());
     let current = replay.step_at(playhead.at);
@@ -72,7 +91,7 @@ fn Player(PlayerProps { lab, index, real }: &PlayerProps) -> Html {
     // A screen reader could not keep up with playback.
     let announces = if playhead.is_playing { "off" } else { "polite" };
     let operations = replay.run.systems[0].experiment.recording.operations();
-    let history = history_link::links(lab, &[(real.system, operations)], replay.end());
+    let history = history_link::links(gallery.lab, &[(real.system, operations)], replay.end());
     let row = |(index, step): (usize, &ReplayStep)| {
         html! {
             <li aria-current={(index == current).then_some("step")}>
@@ -111,7 +130,7 @@ fn seconds(at: Tick) -> String {
 }
 
 fn picture(replay: &Rc<Replay>, playhead: &Playhead) -> Html {
-    let (run, layouts) = (replay.run.illustration(), replay.run.layouts.clone());
+    let (run, layouts) = (replay.run.run.clone(), replay.run.layouts.clone());
     let canvas = Canvas::new(run, layouts, "", |_| Html::default());
     let (replay, is_still) = (replay.clone(), browser::prefers_reduced_motion());
     animated(playhead, move |at| {

@@ -14,7 +14,7 @@ use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Re
 
 use super::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
 use crate::lab_kit::sim::Experiment;
-use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::finite::{FiniteRun, LayOut};
 use crate::lab_kit::sim::system::{ReplicaStates, System};
 use crate::platform::query_values::parse_builtin;
 use crate::viz::captions::{event_caption, with_display_names};
@@ -70,7 +70,7 @@ struct RealTrace {
 }
 
 impl Replay {
-    pub fn new(real: &RealRun<'static>, is_narrow: bool) -> Replay {
+    pub fn new(real: &RealRun<'static>, is_narrow: bool, lay_out: LayOut) -> Replay {
         let (mut trace, mut steps) = (RealTrace::default(), Vec::new());
         if real.has_leader() {
             // Not every product has terms, so the picture shows none.
@@ -83,7 +83,7 @@ impl Replay {
         let trace = Rc::new(trace);
         let experiment = Experiment::from_recording(trace.clone(), trace.stored_at(trace.end));
         let system = System::new(real.system, experiment, &[], Rc::new(move |at| trace.stored_at(at)));
-        let run = FiniteRun::new(vec![system], is_narrow);
+        let run = FiniteRun::with_picture(vec![system], is_narrow, lay_out);
         let operations = run.systems[0].experiment.recording.operations();
         // The checkers have now judged the operations, so their captions can name any anomaly.
         for (index, result) in run.run.model.results.iter().enumerate() {
@@ -374,7 +374,7 @@ mod tests {
 
     fn replay(name: &str) -> Replay {
         let exhibit = EXHIBITS.iter().find(|exhibit| exhibit.scenario.name == name).expect(name);
-        Replay::new(&RealRun::parse(exhibit.recording).expect(name), false)
+        Replay::new(&RealRun::parse(exhibit.recording).expect(name), false, &|_| Default::default())
     }
 
     fn text(step: &ReplayStep) -> String {

@@ -4,7 +4,7 @@ use faultline_model::checks::Property;
 use yew::prelude::*;
 
 use super::catalogue::EXHIBITS;
-use super::player;
+use super::player::{self, Gallery};
 use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::frame::tabs::{REAL_SYSTEM, Tab};
 use crate::lab_kit::page_state::scene;
@@ -13,28 +13,31 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::widgets::{button, dynamic_text, placeholder};
+use crate::viz::cluster::cast::Cast;
+use crate::viz::cluster::layout::ClusterLayout;
 
-lazy_view! { static PLAYER: &'static str = real_system::real_system(player::render); }
+lazy_view! { static PLAYER: Gallery = real_system::real_system(player::render); }
 
 /// Renders the tab's section. The recordings are fetched only once the tab is open.
-pub fn real_system_section(layout: &LabLayout) -> Html {
-    let player = layout.is_open(Tab::Theory).then(|| html! { <LazyPlayer lab={layout.lab} /> });
+pub fn real_system_section(layout: &LabLayout, picture: fn(&Cast, bool) -> ClusterLayout) -> Html {
+    let gallery = Gallery { lab: layout.lab, picture };
+    let player = layout.is_open(Tab::Theory).then(|| html! { <LazyPlayer {gallery} /> });
     html! { <section class="panel real-system" aria-label={REAL_SYSTEM} tabindex="-1"><h2>{ REAL_SYSTEM }</h2>{ for player }</section> }
 }
 
 #[derive(Properties, PartialEq)]
 struct LazyPlayerProps {
-    lab: &'static str,
+    gallery: Gallery,
 }
 
 #[component]
-fn LazyPlayer(LazyPlayerProps { lab }: &LazyPlayerProps) -> Html {
-    use_lazy_fn(&PLAYER, true).map_or_else(|message| message, |render| render(lab))
+fn LazyPlayer(LazyPlayerProps { gallery }: &LazyPlayerProps) -> Html {
+    use_lazy_fn(&PLAYER, true).map_or_else(|message| message, |render| render(gallery))
 }
 
 /// Names the recording whose steps the picture simulates, if there is one.
 pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
-    let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB && page.live.is_none());
+    let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB && page.live().is_none());
     let exhibit = exhibits.find(|it| scene::is_same(page.config(), &scene::parse(&it.scenario.full_query())))?;
     let text = format!("This run simulates the steps of the recording “{}”.", exhibit.title);
     (!page.layout.is_asking()).then(|| html! { <p class="real-offer">{ dynamic_text(text) }</p> })
@@ -43,10 +46,10 @@ pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.
 pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
     let (layout, at) = (&page.layout, page.playhead.at);
-    let has_lost_write = match &page.live {
+    let has_lost_write = match page.live() {
         Some(live) => live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at)),
         // Waiting for the last response keeps a prediction's answer secret.
-        None => page.systems.iter().any(|system| {
+        None => page.systems().iter().any(|system| {
             let mut responses = system.experiment.recording.operations().iter().filter_map(|it| it.returned);
             responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
         }),

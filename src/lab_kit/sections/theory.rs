@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::dynamic_text;
+pub use crate::viz::cluster::draw::label;
 use crate::viz::cluster::draw::{coord, view_box};
 use crate::viz::cluster::layout::Point;
 
@@ -64,12 +65,6 @@ pub fn figure_width(is_narrow: bool) -> f64 {
 /// Renders an SVG figure with its text alternative.
 pub fn drawing(size: Point, description: String, content: Html) -> Html {
     html! { <svg class="people-picture" role="img" aria-label={description} viewBox={view_box(size)}>{ content }</svg> }
-}
-
-/// Renders a line of text in a figure. It is centred, unless `class` has `start` or `end`.
-pub fn label(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
-    let text: AttrValue = text.into();
-    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(font_size)}>{ text }</text> }
 }
 
 /// Renders a bar that fills a share of its row, followed by its value.

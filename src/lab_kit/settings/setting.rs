@@ -180,6 +180,9 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     /// Removes keys that this lab no longer supports, with a warning that says where the feature moved.
     fn warn_about_moved_keys(_: &mut QueryParams) {}
 
+    /// Adjusts the settings that depend on `key`, after the user has changed its control. A link's values stay as given.
+    fn follow_edit(&mut self, _key: &str) {}
+
     /// Returns whether this change from `before` gets round an embed's lock on `key` by other means than that
     /// setting's value.
     fn evades_lock(&self, _before: &Self, _key: &str) -> bool {

@@ -3,7 +3,10 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
+use faultline_model::history::Value;
+use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
 use yew::Html;
 
 use super::is_client_visible;
@@ -12,13 +15,14 @@ use super::system::{System, end, fingerprint, trace_indexes};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::viz::cluster::canvas::{Canvas, Overlay};
+use crate::viz::cluster::cast::{CLIENTS_MAX, Cast, Route};
 use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::instant::{Instant, RunKind};
 use crate::viz::cluster::labels::{self, Term, Tone};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::recorded::layout::Format;
 use crate::viz::cluster::recorded::{RecordedCluster, history};
-use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant};
+use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant, TimeSeries};
 use crate::viz::names::Names;
 use crate::viz::playback::controls::scrubber;
 use crate::viz::playback::{Playhead, Timeline};
@@ -55,10 +59,25 @@ const ANOMALY_TERMS: [(Property, &Term); 6] = [
     (Property::Linearizable, &Term { text: "new-old inversion", id: "linearizable", tone: Tone::Anomaly }),
 ];
 
+/// The session guarantees among [`ANOMALY_TERMS`].
+const SESSION_TERMS: std::ops::Range<usize> = 1..4;
+
+/// Lays out a lab's own picture.
+pub type LayOut<'a> = &'a dyn Fn(&Cast) -> ClusterLayout;
+
 impl FiniteRun {
     /// Builds the view model and the general layout for these systems. Computes their verdicts, so a lab with verdicts
     /// of its own must add those first.
     pub fn new(systems: Vec<System>, is_narrow: bool) -> FiniteRun {
+        FiniteRun::build(systems, is_narrow, None)
+    }
+
+    /// Like [`Self::new`], in a lab's own picture. A scenario with too many clients for that gets the general layout.
+    pub fn with_picture(systems: Vec<System>, is_narrow: bool, lay_out: LayOut) -> FiniteRun {
+        FiniteRun::build(systems, is_narrow, Some(lay_out))
+    }
+
+    fn build(systems: Vec<System>, is_narrow: bool, lay_out: Option<LayOut>) -> FiniteRun {
         let (indexes, systems) = (trace_indexes(&systems), Rc::new(systems));
         let clusters: Vec<RecordedCluster> = systems.iter().map(recorded_cluster).collect();
         let is_comparison = systems.len() > 1;
@@ -73,13 +92,20 @@ impl FiniteRun {
         let marks = (0..)
             .zip(&clusters)
             .flat_map(|(nth, cluster)| cluster.results(&|client| if is_comparison { nth } else { client }));
-        let panels = clusters.iter().zip(&titles).map(|(cluster, title)| cluster.panel(title)).collect();
+        let panel = |(cluster, title): (&RecordedCluster, &&'static str)| Panel {
+            layouts: lay_out.map(|lay_out| layouts_over_time(cluster.index.recording(), lay_out)).unwrap_or_default(),
+            ..cluster.panel(title)
+        };
+        let panels = clusters.iter().zip(&titles).map(panel).collect();
         let fingerprinted = systems.clone();
         let model = LiveViewModel::new(panels, marks.collect(), Vec::new());
         let format = Format::for_stage(systems.len(), is_narrow);
         let actions = Rc::new(clusters.first().map(RecordedCluster::actions).unwrap_or_default());
+        let first_layout = |(cluster, panel): (&RecordedCluster, &Panel)| {
+            panel.layouts.at(Tick::ZERO).cloned().unwrap_or_else(|| Rc::new(cluster.layout(format)))
+        };
         FiniteRun {
-            layouts: clusters.iter().map(|cluster| Rc::new(cluster.layout(format))).collect(),
+            layouts: clusters.iter().zip(&model.panels).map(first_layout).collect(),
             rows: rows.into(),
             time_scale: history::time_scale(&model.results, end(&indexes), is_narrow),
             run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
@@ -101,13 +127,12 @@ impl FiniteRun {
         &mut self.model_mut().panels[index]
     }
 
-    /// Returns a clip of the run that `build` lays out, given whether to use the narrow layout. A card's picture is
-    /// about square, which suits one narrow system, or several side by side.
-    pub fn clip(build: impl Fn(bool) -> FiniteRun, overlay: Overlay) -> RunClip {
-        let run = Rc::new(Some(build(true)).filter(|run| run.systems.len() == 1).unwrap_or_else(|| build(false)));
+    /// Returns the run as a card plays it. A card's picture is about square, so the run should have the narrow layout.
+    pub fn clip(self, overlay: Overlay) -> RunClip {
+        let run = Rc::new(self);
         let stops = std::iter::successors(Some(Tick::ZERO), |at| run.timeline.stop_after(*at));
         let stops = stops.chain([run.timeline.end()]).collect();
-        let (caption, captioned, drawn) = (run.caption.clone(), run.illustration(), run.clone());
+        let (caption, captioned, drawn) = (run.caption.clone(), run.run.clone(), run.clone());
         let result = move |at| run.latest_results(at);
         RunClip {
             stops,
@@ -115,11 +140,6 @@ impl FiniteRun {
             caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, false)))),
             result: Rc::new(result),
         }
-    }
-
-    /// Returns the run for a card, a figure or a recording, which keeps its results across later faults and repairs.
-    pub fn illustration(&self) -> ClusterRun {
-        ClusterRun { kind: RunKind::Illustration, ..self.run.clone() }
     }
 
     /// Describes each system's latest response up to `at`, and returns the time of the last one.
@@ -142,9 +162,46 @@ impl FiniteRun {
     /// Renders the run at `at` as one SVG image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick, overlay: Overlay) -> Html {
         let describe = |System { name, index, .. }: &System| format!("{name}. {}", strings::summary_at(index, at));
-        let canvas = Canvas::new(self.illustration(), self.layouts.clone(), "", overlay);
+        let canvas = Canvas::new(self.run.clone(), self.layouts.clone(), "", overlay);
         canvas.static_view(at, self.systems.iter().map(describe).collect::<Vec<_>>().join(" "))
     }
+}
+
+/// Returns the layout from each request on, or nothing if the run has too many clients for a lab's own picture.
+fn layouts_over_time(recording: &dyn Recording, lay_out: LayOut) -> TimeSeries<Rc<ClusterLayout>> {
+    let mut cast = Cast::from_recording(recording);
+    let mut layouts = TimeSeries::default();
+    if cast.clients.len() > CLIENTS_MAX {
+        return layouts;
+    }
+    let server_names = Names::of(recording).0;
+    // A long run repeats a few arrangements.
+    let mut known: Vec<(Vec<Route>, Rc<ClusterLayout>)> = Vec::new();
+    let mut layout_for = |cast: &Cast| {
+        if let Some((_, layout)) = known.iter().find(|(latest, _)| *latest == cast.latest) {
+            return layout.clone();
+        }
+        let layout = Rc::new(ClusterLayout { server_names, ..lay_out(cast) });
+        known.push((cast.latest.clone(), layout.clone()));
+        layout
+    };
+    layouts.restate(Tick::ZERO, layout_for(&cast));
+    for operation in recording.operations() {
+        cast.start_request(Route { client: operation.client, server: operation.replica });
+        layouts.restate(operation.invoked, layout_for(&cast));
+    }
+    layouts
+}
+
+/// Joins a key's sibling sets into the one that a read would return.
+fn merge_sets(values: &mut Vec<StoredValue>) {
+    values.dedup_by(|next, kept| match (&kept.value, &next.value) {
+        (Value::Set(one), Value::Set(other)) if kept.key == next.key && !kept.is_hint && !next.is_hint => {
+            kept.value = Value::union(one, other);
+            true
+        }
+        _ => false,
+    });
 }
 
 fn recorded_cluster(system: &System) -> RecordedCluster {
@@ -155,22 +212,30 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
     let (is_merging, stored_at) = (experiment.merges, move |at| if has_values { stored_at(at) } else { Vec::new() });
     let names = Names::of(index.recording());
     let holdings_at = Rc::new(move |at| {
-        let mut holdings = holdings(&stored_at(at), names);
+        let mut replicas = stored_at(at);
+        if is_merging {
+            replicas.iter_mut().for_each(|(values, _)| merge_sets(values));
+        }
+        let mut holdings = holdings(&replicas, names);
         // Merged writes show one value. Siblings show one each, even if they are equal.
         holdings.iter_mut().filter(|_| is_merging).for_each(Vec::dedup);
         holdings
     });
     let mut cluster = RecordedCluster::new(index, holdings_at, &experiment.violating_ops());
     for anomaly in &mut cluster.anomalies {
-        let is_violated = |property| {
-            let violations = experiment.verdict(property).into_iter().flat_map(|verdict| &verdict.violations);
-            let visible = violations.filter(|violation| is_client_visible(violation));
-            visible.filter_map(|violation| violation.operations.first()).any(|op| *op == anomaly.op)
+        let violation = |(property, term): &(Property, &'static Term)| {
+            let mut violations = experiment.verdict(*property)?.violations.iter();
+            let own = violations.find(|it| is_client_visible(it) && it.operations.first() == Some(&anomaly.op))?;
+            Some((*term, own.operations.get(1).copied()))
         };
-        anomaly.term = ANOMALY_TERMS.into_iter().find(|(property, _)| is_violated(*property)).map(|(_, term)| term);
+        let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
+        if let Some((term, witness)) = preferred.iter().chain(&ANOMALY_TERMS).find_map(violation) {
+            anomaly.term = Some(term);
+            anomaly.witness = witness;
+        }
     }
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, explanations, sites, first_spare, split: experiment.split, ..cluster }
+    RecordedCluster { styles, explanations, sites, first_spare, ..cluster }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

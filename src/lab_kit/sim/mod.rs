@@ -12,7 +12,6 @@ pub mod message_styles;
 pub mod narration;
 pub mod page;
 pub mod panels;
-pub mod quorums;
 pub mod scenario;
 pub mod step_editor;
 pub mod strings;
@@ -48,8 +47,6 @@ pub struct Experiment {
     /// Whether concurrent writes to a key merge into one value where possible. Otherwise they are siblings, even if
     /// their values are equal.
     pub merges: bool,
-    /// If set, the picture has two sides instead of a ring, with this many servers on the first.
-    pub split: Option<u8>,
 }
 
 /// Protocol-specific facts about the final state, which the checkers need.
@@ -89,6 +86,12 @@ impl Experiment {
         let visible_at = |(property, violation): (Property, &Violation)| {
             let op = *violation.operations.first()?;
             let operation = self.recording.operations().get(op.0 as usize)?;
+            // A client that adds is not shown the value that it added to, so it sees no stale read.
+            let is_blind =
+                matches!(operation.action, Command::Add(_) | Command::Increment(_)) && operation.outcome.is_answer();
+            if is_blind && property != Property::NoAckedWriteLost {
+                return None;
+            }
             let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
             Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
         };
@@ -113,14 +116,7 @@ impl Experiment {
     /// Wraps a run that was recorded elsewhere, given each replica's final values and whether it is up.
     pub fn from_recording(recording: Rc<dyn Recording>, replicas: Vec<(Vec<StoredValue>, bool)>) -> Experiment {
         let check_inputs = Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: replicas.len() });
-        Experiment {
-            recording,
-            replicas: replicas.into(),
-            check_inputs,
-            verdicts: Rc::default(),
-            merges: false,
-            split: None,
-        }
+        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
     }
 
     /// Gives the servers of a simulated run a lab's own names on the page. Reports keep their ids.

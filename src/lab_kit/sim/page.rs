@@ -22,16 +22,20 @@ use crate::viz::playback::{PlaySegment, Playhead};
 pub struct SimPage<C: SimConfig> {
     /// In a live run, its configuration has the values at the playhead.
     pub session: Session<C>,
-    /// The runs of the finite scenario. In a live run, they are the lab's default scenario with the current settings,
-    /// for the Theory tab.
-    pub systems: Rc<Vec<System>>,
+    pub run: PageRun<C>,
     pub playhead: Playhead,
     pub layout: LabLayout,
-    /// The live run on screen, if any.
-    pub live: Option<LivePart<C>>,
     pub selection: UseStateHandle<ControlsState>,
     /// Whether routine messages such as pings are shown in the timeline and the log.
     pub shows_routine: UseStateHandle<bool>,
+}
+
+/// The run on screen, which is the only one that the tabs see.
+#[derive(Clone)]
+pub enum PageRun<C> {
+    Live(LivePart<C>),
+    /// A scenario's run under each of the systems.
+    Finite(Rc<Vec<System>>),
 }
 
 /// A live run and how far it has advanced.
@@ -60,10 +64,25 @@ impl<C: SimConfig> SimPage<C> {
         &self.session.config
     }
 
+    pub fn live(&self) -> Option<&LivePart<C>> {
+        match &self.run {
+            PageRun::Live(live) => Some(live),
+            PageRun::Finite(_) => None,
+        }
+    }
+
+    /// Returns the finished runs, of which a live run has none.
+    pub fn systems(&self) -> &[System] {
+        match &self.run {
+            PageRun::Live(_) => &[],
+            PageRun::Finite(systems) => systems,
+        }
+    }
+
     /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
     /// because a message belongs to only one run.
     pub fn controls(&self, system: &System) -> ClusterControls {
-        let (setter, index, n_systems) = (self.selection.setter(), system.index.clone(), self.systems.len());
+        let (setter, index, n_systems) = (self.selection.setter(), system.index.clone(), self.systems().len());
         let shared = move |selected: Selection| match selected {
             Selection::Message(message) if n_systems > 1 => {
                 let journey = index.recording().journeys().get(message.0 as usize)?;
@@ -86,7 +105,7 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the menu of faults and requests for the selection in a finite scenario, followed by `more`.
     pub fn action_menu(&self, options: &MenuOptions, more: Html) -> Html {
-        let Some(system) = self.systems.first() else { return placeholder() };
+        let Some(system) = self.systems().first() else { return placeholder() };
         let controls = self.controls(system);
         if controls.partition().is_none() && controls.selected().is_none() {
             return placeholder();

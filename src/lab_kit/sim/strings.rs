@@ -367,3 +367,6 @@ pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
         _ => format!("{name}: {relation} {value} (this run: {now})"),
     }
 }
+
+/// What follows the name of the server whose reply alone decided a read.
+pub const REPLIED_FIRST: &str = "replied first";

@@ -27,6 +27,8 @@ pub struct System {
     pub stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     /// The protocol's own account of each operation's result, by operation. It may have none.
     pub explanations: Rc<[Option<String>]>,
+    /// Whether a stale read is named after the session guarantee that it violates, if there is one.
+    pub names_session_anomalies: bool,
 }
 
 impl System {
@@ -38,7 +40,16 @@ impl System {
         stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     ) -> System {
         let index = TraceIndex::new(experiment.recording.clone());
-        System { name, experiment, index, styles, sites: None, stored_at, explanations: Rc::default() }
+        System {
+            name,
+            experiment,
+            index,
+            styles,
+            sites: None,
+            stored_at,
+            explanations: Rc::default(),
+            names_session_anomalies: false,
+        }
     }
 
     /// Assigns the replicas to data centres for drawing.

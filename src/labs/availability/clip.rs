@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
 
-use super::result_label::result_lines;
+use super::causes::{self, causes};
 use super::settings::AvailabilityConfig;
-use super::static_view::diagram_with_result;
-use super::view_model::Direction;
+use super::static_view::{diagram_with_result, result_lines};
 use super::{strings, working};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
@@ -21,16 +21,20 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = AvailabilityConfig::from_query(&props.query).0;
     let line = |step: &working::Step| format!("{} = {}", step.formula, working::digits(&config)(step.value));
+    let causes = causes(&config);
     let lines: Vec<String> = match working::dependence(&config) {
+        _ if !causes.is_empty() => causes::steps(&config, &causes, working::digits(&config)).iter().map(line).collect(),
         Some(dependence) => vec![strip_terms(&strings::dependence(&dependence, &config, None))],
         None => working::steps(&config).iter().map(line).collect(),
     };
     let end = lines.len().max(1) as u64;
     let second = |at: Tick| at.0 / Tick::SECOND.0;
     let result = result_lines(&config);
+    // The blocks of a common cause are the first step of the working.
+    let as_asked = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
     let frame = move |at| {
         let shown = if second(at) < end { ["?".to_owned(), String::new()] } else { result.clone() };
-        diagram_with_result(&config, Direction::Down, shown)
+        diagram_with_result(if second(at) == 0 { &as_asked } else { &config }, true, shown)
     };
     RunClip {
         stops: (0..=end).map(|second| Tick(second * Tick::SECOND.0)).collect(),

@@ -7,12 +7,13 @@ use yew::prelude::*;
 
 use super::context::PlayProps;
 use super::digits::{in_hours, precise};
-use super::draw::{path, text};
+use super::draw::text;
 use super::mission_controls::{N_STEPS, on_time_step};
 use super::run::{MissionRun, reference_component};
 use super::strings;
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::draw::coord;
+use crate::viz::primitives::path;
 
 const CURVE: &str = ".availability .curve svg";
 /// The margins around the plot.

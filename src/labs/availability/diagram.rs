@@ -57,8 +57,8 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
         let (is_selected, class, onclick) = pressable(block);
         let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
         let name = config.diagram.block(&block.path).map(|it| match it {
-            Block::Component(name) if block.replica_wires.is_some() => {
-                let BoxText { label, value, .. } = BoxText::new(block, name, config);
+            Block::Component(name) if block.replica_wires.is_some() || !vm.causes.is_empty() => {
+                let BoxText { label, value, .. } = BoxText::new(block, name, config, &vm.causes);
                 format!("{label}, {value}")
             }
             _ => block_name(config, it, block.path.depth() == 0),
@@ -219,12 +219,12 @@ fn next<'a>(blocks: &'a [BlockBox], here: &BlockBox, key: &str) -> Option<&'a Bl
 mod tests {
     use faultline_model::block_diagram::Diagram;
 
-    use super::super::view_model::{Direction, Metrics, view_model};
+    use super::super::view_model::{Metrics, Replicas, view_model};
     use super::*;
 
     fn check(path: &[u8], key: &str, expected: Option<&[u8]>) {
         let diagram: Diagram = "a 99% > (b 99% | c 99%) > d 99%".parse().expect("notation");
-        let blocks = view_model(&diagram, Direction::Across, Metrics::WIDE).blocks;
+        let blocks = view_model(&diagram, Metrics::WIDE, Replicas::Stacked, &[]).blocks;
         let command = key_command(&blocks, &BlockPath(path.to_vec()), key, false);
         assert_eq!(command, expected.map(|path| KeyCommand::Select(BlockPath(path.to_vec()))), "{key} from {path:?}");
     }

@@ -3,11 +3,14 @@
 use faultline_model::block_diagram::{Block, BlockPath, Name};
 use yew::prelude::*;
 
+use super::causes::{Cause, independent_part};
 use super::crashes::{carries_requests, n_crashed};
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{BlockBox, ViewModel};
+use super::view_model::{BlockBox, Metrics, ViewModel};
+use crate::ui::format;
 use crate::viz::cluster::draw::crack;
+use crate::viz::primitives::path;
 
 /// Returns a block's unique key.
 pub fn key(path: &BlockPath) -> String {
@@ -17,11 +20,6 @@ pub fn key(path: &BlockPath) -> String {
 /// Renders centred text. The space separates a block's texts when they are read as one string.
 pub fn text(class: &'static str, (x, y): (i32, i32), size: i32, text: String) -> Html {
     html! { <>{ " " }<text {class} x={x.to_string()} y={y.to_string()} font-size={size.to_string()}>{ text }</text></> }
-}
-
-/// Renders a path.
-pub fn path(class: &'static str, d: String) -> Html {
-    html! { <path {class} {d} /> }
 }
 
 /// The state of an unfolded replica.
@@ -62,13 +60,16 @@ pub struct BoxText {
 }
 
 impl BoxText {
-    pub fn new(block: &BlockBox, name: &Name, config: &AvailabilityConfig) -> BoxText {
+    pub fn new(block: &BlockBox, name: &Name, config: &AvailabilityConfig, causes: &[Cause]) -> BoxText {
         let state = replica_state(block, config);
         let (n_down, n) =
             state.as_ref().map_or_else(|| n_crashed(config, name), |it| (usize::from(*it == ReplicaState::Down), 1));
         let value = match n_down {
             0 if state == Some(ReplicaState::Spare) => "cold spare".to_owned(),
-            0 => strings::box_value(config, name),
+            0 => match independent_part(config, causes, name) {
+                Some(own) => format!("{} alone", format::probability(own)),
+                None => strings::box_value(config, name),
+            },
             _ => strings::n_down(n_down, n),
         };
         let number = state.map(|_| format!(" #{}", block.position)).unwrap_or_default();
@@ -93,22 +94,43 @@ pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
     html! { <g class="wires" aria-hidden="true">{ path("idle", idle) }{ path("live", live) }{ path("port", terminals) }</g> }
 }
 
+fn rectangle([x, y, width, height]: [i32; 4]) -> String {
+    format!("M{x} {y}h{width}v{height}h-{width}z")
+}
+
+/// Renders a component's box from its top left corner, with a name above a value of some class.
+fn labelled_box((x, y): (i32, i32), vm: &ViewModel, name: String, (class, value): (&'static str, String)) -> Html {
+    let Metrics { component: [width, height], font_size, .. } = vm.metrics;
+    let fitted = |text: &str| font_size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
+    html! {
+        <>
+            { path("box", rectangle([x, y, width, height])) }
+            { path("thin", format!("M{} {y}h{}M{x} {}v{}", x - 4, width + 8, y - 4, height + 8)) }
+            { path("thick", format!("M{} {}h{}M{} {}v{}", x - 4, y + height, width + 8, x + width, y - 4, height + 8)) }
+            { text("name", (x + width / 2, y + height / 2 - 3), fitted(&name), name) }
+            { text(class, (x + width / 2, y + height / 2 + font_size), fitted(&value) - 1, value) }
+        </>
+    }
+}
+
+/// Renders the blocks of the common causes.
+pub fn cause_boxes(vm: &ViewModel) -> Html {
+    let boxes = vm.cause_boxes.iter().map(|(corner, availability)| {
+        labelled_box(*corner, vm, "common cause".to_owned(), ("value", format::probability(*availability)))
+    });
+    html! { <g class="common-cause">{ for boxes }</g> }
+}
+
 /// Renders a block: a component's box, or a group's frame.
 pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
     let BlockBox { x, y, width, height, .. } = *block;
-    let rectangle = |[x, y, width, height]: [i32; 4]| format!("M{x} {y}h{width}v{height}h-{width}z");
     let inside = match config.diagram.block(&block.path) {
         Some(Block::Component(name)) => {
-            let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
-            let BoxText { label, value, n_down, n } = BoxText::new(block, name, config);
-            let fitted = |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
+            let middle = block.centre().1;
+            let BoxText { label, value, n_down, n } = BoxText::new(block, name, config, &vm.causes);
             html! {
                 <g class={classes!((n_down == n).then_some("crashed"))}>
-                    { path("box", rectangle([x, y, width, height])) }
-                    { path("thin", format!("M{} {y}h{}M{x} {}v{}", x - 4, width + 8, y - 4, height + 8)) }
-                    { path("thick", format!("M{} {}h{}M{} {}v{}", x - 4, y + height, width + 8, x + width, y - 4, height + 8)) }
-                    { text("name", (centre, middle - 3), fitted(&label), label) }
-                    { text(if n_down > 0 { "value down" } else { "value" }, (centre, middle + size), fitted(&value) - 1, value) }
+                    { labelled_box((x, y), vm, label, (if n_down > 0 { "value down" } else { "value" }, value)) }
                     <g class="people-picture">
                         { for (n_down == n).then(|| crack((f64::from(x + 8), f64::from(middle)), f64::from(height) / 50.0, 0.0)) }
                     </g>

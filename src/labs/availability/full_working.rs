@@ -7,6 +7,7 @@ use faultline_model::maths::mission::{Life, hours};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Period;
 
+use super::causes::{self, Cause, causes, independent_part, rated};
 use super::digits::{in_hours, precise, six_digits, to_digits};
 use super::highlight::Highlight;
 use super::run::{AvailabilityRun, MissionRun};
@@ -42,7 +43,9 @@ pub fn probability_steps(config: &AvailabilityConfig, system: Probability) -> Ve
     let not_written = |why: &str| {
         plain(Equation::new(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
     };
+    let causes = causes(config);
     match derivation::derive(&config.diagram, config.mission) {
+        _ if !causes.is_empty() => lines.extend(cause_steps(config, &causes)),
         _ if has_common_cause(config) => lines.push(not_written("A common cause links the components")),
         None => lines.push(not_written("The shared components need too many cases")),
         Some(steps) => lines.extend(steps.into_iter().map(|step| Highlight {
@@ -56,6 +59,45 @@ pub fn probability_steps(config: &AvailabilityConfig, system: Probability) -> Ve
             given: step.given,
             instances: Vec::new(),
         })),
+    }
+    lines
+}
+
+/// Returns the steps that split each member's downtime, and then put each common cause in series with its group.
+fn cause_steps(config: &AvailabilityConfig, causes: &[Cause]) -> Vec<Highlight> {
+    let beta = config.beta;
+    let mut lines = Vec::new();
+    for Cause { group, availability } in causes {
+        let names = group.drawn_components();
+        let down = |name: &Name| precise(rated(config, name).inverted());
+        for name in &names {
+            let title = format!("{} by itself: 1 − (1 − β) × unavailability", component_label(name));
+            let result = independent_part(config, causes, name).map(precise).unwrap_or_default();
+            let equation = Equation::new(title, format!("1 − (1 − {beta}\u{a0}%) × {}", down(name)), result);
+            lines.push(Highlight { components: vec![name.clone()], ..plain(equation) });
+        }
+        let downs: Vec<String> = names.iter().map(down).collect();
+        let without = |down: &String| format!("1 − {beta}\u{a0}% × {down}");
+        let formula = match group {
+            Block::Replicas { .. } if downs.len() > 1 => {
+                format!("({})", downs.iter().map(without).collect::<Vec<_>>().join(") × ("))
+            }
+            _ if downs.iter().all(|down| *down == downs[0]) => without(&downs[0]),
+            _ => without(&format!("({})^(1/{})", downs.join(" × "), downs.len())),
+        };
+        let equation =
+            Equation::new("The common cause: 1 − β × unavailability".to_owned(), formula, precise(*availability));
+        lines.push(Highlight { components: names, ..plain(equation) });
+    }
+    for step in causes::steps(config, causes, precise) {
+        let Some(block) = config.diagram.block(&step.path) else { continue };
+        let (k, n) = k_of_n(block);
+        let then = if causes.iter().any(|cause| cause.group == *block) { ", times the common cause" } else { "" };
+        let title = format!("{}: {}{then}", group_name(block, step.path.depth() == 0), at_least(k, n));
+        lines.push(Highlight {
+            group: Some(step.path),
+            ..plain(Equation::new(title, step.formula, precise(step.value)))
+        });
     }
     lines
 }

@@ -9,6 +9,7 @@
 //! so are the `play_bar`, the `play_panels`, and the `curve` and `mission_controls` of a mission without repair.
 //! Lessons use `static_view`. `problem` sets exam problems, with their `mistakes` and their `problem_picture`.
 
+mod causes;
 mod challenge;
 mod clip;
 mod context;
@@ -37,7 +38,6 @@ mod problem;
 mod problem_picture;
 mod redundancy_prompts;
 mod report;
-mod result_label;
 mod results;
 mod run;
 mod scene;
@@ -65,7 +65,6 @@ use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;
-use view_model::Direction;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
@@ -96,8 +95,7 @@ impl LabSpec for AvailabilityConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
-        static_view::static_diagram(self, direction)
+        static_view::static_diagram(self, props.viewport.is_narrow)
     }
 
     fn numbers(&self) -> Numbers {

@@ -7,13 +7,11 @@ use yew::prelude::*;
 use super::draw::{block_shape, replica_id, text, wires};
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{BlockBox, Direction, Metrics, unfolded_view_model};
+use super::view_model::{BlockBox, Metrics, Replicas, view_model};
 use crate::lab_kit::problem::Figure;
 
-/// The widest diagram that a phone draws from left to right.
-const ACROSS_MAX: i32 = 490;
 const WIDE: Metrics = Metrics { component: [140, 56], gap: 56, header: 26, lead: 24, font_size: 19 };
-const NARROW: Metrics = Metrics { component: [92, 42], gap: 28, header: 22, lead: 10, font_size: 16 };
+const NARROW: Metrics = Metrics { component: [84, 42], gap: 16, header: 22, lead: 10, font_size: 16 };
 
 /// Renders the diagram, with the block at `lit` marked. Once its part is done, the picked set has crashed.
 pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Figure) -> Html {
@@ -21,10 +19,7 @@ pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Fi
     let crashed = members(figure.picked).filter(|_| figure.is_done).map(|nth| ids[usize::from(nth)].clone()).collect();
     let config = &AvailabilityConfig { crashed, ..config.clone() };
     let (metrics, width_min) = if figure.is_narrow { (NARROW, 390) } else { (WIDE, 820) };
-    let mut vm = unfolded_view_model(&config.diagram, Direction::Across, metrics);
-    if figure.is_narrow && vm.width > ACROSS_MAX {
-        vm = unfolded_view_model(&config.diagram, Direction::Down, metrics);
-    }
+    let vm = view_model(&config.diagram, metrics, Replicas::Unfolded, &[]);
     let block = |block: &BlockBox| {
         let shown = config.diagram.block(&block.path);
         let id = replica_id(block, config).or(if let Some(Block::Component(name)) = shown {

@@ -1,16 +1,17 @@
 //! The lab's picture: Ana, the block diagram with its term labels and the working.
 
-use faultline_model::block_diagram::{Block, BlockKind, Diagram};
+use faultline_model::block_diagram::{Block, BlockKind};
 use faultline_model::maths::probability::Probability;
 use yew::prelude::*;
 
+use super::causes::{self, causes};
 use super::context::EditorContext;
 use super::crashes::{is_single_point_of_failure, survives};
 use super::diagram::block_tree;
-use super::draw::{path, text, wires};
+use super::draw::{cause_boxes, text, wires};
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{BlockBox, Direction, Metrics, ViewModel, unfolded_view_model, view_model};
+use super::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
 use super::working::{Step, dependence, digits, k_of_n, steps};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::problem::equation::math;
@@ -18,6 +19,7 @@ use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::cluster::labels::{Term, Tone, term_label};
+use crate::viz::primitives::path;
 
 const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
 const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
@@ -28,10 +30,11 @@ const STANDBY: Term = Term { text: "cold standby\u{a0}", id: "cold-standby", ton
 const BRIDGE: Term = Term { text: "bridge network\u{a0}", id: "bridge", tone: Tone::Plain };
 const SINGLE_POINT: Term =
     Term { text: "single point of failure", id: "single-point-of-failure", tone: Tone::Highlight };
+const SPOF: Term = Term { text: "SPOF\u{a0}", ..SINGLE_POINT };
 const OUTAGE: Term = Term { text: "outage", id: "downtime", tone: Tone::Anomaly };
 
-/// The widest diagram that a phone draws from left to right.
-const ACROSS_MAX: i32 = 490;
+/// The widest diagram that a phone draws in its usual size.
+const COMPACT_MAX: i32 = 400;
 /// The larger sizes for a wide page, each with the widest diagram that is drawn in it.
 const SIZES: [(Metrics, i32); 2] = [(Metrics::WIDE, 700), (Metrics::MEDIUM, 960)];
 
@@ -50,32 +53,27 @@ pub fn asks_about_crash(session: &Session<AvailabilityConfig>) -> bool {
 }
 
 impl Scene {
-    /// Chooses the direction and the sizes, and makes room for Ana.
-    pub fn new(diagram: &Diagram, is_narrow: bool, unfolds_replicas: bool) -> Scene {
-        let view_model = if unfolds_replicas { unfolded_view_model } else { view_model };
-        let fitted = |(metrics, width_max): (Metrics, i32)| {
-            Some(view_model(diagram, Direction::Across, metrics)).filter(|vm| vm.width <= width_max && vm.height <= 400)
+    /// Chooses the sizes, and makes room for Ana.
+    pub fn new(config: &AvailabilityConfig, is_narrow: bool, unfolds_replicas: bool) -> Scene {
+        let replicas = if unfolds_replicas { Replicas::Unfolded } else { Replicas::Stacked };
+        let causes = causes(config);
+        let lay_out = |metrics| view_model(&config.diagram, metrics, replicas, &causes);
+        let (sizes, smallest) = if is_narrow {
+            (&[(Metrics::COMPACT, COMPACT_MAX)][..], Metrics::TIGHT)
+        } else {
+            (&SIZES[..], Metrics::COMPACT)
         };
-        let vm = SIZES.into_iter().filter(|_| !is_narrow).find_map(fitted).unwrap_or_else(|| {
-            let across = view_model(diagram, Direction::Across, Metrics::COMPACT);
-            if is_narrow && across.width > ACROSS_MAX {
-                view_model(diagram, Direction::Down, Metrics::COMPACT)
-            } else {
-                across
-            }
-        });
+        let fitted = |&(metrics, width_max): &(Metrics, i32)| {
+            Some(lay_out(metrics)).filter(|vm| vm.width <= width_max && vm.height <= 400)
+        };
+        let vm = sizes.iter().find_map(fitted).unwrap_or_else(|| lay_out(smallest));
         // Ana's width, the usual size of the picture, and the usual space above the wire.
         let (ana, [width_min, height_min], above) =
             if is_narrow { (46, [390, 176], 114) } else { (150, [856, 246], 156) };
-        let view = if vm.direction == Direction::Down {
-            let width = width_min.max(vm.width);
-            [(vm.width - width) / 2, -80, width, vm.height + 80]
-        } else {
-            let top = (vm.ends[0].1 - above).min(0);
-            let height = height_min.max(vm.height - top);
-            let width = width_min.max(vm.width + ana);
-            [(vm.width - ana - width) / 2, top, width, height]
-        };
+        let top = (vm.ends[0].1 - above).min(0);
+        let height = height_min.max(vm.height - top);
+        let width = width_min.max(vm.width + ana);
+        let view = [(vm.width - ana - width) / 2, top, width, height];
         Scene { vm, is_narrow, view }
     }
 
@@ -83,7 +81,11 @@ impl Scene {
     /// plays, the downtime `so_far` takes the place of the working.
     pub fn view(&self, context: &EditorContext, system: Option<Probability>, so_far: Option<String>) -> Html {
         let (config, [left, top, width, height]) = (&context.session.config, self.view);
-        let (steps, dependence) = (steps(config), dependence(config));
+        let (steps, dependence) = match &self.vm.causes[..] {
+            [] => (steps(config), dependence(config)),
+            causes => (causes::steps(config, causes, digits(config)), None),
+        };
+        let is_dependent = dependence.is_some() || !self.vm.causes.is_empty();
         let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
         let (mut beside, mut listed) = (Vec::new(), Vec::new());
         for step in inner_steps {
@@ -95,6 +97,9 @@ impl Scene {
             (Some(dependence), Some(step)) => {
                 (strings::symbol(config), strings::dependence(dependence, config, system.and(Some(step.value))))
             }
+            (None, Some(step)) if is_dependent => {
+                (step.formula.as_str(), strings::cause_share(config, &self.vm.causes, system))
+            }
             (_, step) => (step.map_or(strings::symbol(config), |step| &step.formula), strings::rule(config, root)),
         };
         let equation = context.highlights.current().and_then(|highlight| highlight.equation.as_ref());
@@ -105,14 +110,14 @@ impl Scene {
         };
         let reason = equation.map_or_else(|| with_terms(&reason), |equation| math(&equation.title));
         // A diagram that would be illegible at the frame's size scrolls instead.
-        let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
-        let is_tall = height > if self.is_narrow { 380 } else { 560 };
+        let is_wide = width > if self.is_narrow { 500 } else { 1_300 };
+        let is_tall = is_wide && self.is_narrow || height > if self.is_narrow { 380 } else { 560 };
         let is_up = survives(&config.diagram, &config.crashed) && system.is_none_or(|it| it.up > 0.0);
         let is_up = Some(is_up).filter(|_| !asks_about_crash(&context.session));
         // The wires would show whether a path is left.
         let wired =
             AvailabilityConfig { crashed: is_up.map(|_| config.crashed.clone()).unwrap_or_default(), ..config.clone() };
-        let drawn_tenths = if is_tall && !is_wide { 9 } else { 7 };
+        let drawn_tenths = if self.is_narrow || is_tall && !is_wide { 9 } else { 7 };
         let drawn_width = (width * drawn_tenths / 10).to_string();
         html! {
             <div class="scene">
@@ -120,6 +125,7 @@ impl Scene {
                     <div>
                         <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
                             { wires(&self.vm, &wired) }
+                            { cause_boxes(&self.vm) }
                             { self.ana(is_up) }
                             { block_tree(&self.vm, context) }
                             <g>{ for beside }</g>
@@ -135,7 +141,7 @@ impl Scene {
                     <p class={classes!("formula", (formula.chars().count() > 30).then_some("long"))}>
                         { math(&formula) }<b>{ dynamic_text(result) }</b>
                     </p>
-                    <p class={classes!("reason", dependence.map(|_| "lit"))}>{ reason }</p>
+                    <p class={classes!("reason", is_dependent.then_some("lit"))}>{ reason }</p>
                 </section>
             </div>
         }
@@ -153,10 +159,11 @@ impl Scene {
         let room = block.width + if step.path.depth() == 1 { gap / 2 } else { 0 };
         let size = font_size.min(room * 9 / 4 / line.chars().count() as i32);
         let fits = block.kind != BlockKind::Series && size >= font_size * 3 / 4 && !line.contains('^');
-        if !fits {
+        // With a common cause, the value is not that of the group alone.
+        if !fits || !self.vm.causes.is_empty() {
             listed.push(html! { <li>{ math(&format!("{}: {line}", strings::group_name(config, group))) }</li> });
         }
-        if block.kind != BlockKind::Series {
+        if block.kind != BlockKind::Series && self.vm.causes.is_empty() {
             let (size, line) = if fits { (size, line) } else { (font_size, decimal(step.value)) };
             beside.push(text("step", (block.centre().0, block.y + header - 12), size, line));
         }
@@ -173,7 +180,8 @@ impl Scene {
     fn labels(&self, config: &AvailabilityConfig, shows_outcome: bool) -> Vec<Html> {
         let (diagram, mut labels) = (&config.diagram, Vec::new());
         // Neighbours' labels would overlap, except in the largest size. On a phone, Ana's bubble is above the first.
-        let alternates = self.vm.direction == Direction::Across && self.vm.metrics != Metrics::WIDE;
+        let is_tight = self.vm.metrics == Metrics::TIGHT;
+        let alternates = self.vm.metrics != Metrics::WIDE;
         let mut is_below = alternates && self.is_narrow;
         for block in &self.vm.blocks {
             let (x, y) = (block.centre().0, block.y + 12);
@@ -183,8 +191,8 @@ impl Scene {
                         let is_stage = block.path.depth() <= 1;
                         let y = if is_below && is_stage { block.y + block.height + 20 } else { block.y - 20 };
                         // Clear of Ana's name.
-                        let shift = if is_below && self.is_narrow { 18 } else { 0 };
-                        labels.push(self.label(&SINGLE_POINT, (x + shift, y)));
+                        let shift = if is_below && self.is_narrow && !is_tight { 18 } else { 0 };
+                        labels.push(self.label(if is_tight { &SPOF } else { &SINGLE_POINT }, (x + shift, y)));
                         is_below = alternates && !is_below;
                     }
                 }
@@ -236,16 +244,12 @@ impl Scene {
         let bubble = |at, size, side, font_size| {
             speech_bubble(at, size, side, expression, font_size, [words.into(), AttrValue::default()])
         };
-        let (at, scale, name, bubble, outage) = match (self.vm.direction, self.is_narrow) {
-            (Direction::Down, _) => {
-                let bubble = bubble([x + 92, y - 52], [100, 32], SpeakerSide::Left, 16);
-                ([x, y - 48], "0.62", (x - 44, y - 42), bubble, Some((x - 110, y - 47)))
-            }
-            (_, true) => {
+        let (at, scale, name, bubble, outage) = match self.is_narrow {
+            true => {
                 let bubble = bubble([x - 14, y - 58], [76, 28], SpeakerSide::Below, 14);
                 ([x - 24, y - 2], "0.58", (x - 24, y + 38), bubble, None)
             }
-            (_, false) => {
+            false => {
                 let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
                 ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, Some((x - 76, y - 132)))
             }

@@ -9,6 +9,7 @@ use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
+use super::causes::Cause;
 use super::crashes::{instance_ids, is_single_point_of_failure, survives};
 use super::digits::{in_hours, precise_percent};
 use super::input_mode::InputMode;
@@ -367,12 +368,33 @@ pub fn dependence(dependence: &Dependence, config: &AvailabilityConfig, by_formu
             format!("“{}” is shared", name.replace('_', " "))
         }
         Dependence::CommonCause => {
-            format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of the downtime", config.beta)
+            format!(
+                "A [common cause](term:common-cause) accounts for {}\u{a0}% of each redundant component’s downtime",
+                config.beta
+            )
         }
     };
     let wrong =
         by_formula.map(|value| format!(" It would give {}.", working::digits(config)(value))).unwrap_or_default();
     format!("{cause}, so failures are not independent and the simple product does not apply.{wrong}")
+}
+
+/// Says how much of the downtime is due to the causes that are drawn. `system` is `None` while it is hidden.
+pub fn cause_share(config: &AvailabilityConfig, causes: &[Cause], system: Option<Probability>) -> String {
+    let root = config.diagram.root();
+    let stages = if matches!(root, Block::Series(_)) { root.children() } else { std::slice::from_ref(root) };
+    let stops_system = causes.iter().all(|cause| stages.contains(&cause.group));
+    let active = Probability::series(causes.iter().map(|cause| cause.availability)).down;
+    let share = match system {
+        Some(system) if stops_system && system.down > 0.0 => {
+            format!(", and about {}\u{a0}% of the system’s", format::fixed(100.0 * active / system.down, 0))
+        }
+        _ => String::new(),
+    };
+    format!(
+        "A [common cause](term:common-cause) accounts for {}\u{a0}% of each redundant component’s downtime{share}.",
+        config.beta
+    )
 }
 
 /// Turns an error from the model into a sentence.

@@ -125,7 +125,7 @@ pub fn AvailabilityLab() -> Html {
     let sheet = Rc::new(Sheet {
         context: context.clone(),
         run: run.clone(),
-        scene: Scene::new(&config.diagram, context.is_narrow, matches!(layout.mode, Mode::Play | Mode::ChallengeList)),
+        scene: Scene::new(config, context.is_narrow, matches!(layout.mode, Mode::Play | Mode::ChallengeList)),
         refusal: (*refusal).clone().filter(|(scene, _)| scene == config).map(|(_, reason)| reason),
     });
     let part = |view: fn(&Sheet, Option<Tick>) -> Html| {

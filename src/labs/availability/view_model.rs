@@ -1,19 +1,12 @@
 //! Layout of a reliability block diagram. Pure geometry.
 //!
-//! Series extend along the *main* axis and parallel groups along the cross axis. Everything is computed as (main,
-//! cross) and converted to (x, y) at the end, so a narrow page gets the same layout running downwards.
+//! At every width, a series runs along the *main* axis from left to right, and parallel members are stacked across it.
 
 use faultline_model::block_diagram::bridge::MEMBER_STEPS;
 use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram};
+use faultline_model::maths::probability::Probability;
 
-/// The direction of the main axis.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Direction {
-    /// From left to right.
-    Across,
-    /// From top to bottom, for a long diagram on a narrow page.
-    Down,
-}
+use super::causes::Cause;
 
 /// The sizes of a drawing, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,8 +26,8 @@ impl Metrics {
     pub const WIDE: Metrics = Metrics { component: [156, 62], gap: 112, header: 60, lead: 64, font_size: 19 };
     pub const MEDIUM: Metrics = Metrics { component: [128, 58], gap: 72, header: 58, lead: 36, font_size: 18 };
     pub const COMPACT: Metrics = Metrics { component: [104, 48], gap: 44, header: 52, lead: 18, font_size: 15 };
-    /// For lessons, where a group has only a small label.
-    pub const FIGURE: Metrics = Metrics { component: [124, 56], gap: 36, header: 22, lead: 18, font_size: 15 };
+    /// For a long diagram on a phone.
+    pub const TIGHT: Metrics = Metrics { component: [84, 44], gap: 14, header: 52, lead: 8, font_size: 14 };
 }
 
 /// Gap between parallel blocks.
@@ -43,13 +36,15 @@ const CROSS_GAP: i32 = 18;
 const FORK: i32 = 16;
 /// Margin around the diagram.
 const MARGIN: i32 = 8;
-/// The most replicas of a component that [`unfolded_view_model`] draws one by one.
+/// The most replicas of a component that are drawn one by one.
 const UNFOLDED_MAX: u8 = 4;
+
+/// A longer chain is folded to its first stage, a count and its last stage.
+const CHAIN_MAX: usize = 3;
 
 /// A laid-out diagram.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ViewModel {
-    pub direction: Direction,
     pub metrics: Metrics,
     pub width: i32,
     pub height: i32,
@@ -61,7 +56,23 @@ pub struct ViewModel {
     pub blocks: Vec<BlockBox>,
     /// The unfolded replicas after the first, which is among the `blocks`. They all have its path.
     pub copies: Vec<BlockBox>,
-    is_unfolded: bool,
+    /// The common causes that are drawn, each after its group.
+    pub causes: Vec<Cause>,
+    /// The top left corner of each cause's block, with its availability.
+    pub cause_boxes: Vec<((i32, i32), Probability)>,
+    /// The middle of each folded chain, with the number of stages that are left out.
+    pub folds: Vec<((i32, i32), usize)>,
+    replicas: Replicas,
+}
+
+/// How the replicas of a component are drawn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Replicas {
+    Stacked,
+    /// With a box for each replica of a small group.
+    Unfolded,
+    /// Like `Unfolded`, but replicas that are all needed form a series.
+    Chained,
 }
 
 /// A laid-out block. A redundant group's box includes its header.
@@ -98,51 +109,52 @@ struct Extent {
     after: i32,
 }
 
-/// Lays out a diagram, with replicas as a stack.
-pub fn view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> ViewModel {
-    lay_out(diagram, direction, metrics, false)
-}
-
-/// Lays out a diagram, with a box for each replica of a small group, unless any replicas are replicated again.
-pub fn unfolded_view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> ViewModel {
+/// Lays out a diagram. Replicas are always stacked if any are replicated again.
+pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, causes: &[Cause]) -> ViewModel {
     let is_nested = diagram.instances().iter().any(|it| it.id[it.name.as_str().len()..].contains('.'));
-    lay_out(diagram, direction, metrics, !is_nested)
-}
-
-fn lay_out(diagram: &Diagram, direction: Direction, metrics: Metrics, is_unfolded: bool) -> ViewModel {
-    let (wires, blocks, copies, ends) = (Vec::new(), Vec::new(), Vec::new(), [(0, 0); 2]);
-    let mut vm = ViewModel { direction, metrics, width: 0, height: 0, wires, ends, blocks, copies, is_unfolded };
+    let mut vm = ViewModel {
+        metrics,
+        width: 0,
+        height: 0,
+        wires: Vec::new(),
+        ends: [(0, 0); 2],
+        blocks: Vec::new(),
+        copies: Vec::new(),
+        causes: causes.to_vec(),
+        cause_boxes: Vec::new(),
+        folds: Vec::new(),
+        replicas: if is_nested { Replicas::Stacked } else { replicas },
+    };
     let (root, path) = (diagram.root(), BlockPath::default());
     let extent = vm.extent(root, 0);
     let (axis, end) = (MARGIN + extent.before, MARGIN + 2 * metrics.lead + extent.main);
     vm.wire(&path, &[(MARGIN, axis), (MARGIN + metrics.lead, axis)]);
     vm.wire(&path, &[(end - metrics.lead, axis), (end, axis)]);
     vm.place(root, path, (MARGIN + metrics.lead, axis), (1, 1));
-    (vm.width, vm.height) = vm.to_xy((end + MARGIN, axis + extent.after + MARGIN));
-    vm.ends = [vm.to_xy((MARGIN, axis)), vm.to_xy((end, axis))];
+    vm.width = end + MARGIN;
+    vm.height = axis + extent.after + MARGIN;
+    vm.ends = [(MARGIN, axis), (end, axis)];
     vm
 }
 
 impl ViewModel {
     /// Returns whether a block is drawn as a stack of replicas.
     pub fn is_stack(&self, block: &Block) -> bool {
-        block.kind() == BlockKind::Replicas && self.n_unfolded(block).is_none()
+        block.kind() == BlockKind::Replicas && self.n_unfolded(block).is_none() && self.n_chained(block).is_none()
+    }
+
+    /// Returns the number of replicas in a block that is drawn as a series of them.
+    pub fn n_chained(&self, block: &Block) -> Option<usize> {
+        let Block::Replicas { k, n, of } = block else { return None };
+        (self.replicas == Replicas::Chained && k == n && of.kind() == BlockKind::Component).then_some(usize::from(*n))
     }
 
     fn n_unfolded(&self, block: &Block) -> Option<usize> {
         match block {
             Block::Replicas { n: n @ ..=UNFOLDED_MAX, of, .. } if of.kind() == BlockKind::Component => {
-                self.is_unfolded.then_some(usize::from(*n))
+                (self.replicas != Replicas::Stacked).then_some(usize::from(*n))
             }
             _ => None,
-        }
-    }
-
-    /// Converts (main, cross) to (x, y), or the other way round.
-    fn to_xy(&self, (main, cross): (i32, i32)) -> (i32, i32) {
-        match self.direction {
-            Direction::Across => (main, cross),
-            Direction::Down => (cross, main),
         }
     }
 
@@ -150,18 +162,27 @@ impl ViewModel {
         if depth == 0 { self.metrics.gap } else { self.metrics.gap / 2 }
     }
 
+    fn cause_of(&self, block: &Block) -> Option<Probability> {
+        self.causes.iter().find(|cause| cause.group == *block).map(|cause| cause.availability)
+    }
+
+    /// Returns the extent of a block together with its common cause.
     fn extent(&self, block: &Block, depth: usize) -> Extent {
+        let own = self.own_extent(block, depth);
+        Extent { main: own.main + self.cause_of(block).map_or(0, |_| FORK + self.metrics.component[0]), ..own }
+    }
+
+    fn own_extent(&self, block: &Block, depth: usize) -> Extent {
+        let [main, cross] = self.metrics.component;
+        if let Some(n) = self.n_chained(block) {
+            return Extent { main: n.min(CHAIN_MAX) as i32 * (main + FORK), before: cross / 2, after: cross / 2 };
+        }
         match block {
             _ if block.as_bridge().is_some() => {
-                let (main, cross) = self.to_xy(self.metrics.component.into());
-                let (header_main, header_cross) = self.to_xy((0, self.metrics.header));
                 let reach = cross + CROSS_GAP + cross / 2;
-                Extent { main: 2 * (main + 2 * FORK) + header_main, before: reach + header_cross, after: reach }
+                Extent { main: 2 * (main + 2 * FORK), before: reach + self.metrics.header, after: reach }
             }
-            Block::Component(_) => {
-                let (main, cross) = self.to_xy(self.metrics.component.into());
-                Extent { main, before: cross / 2, after: cross / 2 }
-            }
+            Block::Component(_) => Extent { main, before: cross / 2, after: cross / 2 },
             Block::Series(members) => {
                 let mut all = Extent { main: -self.gap(depth), ..Extent::default() };
                 for member in members {
@@ -172,12 +193,11 @@ impl ViewModel {
                 all
             }
             _ => {
-                let (header_main, header_cross) = self.to_xy((0, self.metrics.header));
                 let padding = if self.is_stack(block) { MARGIN } else { 0 };
                 let mut all = Extent::default();
                 for (offset, Extent { main, before, after }) in self.branches(block, depth) {
-                    all.main = all.main.max(main + 2 * FORK + header_main);
-                    all.before = all.before.max(before - offset + padding + header_cross);
+                    all.main = all.main.max(main + 2 * FORK);
+                    all.before = all.before.max(before - offset + padding + self.metrics.header);
                     all.after = all.after.max(after + offset + padding);
                 }
                 all
@@ -200,8 +220,7 @@ impl ViewModel {
 
     fn wire(&mut self, owner: &BlockPath, points: &[(i32, i32)]) {
         let mut data = String::from("M");
-        for point in points {
-            let (x, y) = self.to_xy(*point);
+        for (x, y) in points {
             data += &format!("{x} {y} ");
         }
         self.wires.push((owner.clone(), data));
@@ -216,16 +235,19 @@ impl ViewModel {
         (position, n_siblings): (usize, usize),
     ) {
         let (depth, members) = (path.depth(), block.children());
-        let extent = self.extent(block, depth);
-        let (x, y) = self.to_xy((start, axis - extent.before));
-        let (width, height) = self.to_xy((extent.main, extent.before + extent.after));
+        let extent = self.own_extent(block, depth);
+        if let Some(availability) = self.cause_of(block) {
+            let left = start + extent.main + FORK;
+            self.wire(&path, &[(left - FORK, axis), (left, axis)]);
+            self.cause_boxes.push(((left, axis - self.metrics.component[1] / 2), availability));
+        }
         self.blocks.push(BlockBox {
             path: path.clone(),
             kind: block.kind(),
-            x,
-            y,
-            width,
-            height,
+            x: start,
+            y: axis - extent.before,
+            width: extent.main,
+            height: extent.before + extent.after,
             position,
             n_siblings,
             replica_wires: None,
@@ -241,20 +263,41 @@ impl ViewModel {
             }
             return;
         }
-        let (fork, join) = (start + self.to_xy((0, self.metrics.header)).0, start + extent.main);
+        if let Some(n) = self.n_chained(block) {
+            return self.place_chain(&members[0], &path, n, (start, axis));
+        }
+        let join = start + extent.main;
         if let Some(names) = block.as_bridge() {
-            return self.place_bridge(names.map(Block::Component), &path, [start, fork, join], axis);
+            return self.place_bridge(names.map(Block::Component), &path, [start, join], axis);
         }
         for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
-            let (main, cross) = ((fork + join - member.main) / 2, axis + offset);
+            let (main, cross) = ((start + join - member.main) / 2, axis + offset);
             let nth = i % members.len();
-            self.wire(&path.child(nth), &[(start, axis), (fork, axis), (fork, cross), (main, cross)]);
+            self.wire(&path.child(nth), &[(start, axis), (start, cross), (main, cross)]);
             self.wire(&path.child(nth), &[(main + member.main, cross), (join, cross), (join, axis)]);
             let n_unfolded = self.n_unfolded(block);
             self.place(&members[nth], path.child(nth), (main, cross), (i + 1, n_unfolded.unwrap_or(members.len())));
             if n_unfolded.is_some() {
                 self.make_last_a_replica();
             }
+        }
+    }
+
+    fn place_chain(&mut self, stage: &Block, path: &BlockPath, n: usize, (start, axis): (i32, i32)) {
+        let pitch = self.metrics.component[0] + FORK;
+        for slot in 0..n.min(CHAIN_MAX) {
+            let left = start + slot as i32 * pitch;
+            let is_fold = n > CHAIN_MAX && slot == 1;
+            let stub = if is_fold { pitch / 2 - 20 } else { FORK / 2 };
+            self.wire(path, &[(left, axis), (left + stub, axis)]);
+            self.wire(path, &[(left + pitch - stub, axis), (left + pitch, axis)]);
+            if is_fold {
+                self.folds.push(((left + pitch / 2, axis), n - 2));
+                continue;
+            }
+            let position = if slot + 1 == CHAIN_MAX { n } else { slot + 1 };
+            self.place(stage, path.child(0), (left + stub, axis), (position, n));
+            self.make_last_a_replica();
         }
     }
 
@@ -267,14 +310,14 @@ impl ViewModel {
     }
 
     /// Places a bridge's two lines on either side of the axis, and its middle component on the link between them.
-    fn place_bridge(&mut self, members: [Block; 5], path: &BlockPath, [start, fork, join]: [i32; 3], axis: i32) {
-        let (length, thickness) = self.to_xy(self.metrics.component.into());
-        let (middle, offset) = ((fork + join) / 2, thickness + CROSS_GAP);
+    fn place_bridge(&mut self, members: [Block; 5], path: &BlockPath, [start, join]: [i32; 2], axis: i32) {
+        let [length, thickness] = self.metrics.component;
+        let (middle, offset) = ((start + join) / 2, thickness + CROSS_GAP);
         for (i, (member, steps)) in members.iter().zip(MEMBER_STEPS).enumerate() {
             let path = BlockPath([&path.0[..], &steps].concat());
             let line = if i % 2 == 0 { axis - offset } else { axis + offset };
             let (at, wire) = match i {
-                0 | 1 => ((fork + FORK, line), vec![(start, axis), (fork, axis), (fork, line), (middle, line)]),
+                0 | 1 => ((start + FORK, line), vec![(start, axis), (start, line), (middle, line)]),
                 2 | 3 => ((middle + FORK, line), vec![(middle, line), (join, line), (join, axis)]),
                 _ => ((middle - length / 2, axis), vec![(middle, axis - offset), (middle, axis + offset)]),
             };
@@ -293,8 +336,8 @@ mod tests {
         let text = "a 99% > (b 99% | 2 of 3 (c 99% > d 99%) | 2 of (e 99% | f 99% > (g 99% | h 99%) | i 99%)) > j 99% \
  > bridge (k 9% | l 9% | m 9% | n 9% | o 9%) > 3 of 4 p 9% > 3 of 5 q 9%";
         let diagram: Diagram = text.parse().expect("notation");
-        for direction in [Direction::Across, Direction::Down] {
-            let vm = unfolded_view_model(&diagram, direction, Metrics::COMPACT);
+        for metrics in [Metrics::COMPACT, Metrics::TIGHT] {
+            let vm = view_model(&diagram, metrics, Replicas::Unfolded, &[]);
             let boxes: Vec<_> = vm.blocks.iter().chain(&vm.copies).filter(|block| block.is_component()).collect();
             assert_eq!(boxes.len(), 20);
             for (i, a) in boxes.iter().enumerate() {

@@ -116,7 +116,7 @@ pub fn k_of_n(block: &Block) -> (usize, usize) {
 }
 
 /// Writes the probability that at least `k` members are up.
-fn at_least(k: usize, members: &[Probability], digits: Digits) -> String {
+pub fn at_least(k: usize, members: &[Probability], digits: Digits) -> String {
     let (n, are_equal) = (members.len(), members.iter().all(|member| *member == members[0]));
     let (up, down) = (digits(members[0]), digits(members[0].inverted()));
     let mut terms = Vec::new();

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::draw::{path, text};
+use super::draw::text;
 use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
@@ -16,6 +16,7 @@ use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::hint;
 use crate::viz::chart::heatmap::MONTHS;
+use crate::viz::primitives::path;
 
 /// Further components appear only in the "This run" tab.
 const ROWS_MAX: usize = 8;

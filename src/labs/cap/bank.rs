@@ -16,6 +16,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::layout::SERVER_NAMES;
+use super::measures::{Measures, Meter};
 use super::settings::{CapConfig, Side};
 use super::strings;
 use super::triangle::UNAVAILABLE;
@@ -40,7 +41,7 @@ const BEN_WITHDRAWS_AT: Tick = Tick(26_000);
 /// The balance at the start of each month.
 const BALANCE: i64 = 100;
 /// The servers that Ana and Ben use.
-const HOMES: [u8; 2] = [0, 1];
+pub const HOMES: [u8; 2] = [0, 1];
 /// The banks, in display order.
 const BANKS: [Side; 2] = [Side::Cp, Side::Ap];
 
@@ -198,15 +199,6 @@ fn withdrawal(operation: &Operation) -> Withdrawal {
     }
 }
 
-/// Returns the line under a bank's name, once it has paid out this much in the current month.
-fn tally(paid: i64) -> (String, String, bool) {
-    let rest = match paid - BALANCE {
-        ..=0 => format!("of {BALANCE} paid out this month"),
-        overdraft => format!("paid out · overdrawn by {overdraft}"),
-    };
-    (paid.to_string(), rest, paid > BALANCE)
-}
-
 /// Accumulates the months of both banks into a view model.
 #[derive(Default)]
 struct MonthsBuilder {
@@ -214,6 +206,7 @@ struct MonthsBuilder {
     /// Each result with its explanation.
     results: Vec<(ClientResult, String)>,
     responses: [Vec<Response>; 2],
+    meters: [TimeSeries<Meter>; 2],
     traces: Vec<AnyTrace>,
 }
 
@@ -282,18 +275,24 @@ impl MonthsBuilder {
             builder.say(client, from + outcome.at(), Speech { term, ..speech });
         }
         let returned = from + month.withdrawals.map(Withdrawal::at).into_iter().max().unwrap_or_default();
-        let mut payments: Vec<Tick> =
-            month.withdrawals.iter().filter(|it| matches!(it, Withdrawal::Paid(_))).map(|it| it.at()).collect();
-        payments.sort_unstable();
-        for (n, at) in (0..).zip([Tick::ZERO].into_iter().chain(payments)) {
-            panel.tally.push(from + at, tally(n * each));
+        let number = from.0 / MONTH.0 + 1;
+        let mut payments: Vec<(u8, Withdrawal)> =
+            (0..).zip(month.withdrawals).filter(|(_, it)| matches!(it, Withdrawal::Paid(_))).collect();
+        sort_by_time(&mut payments, |(_, payment)| payment.at());
+        let amounts: Vec<(u8, i64)> = payments.iter().map(|(client, _)| (*client, each)).collect();
+        for (n, at) in std::iter::once(Tick::ZERO).chain(payments.iter().map(|(_, payment)| payment.at())).enumerate() {
+            let meter = Meter::payouts(&amounts[..n], BALANCE, 2 * each);
+            self.meters[bank].push(from + at, Meter { label: format!("Month {number}: {}", meter.label), ..meter });
         }
+        panel
+            .narration
+            .push(from, format!("Month {number} began with a fresh balance of {BALANCE}. Ana asks for {each}."));
+        panel.narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asks for {each}."));
         let status = match paid {
             0 => OpStatus::Failed,
             paid if paid > BALANCE => OpStatus::Anomaly,
             _ => OpStatus::Ok,
         };
-        let number = from.0 / MONTH.0 + 1;
         let name = strings::side(BANKS[bank]);
         let result = ClientResult {
             row: bank as u8,
@@ -314,10 +313,13 @@ impl MonthsBuilder {
 
     /// Builds the view model of the banks in `shown`.
     fn build(self, shown: &[Side]) -> LiveViewModel {
-        let MonthsBuilder { panels, mut results, responses, traces } = self;
+        let MonthsBuilder { panels, mut results, responses, mut meters, traces } = self;
         let panel = |(((panel, builder), responses), side): (((Panel, SpeechBuilder), Vec<Response>), Side)| {
+            let measures =
+                Measures { meter: std::mem::take(&mut meters[usize::from(side == BANKS[1])]), latency: None };
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
-            (panel.lab_data, panel.server_names) = (Responses::lab_data(side, &HOMES, responses), SERVER_NAMES);
+            (panel.lab_data, panel.server_names) =
+                (Responses::lab_data(side, &HOMES, responses, measures), SERVER_NAMES);
             sort_by_time(&mut panel.hops, |hop| hop.sent);
             panel
         };

@@ -44,7 +44,7 @@ pub fn controls(session: &Session<CapConfig>) -> Controls {
         network("Connected", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
         network("Partitioned", is_split, Action::Partition(partition)),
     ];
-    let class = classes!(wrapper_classes(session, "side"), is_live.then_some("live"));
+    let class = wrapper_classes(session, "side");
     let has_amount = is_live && config.workload == Workload::Bank;
     Controls::default()
         .with("side", html! { <div {class} data-setting="side">{ switch("System", systems) }</div> })

@@ -1,171 +1,180 @@
-//! Positions of the clients and servers in the CAP lab's live runs: two servers on one side of the partition line, one
-//! on the other, and room for the C/A/P diagram.
+//! The CAP lab's picture: servers on the two sides of a partition, with each client beside its server. Compared systems
+//! are stacked as lanes. A unit is a pixel.
 
-use faultline_model::scenario::Links;
-
-use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use super::settings::first_side_size;
+use crate::viz::cluster::cast::Cast;
+use crate::viz::cluster::draw::bezier_path;
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::Point;
+use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, LinkCurve, PictureStyle, Point, Rect, elbow, straight};
+use crate::viz::cluster::rift::Rift;
+use crate::viz::cluster::seats::{BELOW_HEIGHT, BESIDE_HEIGHT, Edge, cell};
+use crate::viz::cluster::view_model::Participant::{Client, Server};
 
-/// The servers of a live run are numbered, so that A and C mean only availability and consistency.
+/// The servers are numbered, so that A and C mean only availability and consistency.
 pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5", "S6", "S7"];
+/// The width of the C/A/P triangle beside a system, and its height below one.
+pub const TRIANGLE: Point = (200.0, 80.0);
+/// The height of a bar, or of the majority counts, under the servers.
+pub const FOOTER_HEIGHT: f64 = 20.0;
+/// With more servers, each side shares one link to the other.
+pub const MESH_MAX: usize = 3;
 
-/// Where the C/A/P diagram is, relative to its cluster.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Arrangement {
-    /// To the right of a single system on a wide page.
-    Beside,
-    Below,
-    /// Small and to the right, so that a lesson's figure of two systems fits on a phone.
-    Compact,
-    /// Close under a single system on a phone.
-    Tucked,
+/// What a system's picture must make room for.
+#[derive(Clone, Copy)]
+pub struct Room {
+    pub n_systems: usize,
+    pub is_narrow: bool,
+    pub has_triangle: bool,
+    /// Whether there is a bar of payouts or waits.
+    pub has_meter: bool,
 }
 
-impl Arrangement {
-    pub fn new(n_systems: usize, is_narrow: bool) -> Arrangement {
-        match (n_systems, is_narrow) {
-            (1, false) => Arrangement::Beside,
-            (1, true) => Arrangement::Tucked,
-            (2, true) => Arrangement::Compact,
-            _ => Arrangement::Below,
-        }
-    }
-
-    /// Returns the width and height that the diagram adds to a cluster.
-    pub fn extra_size(self) -> Point {
-        match self {
-            Arrangement::Beside => (288.0, 0.0),
-            Arrangement::Below => (0.0, 146.0),
-            Arrangement::Compact => (126.0, 0.0),
-            Arrangement::Tucked => (0.0, 86.0),
-        }
-    }
-}
-
-/// The geometry of a cluster. Pairs list the client on the majority side first.
+/// The sizes of a cluster. Horizontal ones are distances from the rift.
 struct Geometry {
-    size: Point,
-    /// The two servers of the majority, then the minority's.
-    servers: [Point; 3],
-    server_size: Point,
-    clients: [Point; 2],
-    client_scale: f64,
-    /// The top-left corner and the size of each speech bubble.
-    bubbles: [(Point, Point); 2],
-    font_size: f64,
-    /// The clients' labels, if there is room. The triangle says the same.
-    labels: Option<[Point; 2]>,
-    /// The button that partitions the network, on the partition line.
-    knob: Point,
+    /// The inner side of a server.
+    inner: f64,
+    server_width: f64,
+    seat_width: f64,
+    seat_height_min: f64,
 }
 
-impl Geometry {
-    fn new(arrangement: Arrangement) -> Geometry {
-        match arrangement {
-            Arrangement::Beside => Geometry {
-                size: (568.0, 366.0),
-                servers: [(200.0, 94.0), (200.0, 276.0), (372.0, 185.0)],
-                server_size: (99.0, 66.0),
-                clients: [(62.0, 204.0), (496.0, 204.0)],
-                client_scale: 1.0,
-                bubbles: [((10.0, 80.0), (126.0, 64.0)), ((430.0, 80.0), (128.0, 64.0))],
-                font_size: 20.0,
-                labels: Some([(72.0, 58.0), (494.0, 58.0)]),
-                knob: (286.0, 334.0),
-            },
-            Arrangement::Below => Geometry {
-                size: (372.0, 174.0),
-                servers: [(134.0, 38.0), (134.0, 126.0), (248.0, 92.0)],
-                server_size: (70.0, 44.0),
-                clients: [(36.0, 100.0), (336.0, 100.0)],
-                client_scale: 0.66,
-                bubbles: [3.0, 277.0].map(|x| ((x, 8.0), (92.0, 50.0))),
-                font_size: 15.5,
-                labels: Some([(56.0, 164.0), (316.0, 164.0)]),
-                knob: (193.0, 24.0),
-            },
-            Arrangement::Tucked => Geometry {
-                size: (390.0, 164.0),
-                servers: [(138.0, 38.0), (138.0, 126.0), (262.0, 90.0)],
-                server_size: (72.0, 44.0),
-                clients: [(38.0, 102.0), (352.0, 102.0)],
-                client_scale: 0.66,
-                bubbles: [4.0, 294.0].map(|x| ((x, 10.0), (92.0, 50.0))),
-                font_size: 15.5,
-                labels: None,
-                knob: (202.0, 22.0),
-            },
-            Arrangement::Compact => Geometry {
-                size: (264.0, 148.0),
-                servers: [(104.0, 30.0), (104.0, 106.0), (184.0, 76.0)],
-                server_size: (48.0, 32.0),
-                clients: [(26.0, 80.0), (238.0, 80.0)],
-                client_scale: 0.5,
-                bubbles: [((2.0, 4.0), (72.0, 42.0)), ((182.0, 4.0), (80.0, 42.0))],
-                font_size: 12.5,
-                labels: Some([(50.0, 136.0), (208.0, 136.0)]),
-                knob: (144.0, 18.0),
-            },
-        }
-    }
+const WIDE: Geometry = Geometry { inner: 30.0, server_width: 96.0, seat_width: 110.0, seat_height_min: BELOW_HEIGHT };
+const WIDE_LANE: Geometry =
+    Geometry { inner: 38.0, server_width: 112.0, seat_width: 178.0, seat_height_min: BESIDE_HEIGHT };
+const NARROW: Geometry = Geometry { inner: 21.0, server_width: 72.0, seat_width: 94.0, seat_height_min: BELOW_HEIGHT };
+
+/// Lays out one system without its triangle.
+pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
+    cluster_layout(cast, Room { n_systems: 1, is_narrow, has_triangle: false, has_meter: false })
 }
 
-/// Returns the layout of one system. `partition` holds the links that the partition line crosses.
-///
-/// Ana uses the first server and Ben the third, which is on its own. With `is_ana_alone` the picture is mirrored: the
-/// first server is on its own, and Ben uses the second.
-pub fn cluster_layout(n_systems: usize, is_narrow: bool, is_ana_alone: bool, partition: Links) -> ClusterLayout {
-    let arrangement = Arrangement::new(n_systems, is_narrow);
-    let (geometry, extra) = (Geometry::new(arrangement), arrangement.extra_size());
-    let place = |(x, y): Point| (if is_ana_alone { geometry.size.0 - x } else { x }, y);
-    let (client_ids, server_ids): ([u8; 2], [u8; 3]) =
-        if is_ana_alone { ([1, 0], [1, 2, 0]) } else { ([0, 1], [0, 1, 2]) };
+/// Lays out one of the systems.
+pub fn cluster_layout(cast: &Cast, room: Room) -> ClusterLayout {
+    let sides = sides(cast);
+    let visitors = sides.each_ref().map(|side| visitors(cast, side));
+    let n_rows = sides[0].len().max(sides[1].len());
+    let n_seats = visitors[0].len().max(visitors[1].len());
+    let is_compared = room.n_systems > 1;
+    let is_crowded = room.is_narrow && (n_rows > 2 || n_seats > 1 || room.has_meter);
+    let is_lane = is_compared || is_crowded || !room.has_triangle;
+    let (geometry, triangle) = match (room.is_narrow, is_lane) {
+        (false, false) => (&WIDE, (TRIANGLE.0, 0.0)),
+        (false, true) => (&WIDE_LANE, (0.0, 0.0)),
+        (true, false) => (&NARROW, (0.0, TRIANGLE.1)),
+        (true, true) => (&NARROW, (0.0, 0.0)),
+    };
+    let (width, full_height) = match (room.is_narrow, is_compared) {
+        (false, false) => (688.0, 296.0),
+        (false, true) => (688.0, 316.0),
+        (true, false) => (390.0, 260.0),
+        (true, true) => (390.0, 296.0),
+    };
+    let top = if is_compared || is_crowded && room.has_triangle { BAND_HEIGHT } else { 0.0 };
+    let has_counts = usize::from(cast.n_servers) > MESH_MAX && !is_compared;
+    let below = FOOTER_HEIGHT * f64::from(u8::from(room.has_meter) + u8::from(has_counts)) + triangle.1;
+    let rift_label = if is_compared { 0.0 } else { 24.0 };
+    let needed = (geometry.seat_height_min * n_seats as f64).max(rift_label + 30.0 * n_rows as f64);
+    let height = (full_height / room.n_systems as f64 - top - below).max(needed).floor();
+    let middle = (width - triangle.0) / 2.0;
     let mut layout = ClusterLayout {
-        size: (geometry.size.0 + extra.0, geometry.size.1 + extra.1),
-        is_narrow: arrangement != Arrangement::Beside,
-        clients: vec![None; 2],
-        servers: vec![Rect::new((0.0, 0.0), geometry.server_size); 3],
-        partition_links: Some(partition),
-        partition_knob: Some(place(geometry.knob)),
+        style: PictureStyle::Sides,
+        size: (width, top + height + below),
+        is_narrow: room.is_narrow,
+        is_lane,
         server_names: SERVER_NAMES,
-        // The overlay names the partition, because one cut link is not yet a partition.
-        label_spots: (2..5).map(|link| (Anchor::Link(link), None)).collect(),
-        n_cards: 1,
         ..ClusterLayout::default()
     };
-    for (id, centre) in server_ids.into_iter().zip(geometry.servers) {
-        layout.servers[usize::from(id)].centre = place(centre);
-        // A small picture has no room for the label of a crash. The triangle names it.
-        let below = place((centre.0, centre.1 + geometry.server_size.1 / 2.0 + 15.0));
-        layout.label_spots.push((Anchor::Server(id), (arrangement == Arrangement::Beside).then_some(below)));
+    let ends = [(middle, top + rift_label + 6.0), (middle, top + height - 6.0)];
+    layout.rifts.push(Rift { ends, sides, label: (!is_compared).then_some((middle, top + 14.0)) });
+    place_servers(&mut layout, geometry, cast.n_servers, is_compared);
+    for (side, edge) in Edge::BOTH.into_iter().enumerate() {
+        let area = Rect::new(
+            (edge.away(middle, middle - geometry.seat_width / 2.0 - 1.0), top + height / 2.0),
+            (geometry.seat_width, height),
+        );
+        for (nth, &client) in visitors[side].iter().enumerate() {
+            let Some(server) = cast.server_of(client).filter(|server| layout.rifts[0].sides[side].contains(server))
+            else {
+                continue;
+            };
+            let port = layout.seat(client, cell(area, nth, visitors[side].len()), edge);
+            let outer = edge.away(middle, geometry.inner + geometry.server_width);
+            let curve = elbow(port, edge.away(outer, 8.0), (outer, layout.servers[usize::from(server)].centre.1));
+            layout.add_link(Client(client), Server(server), curve, false);
+        }
     }
-    let scale = geometry.client_scale;
-    for (nth, id) in client_ids.into_iter().enumerate() {
-        let (at, ((x, y), size)) = (place(geometry.clients[nth]), geometry.bubbles[nth]);
-        let corner = (place((x + size.0 / 2.0, y)).0 - size.0 / 2.0, y);
-        let bubble = Bubble::new(corner, size, geometry.font_size, (at.0, at.1 - 47.0 * scale));
-        layout.clients[usize::from(id)] = Some(ClientSlot { at, scale, bubble });
-        layout.label_spots.push((Anchor::Client(id), geometry.labels.map(|labels| place(labels[nth]))));
-    }
-    let ([writer, reader], [top, bottom, alone]) =
-        (client_ids.map(Participant::Client), server_ids.map(Participant::Server));
-    let ([(left, y), (right, _)], (half_width, half_height)) =
-        (geometry.clients, (geometry.server_size.0 / 2.0, geometry.server_size.1 / 2.0));
-    let [one, two, three] = geometry.servers;
-    let (port, entry) = ((left + 36.0 * scale, y + 4.0), (one.0 - half_width + 10.0, one.1 + half_height));
-    let curve = [port, (port.0 + 24.0 * scale, port.1), (entry.0 - 4.0, entry.1 + 40.0 * scale), entry];
-    layout.add_link(writer, top, curve.map(place), false);
-    let across = |from: Point, dy: f64| [(from.0 + half_width, from.1), (three.0 - half_width, three.1 + dy)];
-    let straight = [
-        (reader, alone, [(right - 36.0 * scale, y + 4.0), (three.0 + half_width, three.1 + 6.0)]),
-        (top, bottom, [(one.0 + 6.0, one.1 + half_height), (two.0 + 6.0, two.1 - half_height)]),
-        (top, alone, across(one, -0.6 * half_height)),
-        (bottom, alone, across(two, 0.6 * half_height)),
-    ];
-    for (from, to, [start, end]) in straight {
-        let along = |third: f64| (start.0 + (end.0 - start.0) * third / 3.0, start.1 + (end.1 - start.1) * third / 3.0);
-        layout.add_link(from, to, [0.0, 1.0, 2.0, 3.0].map(along).map(place), from != reader);
-    }
+    link_servers(&mut layout);
+    // One cut link is not yet a partition.
+    layout.omit_link_labels();
     layout
+}
+
+/// Returns the servers on the left and on the right. Without a partition, the second client's server starts the right side.
+fn sides(cast: &Cast) -> [Vec<u8>; 2] {
+    if let [first, _, ..] = &cast.groups[..] {
+        return [first.clone(), cast.groups[1..].concat()];
+    }
+    let second = cast.routes.iter().find(|route| cast.clients.get(1) == Some(&route.client) && route.server > 0);
+    let split = match second {
+        Some(route) if usize::from(cast.n_servers) <= MESH_MAX => route.server,
+        _ => first_side_size(cast.n_servers),
+    };
+    [(0..split).collect(), (split..cast.n_servers).collect()]
+}
+
+/// Returns the clients that ever ask one of these servers, in the order of the servers.
+fn visitors(cast: &Cast, side: &[u8]) -> Vec<u8> {
+    let mut clients = Vec::new();
+    for route in side.iter().flat_map(|server| cast.routes.iter().filter(|route| route.server == *server)) {
+        if !clients.contains(&route.client) {
+            clients.push(route.client);
+        }
+    }
+    clients
+}
+
+fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8, is_compared: bool) {
+    let Rift { ends: [(middle, top), (_, bottom)], sides, .. } = &layout.rifts[0];
+    let n_rows = sides[0].len().max(sides[1].len()) as f64;
+    // A label needs the room above the first server.
+    let top = top + if is_compared { 2.0 } else { 12.0 };
+    let gap = ((bottom - top) / n_rows - 34.0).clamp(4.0, 22.0);
+    let height = ((bottom - top + gap) / n_rows - gap).min(if layout.is_narrow { 50.0 } else { 60.0 });
+    let pitch = ((bottom - top - height) / (n_rows - 1.0).max(1.0)).min(height + 80.0);
+    let size = (geometry.server_width, height);
+    layout.servers = vec![Rect::new((0.0, 0.0), size); usize::from(n_servers)];
+    for (edge, side) in Edge::BOTH.into_iter().zip(sides) {
+        let x = edge.away(*middle, geometry.inner + size.0 / 2.0);
+        for (nth, &server) in side.iter().enumerate() {
+            let y = top.midpoint(*bottom) + pitch * (nth as f64 - (side.len() - 1) as f64 / 2.0);
+            layout.servers[usize::from(server)].centre = (x, y);
+            let has_label = !is_compared && pitch - height >= 17.0;
+            layout.label_spots.push((Anchor::Server(server), has_label.then_some((x, y - height / 2.0 - 8.0))));
+        }
+    }
+}
+
+fn link_servers(layout: &mut ClusterLayout) {
+    let middle = layout.rifts[0].ends[0].0;
+    let servers = layout.servers.clone();
+    let inner = |rect: Rect| (if rect.centre.0 < middle { rect.right() } else { rect.left() }, rect.centre.1);
+    let is_quiet = servers.len() > MESH_MAX;
+    if is_quiet {
+        let hub = (middle, servers.iter().map(|rect| rect.centre.1).sum::<f64>() / servers.len() as f64);
+        layout.stems =
+            servers.iter().map(|rect| bezier_path(elbow(inner(*rect), inner(*rect).0.midpoint(middle), hub))).collect();
+    }
+    for (one, &from) in (0..).zip(&servers) {
+        for (other, &to) in (0..).zip(&servers).skip(usize::from(one) + 1) {
+            let is_across = (from.centre.0 < middle) != (to.centre.0 < middle);
+            let curve = if is_across {
+                straight(inner(from), inner(to))
+            } else if is_quiet {
+                elbow(inner(from), middle, inner(to))
+            } else {
+                straight(from.edge_towards(to.centre), to.edge_towards(from.centre))
+            };
+            layout.links.push(LinkCurve { is_quiet, ..LinkCurve::new(Server(one), Server(other), curve) });
+        }
+    }
 }

@@ -6,17 +6,17 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use yew::{Html, html};
 
-use super::layout::cluster_layout;
-use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
+use super::layout::{Room, cluster_layout};
+use super::settings::{CapConfig, LIVE_NODES, Side, Workload};
 use super::verdict::{has_cut_link, is_partitioned};
-use super::{bank, register, rule, staging, strings, triangle};
+use super::{bank, measures, register, rule, staging, strings, triangle};
 use crate::content::Exercise;
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Counter, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     Simulate, combined_fingerprint, streak, trace_fingerprint,
 };
-use crate::lab_kit::sim::scenario::Scenario;
 use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
+use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 
@@ -60,6 +60,13 @@ impl LiveLab for CapConfig {
         ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
         ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),
         ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), true)),
+        ("cp_successes_in_partition", |context| {
+            let has_cp = panel_index(context, strings::heading(Side::Cp)).is_some();
+            let is_only_cp = has_cp && context.model.panels.len() == 1;
+            streak(context.results().map(|result| {
+                is_only_cp && result.status == OpStatus::Ok && is_partitioned(context.actions, result.invoked, 3)
+            }))
+        }),
         ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
         ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), false)),
         ("unanswered_ap_reads", |context| {
@@ -109,25 +116,23 @@ impl LiveLab for CapConfig {
     }
 
     fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
-        cluster_layout(model.panels.len(), is_narrow, self.workload == Workload::Bank, self.partition())
+        let is_bank = self.workload == Workload::Bank;
+        let cast = Cast::live(LIVE_NODES, if is_bank { &bank::HOMES } else { &register::COORDINATORS });
+        let layout = cluster_layout(
+            &cast,
+            Room { n_systems: model.panels.len(), is_narrow, has_triangle: true, has_meter: is_bank },
+        );
+        let (x, y) = layout.rifts[0].ends[1];
+        ClusterLayout { partition_links: Some(self.partition()), partition_knob: Some((x, y - 10.0)), ..layout }
     }
 
     fn overlay(context: &OverlayContext) -> Html {
-        html! { <>{ staging::overlay(context) }{ triangle::overlay(context) }</> }
+        let layers = [staging::overlay, measures::overlay, measures::majority_counts, triangle::overlay];
+        layers.iter().map(|layer| html! { <g>{ layer(context) }</g> }).collect()
     }
 
     fn staging(step: &Exercise) -> Staging {
         staging::staging(step)
-    }
-
-    fn for_phone(&self) -> Option<Self> {
-        // The fingerprint is that of both systems.
-        let scenario = || Scenario { trace: None, ..self.scenario.clone() };
-        (self.scenario.live.until.is_some() && self.show.live_sides().len() > 1).then(|| CapConfig {
-            show: Show::Only(Side::Cp),
-            scenario: scenario(),
-            ..self.clone()
-        })
     }
 
     fn rows_of_systems(&self) -> &'static [(&'static str, u8)] {

@@ -8,8 +8,10 @@
 mod bank;
 mod challenge;
 mod controls;
+mod finite;
 mod layout;
 mod live;
+mod measures;
 mod numbers;
 mod panels;
 mod problem;
@@ -72,7 +74,7 @@ impl LabSpec for CapConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        static_picture(self, props.viewport, finite::finite_run)
     }
 
     fn numbers(&self) -> Numbers {

@@ -27,7 +27,7 @@ use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
 
 /// The servers that Ana and Ben use.
-const COORDINATORS: [u8; 2] = [0, 2];
+pub const COORDINATORS: [u8; 2] = [0, 2];
 /// One-way latency between a client and its server.
 const CLIENT_DELAY: Tick = Tick(3_000);
 
@@ -112,7 +112,7 @@ fn run_system<P: Protocol<Message: Essential> + Clone + 'static>(
     };
     let hops = essential_hops(&trace).into_iter().filter(is_shown).collect();
     let title = strings::heading(side);
-    let lab_data = Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect());
+    let lab_data = Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures());
     let panel = Panel {
         title,
         lab_data,

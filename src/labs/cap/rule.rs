@@ -64,7 +64,9 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
 fn why_inconsistent(corner: Corner, network: Network) -> &'static str {
     match (corner, network) {
         (Corner::Lost(_, Reply::LostWrite), _) => "An acknowledged write has been lost.",
-        (Corner::Lost(_, Reply::Conflicting), _) => "No single copy could have given all of these answers.",
+        (Corner::Lost(_, Reply::Conflicting | Reply::SpentTwice), _) => {
+            "No single copy could have given all of these answers."
+        }
         (_, Network::Partitioned | Network::OneSideDown | Network::Healed) => {
             "A server answered without hearing from the other side."
         }

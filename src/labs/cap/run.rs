@@ -3,16 +3,15 @@
 use faultline_model::checks::{Finding, Property};
 use faultline_model::counterexample::SearchSpec;
 use faultline_model::history::{Command, Operation};
-use faultline_model::ids::Endpoint;
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::leaderless::Conflicts;
-use faultline_model::scenario::{Action, Links, Step};
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::DeliveryStatus;
 
 use super::layout::SERVER_NAMES;
-use super::settings::{CapConfig, LIVE_NODES, RING_NODES_MAX, Side, first_side_size};
+use super::settings::{CapConfig, Side};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::{fingerprint, stored_at};
@@ -105,26 +104,6 @@ pub fn exact_latency(config: &CapConfig) -> Option<(Tick, Tick)> {
     }
 }
 
-/// Returns whether the servers are drawn as two sides instead of a ring. Four or five are, if only Ana and Ben use them.
-fn has_two_sides(config: &CapConfig) -> bool {
-    let is_other =
-        |step: &Step| matches!(&step.deed, Action::Ask(request) if request.client > 1 || request.replica.is_none());
-    config.nodes > RING_NODES_MAX || config.nodes > LIVE_NODES && !config.scenario.steps.iter().any(is_other)
-}
-
-/// Returns how many servers the picture puts on Ana's side. It follows the first partition that separates the first
-/// few servers from all the others, or else the default one.
-fn drawn_split(config: &CapConfig) -> u8 {
-    let split = config.scenario.steps.iter().find_map(|step| {
-        let Action::Partition(Links::Between(groups)) = &step.deed else { return None };
-        let group_of = |server: u8| groups.iter().position(|group| group.contains(&Endpoint::Replica(server)));
-        let split = (1..config.nodes).find(|server| group_of(*server) != group_of(0))?;
-        let is_apart = |server: u8| group_of(server).is_some() && group_of(server) != group_of(0);
-        (group_of(0).is_some() && (split..config.nodes).all(is_apart)).then_some(split)
-    });
-    split.unwrap_or(first_side_size(config.nodes))
-}
-
 impl SideRun {
     /// Runs one system.
     pub fn new(config: &CapConfig, side: Side) -> SideRun {
@@ -138,7 +117,6 @@ impl SideRun {
         let mut stats =
             ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
         stats.experiment = stats.experiment.with_server_names(SERVER_NAMES);
-        stats.experiment.split = has_two_sides(config).then(|| drawn_split(config));
         SideRun { side, stats }
     }
 
@@ -352,9 +330,10 @@ mod tests {
             ("5 partition r0 r1 c0 | r2 r3 r4 r5 r6 c1", 2),
             ("5 partition r6 | r0 r1 r2 r3 r4 r5", 6),
             ("5 partition r0 | r1;9 partition r0 r1 r2 | r3 r4 r5 r6", 3),
-            ("5 partition r0 r2 | r1 r3 r4 r5 r6", 4),
+            ("5 partition r0 r2 | r1 r3 r4 r5 r6", 2),
         ] {
-            assert_eq!(drawn_split(&config(&format!("nodes=7&do={steps}"))), expected, "{steps}");
+            let run = super::super::finite::finite_run(&(config(&format!("nodes=7&do={steps}")), false));
+            assert_eq!(run.layouts[0].rifts[0].sides[0].len(), expected, "{steps}");
         }
     }
 

@@ -22,8 +22,8 @@ const NODES_MIN: u8 = 2;
 const NODES_MAX: u8 = 7;
 /// The number of servers in a live run, and the default in a finite scenario.
 pub const LIVE_NODES: u8 = 3;
-/// With more servers than this, the picture always has a row for each side of the partition, and the stories have two clients.
-pub const RING_NODES_MAX: u8 = 5;
+/// Up to this many servers, the default steps give each one its own client.
+const CLIENT_EACH_MAX: u8 = 5;
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
 /// The live bank, which released links select with `live=on`.
 const BANK_QUERY: &str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
@@ -144,7 +144,7 @@ impl Story {
     /// Returns a story's default steps as text: an initial write, a partition that cuts off some servers, requests on
     /// both sides, the heal, and a read on each side.
     pub fn steps(self, nodes: u8) -> String {
-        let (split, has_client_each) = (first_side_size(nodes), nodes <= RING_NODES_MAX);
+        let (split, has_client_each) = (first_side_size(nodes), nodes <= CLIENT_EACH_MAX);
         let group = |ends: std::ops::Range<u8>| {
             let clients = ends.clone().filter(|_| has_client_each).map(|end| format!("c{end}"));
             ends.map(|end| format!("r{end}")).chain(clients).collect::<Vec<_>>().join(" ")

@@ -7,7 +7,7 @@ use crate::lab_kit::live::{Participant, Rect};
 use crate::lab_kit::sections::theory::label;
 use crate::viz::cluster::actions::held_link;
 use crate::viz::cluster::canvas::{OverlayContext, Staging};
-use crate::viz::cluster::draw::{coord, text_card};
+use crate::viz::cluster::draw::rectangle;
 use crate::viz::cluster::layout::{ClusterLayout, bezier_point};
 
 /// S3, and Ben, who asks it.
@@ -26,12 +26,13 @@ pub fn staging(step: &Exercise) -> Staging {
 
 /// Draws the additions.
 pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &OverlayContext) -> Html {
-    let font_size = if layout.is_narrow { 13.5 } else { 17.0 };
+    let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
     let own = staging.role.and_then(|server| layout.servers.get(usize::from(server)));
-    let frame = own.map(|own| rectangle("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0))));
+    let frame =
+        own.map(|own| rectangle("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0)), 6.0));
     let slow_link = held_link(&run.actions, at).and_then(|(from, to)| layout.find_link(from, to)).map(|(link, _)| {
         let (x, y) = bezier_point(link.curve, 0.5);
-        label("start slow-link", (x + 22.0, y - font_size), font_size, "slow link")
+        label("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link")
     });
     // Only a read that began after the last fault is the one in question.
     let since = run.actions.iter().rfind(|action| action.at <= at).map(|action| action.at);
@@ -40,7 +41,7 @@ pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &Overlay
         let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / 1_000;
         match layout.is_narrow {
             true => label("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms")),
-            false => label("timer", (own.centre.0 + 56.0, own.bottom() + 100.0), 23.0, format!("Ben waited {ms} ms")),
+            false => label("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms")),
         }
     });
     let fog = staging.viewpoint().map(|server| fog(server, layout, font_size));
@@ -54,23 +55,12 @@ fn fog(own: u8, layout: &ClusterLayout, font_size: f64) -> Html {
     let ([top, bottom], Some((line, _))) = (&others[..], layout.partition_knob) else { return Html::default() };
     let middle = f64::midpoint(top.centre.1, bottom.centre.1);
     let size = (line - 18.0, bottom.bottom() - top.top() + 20.0);
-    let unknown = |server: &Rect| {
-        let side = (server.size.1 - 12.0).min(server.size.0 * 0.48);
-        text_card((server.right() - 5.0 - side / 2.0, server.centre.1), "?", "value old", (side, side))
-    };
     let name = layout.name(Participant::Server(own));
     html! {
         <>
-            { for others.iter().map(unknown) }
-            { rectangle("fog", Rect::new((4.0 + size.0 / 2.0, middle), size)) }
+            { rectangle("fog", Rect::new((4.0 + size.0 / 2.0, middle), size), 6.0) }
             { label("halo", (top.centre.0, middle - 3.0), font_size, format!("{name} cannot")) }
             { label("halo", (top.centre.0, middle + font_size - 1.0), font_size, "see this side") }
         </>
-    }
-}
-
-fn rectangle(class: &'static str, rect: Rect) -> Html {
-    html! {
-        <rect {class} x={coord(rect.left())} y={coord(rect.top())} width={coord(rect.size.0)} height={coord(rect.size.1)} rx="6" />
     }
 }

@@ -44,11 +44,15 @@ fn search_view(request: &SearchRequest<CapConfig>) -> Html {
 #[derive(Clone)]
 pub struct CapTabProps {
     pub page: SimPage<CapConfig>,
+    /// The displayed systems of a finite scenario. It has no sides in a live run.
     pub run: Rc<CapRun>,
 }
 
 impl CapTabProps {
     fn new(page: &SimPage<CapConfig>) -> CapTabProps {
+        if page.live().is_some() {
+            return CapTabProps { page: page.clone(), run: Rc::new(CapRun { sides: Vec::new() }) };
+        }
         let config = CapConfig { show: page.config().show, ..page.config().finite().run_key() };
         CapTabProps { page: page.clone(), run: DISPLAYED_RUN.with(|cache| cache.get_or_compute(&config, CapRun::new)) }
     }
@@ -90,7 +94,9 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Theory, "Definitions, proof, PACELC", |props| theory(&props.page)),
         section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
-        section(Tab::Theory, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
+        section(Tab::Theory, "etcd · Valkey", |props| {
+            real_system_section(&props.page.layout, super::layout::plain_layout)
+        }),
         section(Tab::Settings, "Bank or cart · Network", settings),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],

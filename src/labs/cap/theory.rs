@@ -17,7 +17,7 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::draw;
 use crate::viz::cluster::instant::UNKNOWN;
 use crate::viz::cluster::snapshot::ClusterSnapshot;
-use crate::viz::cluster::view_model::{Quorums, SecondLine};
+use crate::viz::cluster::view_model::SecondLine;
 
 /// Each PACELC class with what it does, and systems that are in it.
 const CLASSES: [[&str; 3]; 4] = [
@@ -122,7 +122,7 @@ fn proof(is_ap: bool) -> Chapter {
 
 /// Draws Ana above S1, which holds `value`, and Ben above S3, which holds 1, with a partition between them.
 fn partitioned_pair(value: i64, speeches: [Speech; 2], description: &str) -> Html {
-    let mut layout = ClusterLayout { size: (224.0, 204.0), is_narrow: true, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { size: (224.0, 204.0), is_narrow: true, ..ClusterLayout::default() };
     layout.server_names = &["S1", "S3"];
     for (nth, x) in (0..).zip([52.0, 172.0]) {
         let bubble = Bubble::new((x - 46.0, 3.0), (92.0, 50.0), 15.5, (x, 61.0));
@@ -138,7 +138,7 @@ fn partitioned_pair(value: i64, speeches: [Speech; 2], description: &str) -> Htm
     let snapshot = ClusterSnapshot {
         servers: vec![server(value), server(1)],
         is_link_down: vec![false; 2],
-        quorums: Quorums::default(),
+        ..ClusterSnapshot::default()
     };
     let rift = "M112 8l-5 27 10 27-10 27 10 27-10 27 10 27-5 27";
     let layout = Rc::new(layout);

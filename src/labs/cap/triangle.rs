@@ -1,165 +1,163 @@
-//! The C/A/P diagram and the partition line, drawn over each system.
+//! The C/A/P diagram : a triangle beside a single system, or three corners in a lane's title band.
 
 use yew::prelude::*;
 
-use super::layout::Arrangement;
+use super::layout::TRIANGLE;
 use super::verdict::{Corner, Network, Reply, Verdict};
 use crate::lab_kit::live::{Participant, participant_name};
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::coord;
+use crate::viz::cluster::draw::{LEGIBLE_FONT_SIZE, bezier_path, centred, coord, label};
 use crate::viz::cluster::instant::Instant;
-use crate::viz::cluster::labels::{self, Term, Tone, term_label};
-use crate::viz::cluster::layout::{ClusterLayout, Point};
+use crate::viz::cluster::labels::{Term, Tone};
+use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, Point, straight};
+use crate::viz::cluster::rift::RiftState;
 
 /// The label of a client whose request was refused.
 pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
 
-/// Draws the partition line and the diagram.
+/// Draws the diagram, and the line along which the scissors would cut.
 pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, .. }: &OverlayContext) -> Html {
-    let (n_systems, size) = (run.model.panels.len(), layout.size);
+    let Some(rift) = layout.rifts.first() else { return Html::default() };
     let verdict = Verdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
-    let arrangement = arrangement(layout, n_systems);
-    // The last two links of a live layout cross the partition line.
-    let is_cut = snapshot.is_link_down.iter().rev().take(2).all(|is_down| *is_down);
-    let line = layout.partition_knob.map(|(x, _)| (x, is_cut));
-    memo((verdict, arrangement, size, line), |&(verdict, arrangement, size, line)| {
-        let line = line.map(|(x, is_cut)| partition_line(x, is_cut, arrangement, size));
-        html! { <g><g>{ for line }</g>{ for verdict.map(|verdict| diagram(verdict, arrangement, size)) }</g> }
+    let can_cut = layout.partition_knob.is_some() && snapshot.rifts[0] == RiftState::Closed;
+    memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, line)| {
+        let view = if layout.is_lane { folded } else { triangle };
+        let d = line.map(|[from, to]| bezier_path(straight(from, to)));
+        html! { <g><path class="dashed" {d} />{ for verdict.map(|verdict| view(verdict, layout)) }</g> }
     })
 }
 
-/// Recovers the arrangement from the shape of a layout.
-fn arrangement(layout: &ClusterLayout, n_systems: usize) -> Arrangement {
-    match layout.size.0 > 2.0 * layout.size.1 {
-        true if n_systems == 2 && layout.partition_knob.is_some() => Arrangement::Compact,
-        _ if n_systems == 1 && !layout.is_narrow => Arrangement::Beside,
-        _ if n_systems == 1 && layout.partition_knob.is_some() => Arrangement::Tucked,
-        _ => Arrangement::Below,
+/// What a corner says.
+struct CornerText {
+    letter: char,
+    name: &'static str,
+    /// Its CSS class.
+    state: &'static str,
+    lines: [String; 2],
+    /// The state in a word or two.
+    word: &'static str,
+}
+
+impl CornerText {
+    fn description(&self) -> String {
+        format!("{}: {}", self.name, self.lines.join(" ").trim_end())
     }
 }
 
-fn partition_line(x: f64, is_cut: bool, arrangement: Arrangement, (width, height): Point) -> Html {
-    let (top, bottom, n_teeth, depth) = match arrangement {
-        Arrangement::Beside => (48.0, 334.0, 17, 6.0),
-        Arrangement::Below => (24.0, height - 146.0, 15, 4.7),
-        Arrangement::Compact => (18.0, height - 8.0, 11, 3.7),
-        Arrangement::Tucked => (22.0, 150.0, 11, 4.2),
+/// Words P, C and A.
+fn corners(verdict: Verdict) -> [CornerText; 3] {
+    let (state, name, line, word) = match verdict.network {
+        Network::Partitioned => ("lit", "Partition", "the network is split", "split"),
+        Network::OneSideDown => ("off", "One side is down", "as with a crash", "side down"),
+        Network::Healed => ("off", "No partition", "it has healed", "healed"),
+        Network::Crashed(1) => ("off", "No partition", "only a crash", "none"),
+        Network::Crashed(_) => ("off", "No partition", "only crashes", "none"),
+        Network::CutLink => ("off", "No partition", "only a cut link", "none"),
+        Network::Connected => ("off", "No partition", "all servers connected", "none"),
     };
-    if !is_cut {
-        return html! { <path class="dashed" d={format!("M{} {}V{}", coord(x), coord(top), coord(bottom))} /> };
-    }
-    let tooth = |nth: i32| {
-        let dx = if nth == n_teeth { 0.0 } else { depth * f64::from(nth % 2 * 2 - 1) };
-        format!("L{} {}", coord(x + dx), coord(top + (bottom - top) * f64::from(nth) / f64::from(n_teeth)))
+    let guarantee = |letter, name, corner: Corner, was_lost: bool, always| {
+        let (state, lines) =
+            corner_text(corner, verdict, if was_lost { ["holds now, but", "was lost earlier"] } else { always });
+        let word = match corner {
+            Corner::Untested => "untested",
+            Corner::AtRisk => "at risk",
+            Corner::Kept if was_lost => "holds now",
+            Corner::Kept => "kept",
+            Corner::Lost(..) if verdict.network == Network::Healed => "was lost",
+            Corner::Lost(..) => "lost",
+        };
+        CornerText { letter, name, state, lines, word }
     };
-    let d = format!("M{} {}{}", coord(x), coord(top), (1..=n_teeth).map(tooth).collect::<String>());
-    const LABEL: Term = Term { tone: Tone::Highlight, ..labels::PARTITION };
-    let label = (arrangement == Arrangement::Beside).then(|| term_label(&LABEL, (x, top - 14.0), 15.0, width));
-    html! { <g class="rift"><path class="glow" d={d.clone()} /><path {d} />{ for label }</g> }
+    [
+        CornerText { letter: 'P', name, state, lines: [line.to_owned(), String::new()], word },
+        guarantee('C', "Consistency", verdict.consistency, verdict.was_lost[0], ["no read returns", "an old value"]),
+        guarantee('A', "Availability", verdict.availability, verdict.was_lost[1], ["every running", "server answers"]),
+    ]
+}
+
+/// Renders the corners in a lane's title band.
+fn folded(verdict: Verdict, layout: &ClusterLayout) -> Html {
+    let offsets = if layout.is_narrow { [74.0, 246.0, 160.0] } else { [78.0, 472.0, 268.0] };
+    let corner = |(corner, offset): (&CornerText, f64)| {
+        let at = (layout.size.0 - offset, BAND_HEIGHT / 2.0);
+        let is_explained = !layout.is_narrow && corner.state == "broken";
+        let words = if is_explained { corner.lines.join(" ") } else { corner.word.to_owned() };
+        html! {
+            <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
+                { disc(corner.letter, corner.state, at, 9.0) }
+                { centred("start", (at.0 + 14.0, at.1), layout.small_font(), words) }
+            </g>
+        }
+    };
+    html! { <g class="cap-diagram folded">{ for corners(verdict).iter().zip(offsets).map(corner) }</g> }
 }
 
 /// A corner's centre, and the position and alignment of its text.
 type Spot = (Point, Point, &'static str);
 
-/// Returns the spots of P, C and A, the radius of a corner and the font size.
-fn spots(arrangement: Arrangement, (width, height): Point) -> ([Spot; 3], f64, f64) {
-    match arrangement {
-        Arrangement::Beside => {
-            let (x, y) = (width - 144.0, height / 2.0);
-            let base = |x: f64| ((x, y + 45.0), (x, y + 107.0), "");
-            ([((x, y - 89.0), (x, y - 163.0), ""), base(x - 72.0), base(x + 72.0)], 35.0, 16.0)
-        }
-        Arrangement::Below => {
-            let (x, y, zoom) = (width / 2.0, height - 42.0, (width / 428.0).min(1.0));
-            let base = |side: f64, align| ((x + side * 62.0 * zoom, y), (x + side * 97.0 * zoom, y - 13.0), align);
-            let top = ((x, y - 82.0), (x + 42.0 * zoom, y - 84.0), "start");
-            ([top, base(-1.0, "end"), base(1.0, "start")], 26.0 * zoom, 15.0 * zoom)
-        }
-        Arrangement::Tucked => {
-            let (x, y) = (width / 2.0, height - 26.0);
-            let base = |side: f64, align| ((x + side * 40.0, y), (x + side * 68.0, y - 14.0), align);
-            ([((x, y - 48.0), (x + 27.0, y - 56.0), "start"), base(-1.0, "end"), base(1.0, "start")], 19.0, 13.5)
-        }
-        Arrangement::Compact => {
-            let x = width - 64.0;
-            let base = |x: f64| ((x, 104.0), (x, 139.0), "");
-            ([((x, 44.0), (x, 13.0), ""), base(x - 34.0), base(x + 33.0)], 18.0, 11.0)
-        }
+/// Returns the spots of P, C and A, and the radius of a corner.
+fn spots(layout: &ClusterLayout) -> ([Spot; 3], f64) {
+    let (width, height) = layout.size;
+    if layout.is_narrow {
+        let x = width / 2.0;
+        let y = height - 22.0;
+        let base = |side: f64, align| ((x + side * 36.0, y), (x + side * 60.0, y - 14.0), align);
+        return ([((x, y - 38.0), (x + 24.0, y - 38.0), "start"), base(-1.0, "end"), base(1.0, "start")], 16.0);
     }
+    let x = width - TRIANGLE.0 / 2.0;
+    let y = height / 2.0;
+    let base = |x: f64| ((x, y + 36.0), (x, y + 84.0), "");
+    ([((x, y - 56.0), (x, y - 114.0), ""), base(x - 50.0), base(x + 50.0)], 27.0)
 }
 
-fn diagram(verdict: Verdict, arrangement: Arrangement, size: Point) -> Html {
-    let ([p, c, a], radius, font_size) = spots(arrangement, size);
-    let Verdict { network, consistency, availability, .. } = verdict;
-    let (is_p, is_c, is_a) =
-        (network == Network::Partitioned, consistency == Corner::Kept, availability == Corner::Kept);
-    let edge = |((x1, y1), ..): Spot, ((x2, y2), ..): Spot, is_kept: bool| {
-        let d = format!("M{} {}L{} {}", coord(x1), coord(y1), coord(x2), coord(y2));
-        html! { <path class={if is_kept { "kept-side" } else { "dashed" }} {d} /> }
+/// Renders the triangle beside or below a single system.
+fn triangle(verdict: Verdict, layout: &ClusterLayout) -> Html {
+    let (spots, radius) = spots(layout);
+    let holds = [
+        verdict.network == Network::Partitioned,
+        verdict.consistency == Corner::Kept,
+        verdict.availability == Corner::Kept,
+    ];
+    let edge = |[one, other]: [usize; 2]| {
+        let class = if holds[one] && holds[other] { "kept-side" } else { "dashed" };
+        html! { <path {class} d={bezier_path(straight(spots[one].0, spots[other].0))} /> }
     };
-    let corner = |((x, y), (text_x, text_y), align): Spot,
-                  (letter, name): (char, &'static str),
-                  state: &'static str,
-                  lines: [String; 2]| {
-        let line = |(nth, line): (usize, &String)| {
-            let y = text_y + 1.0 + font_size * 1.2 * (nth + 1) as f64;
-            html! { <text class={classes!("detail", align)} x={coord(text_x)} y={coord(y)} font-size={coord(font_size)}>{ line.clone() }</text> }
+    let corner = |(corner, (centre, (x, y), align)): (&CornerText, Spot)| {
+        let line = |(nth, line): (u8, &String)| {
+            label(align, (x, y + 15.0 * f64::from(nth)), layout.small_font(), line.clone())
         };
-        let is_tight = arrangement == Arrangement::Compact || arrangement == Arrangement::Tucked && letter == 'P';
-        let (n_lines, label) = (if is_tight { 0 } else { 2 }, format!("{name}: {} {}", lines[0], lines[1]));
+        let n_lines = if layout.is_narrow && corner.letter == 'P' { 0 } else { 2 };
         html! {
-            <g class={classes!("corner", state)} role="img" aria-label={label.trim_end().to_owned()}>
-                { disc(letter, state, (x, y), radius) }
-                <text class={align} x={coord(text_x)} y={coord(text_y)} font-size={coord(font_size + 1.0)}>{ name }</text>
-                { for lines.iter().take(n_lines).enumerate().map(line) }
+            <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
+                { disc(corner.letter, corner.state, centre, radius) }
+                { label(align, (x, y), 14.5, corner.name) }
+                <g class="detail">{ for (1..).zip(&corner.lines[..n_lines]).map(line) }</g>
             </g>
         }
     };
-    let kept = |nth: usize, always| if verdict.was_lost[nth] { ["holds now, but", "was lost earlier"] } else { always };
-    let (c_state, c_lines) = corner_text(consistency, verdict, kept(0, ["no read returns", "an old value"]));
-    let (a_state, a_lines) = corner_text(availability, verdict, kept(1, ["every running", "server answers"]));
-    let (p_state, p_line) = match network {
-        Network::Partitioned => ("lit", "the network is split"),
-        Network::OneSideDown => ("off", "as with a crash"),
-        Network::Healed => ("off", "it has healed"),
-        Network::Crashed(1) => ("off", "only a crash"),
-        Network::Crashed(_) => ("off", "only crashes"),
-        Network::CutLink => ("off", "only a cut link"),
-        Network::Connected => ("off", "all servers connected"),
-    };
-    let p_name = match network {
-        Network::Partitioned => "Partition",
-        Network::OneSideDown => "One side is down",
-        _ => "No partition",
-    };
-    let divider = match arrangement {
-        Arrangement::Beside => format!("M{} 4V{}", coord(size.0 - arrangement.extra_size().0), coord(size.1 - 16.0)),
-        _ => String::new(),
-    };
+    let divider = (!layout.is_narrow)
+        .then(|| format!("M{} 12V{}", coord(layout.size.0 - TRIANGLE.0), coord(layout.size.1 - 12.0)));
     html! {
         <g class="cap-diagram">
             <path class="divider" d={divider} />
-            { edge(c, a, is_c && is_a) }
-            { edge(p, c, is_p && is_c) }
-            { edge(p, a, is_p && is_a) }
-            { corner(p, ('P', p_name), p_state, [p_line.to_owned(), String::new()]) }
-            { corner(c, ('C', "Consistency"), c_state, c_lines) }
-            { corner(a, ('A', "Availability"), a_state, a_lines) }
+            { for [[1, 2], [0, 1], [0, 2]].map(edge) }
+            { for corners(verdict).iter().zip(spots).map(corner) }
         </g>
     }
 }
 
 /// Renders a corner's circle. `state` is the corner's class, and an open corner has a question mark.
 pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
-    let (text, font_size) = if state == "open" { (format!("{letter}?"), 0.95) } else { (letter.to_string(), 1.1) };
+    let (text, font_size) =
+        if state == "open" && radius > 12.0 { (format!("{letter}?"), 0.95) } else { (letter.to_string(), 1.1) };
     html! {
         <g transform={format!("translate({} {})", coord(x), coord(y))}>
             <g class="disc">
                 <circle class="halo" r={coord(radius * 1.3)} />
                 <circle r={coord(radius)} />
                 <path d={format!("M-{0} {0}L{0} -{0}", coord(radius * 0.85))} />
-                <text y={coord(radius * 0.38)} font-size={coord(radius * font_size)}>{ text }</text>
+                { centred("", (0.0, 0.0), (radius * font_size).max(LEGIBLE_FONT_SIZE), text) }
             </g>
         </g>
     }
@@ -189,6 +187,7 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
     let (subject, ending, second) = match reply {
         Reply::LostWrite => (client, "’s", "write is gone"),
         Reply::Conflicting => ("answers", "", "disagreed"),
+        Reply::SpentTwice => ("balance", "", "used twice"),
         Reply::Refused => (client, "", "was refused"),
         Reply::Failed => (client, "’s", "write failed"),
         Reply::TimedOut => (client, " got", "no answer"),

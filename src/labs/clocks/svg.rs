@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::settings::{Stamp, View};
 use super::strings;
 use super::view_model::{Geometry, Scene};
-use crate::viz::primitives::text;
+use crate::viz::primitives::{circle, path, rect, text};
 
 /// The attributes with the index of an event, and of the process that a handle or a line belongs to.
 pub const EVENT: &str = "data-event";
@@ -60,19 +60,6 @@ fn text_alternative(scene: &Scene) -> String {
         caption.verdict,
         caption.reason
     )
-}
-
-fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
-    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
-    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
-}
-
-fn circle(class: &'static str, [x, y]: [i32; 2], radius: i32) -> Html {
-    html! { <circle {class} cx={x.to_string()} cy={y.to_string()} r={radius.to_string()} /> }
-}
-
-fn path(class: &'static str, d: String) -> Html {
-    html! { <path {class} {d} /> }
 }
 
 /// Draws an arrow that stays `gap` away from both ends, with its name at `percent` of the way.

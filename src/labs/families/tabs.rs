@@ -22,7 +22,7 @@ use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
-use crate::lab_kit::sim::page::SimPage;
+use crate::lab_kit::sim::page::{PageRun, SimPage};
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::sim::system::System;
 use crate::platform::query_values::parse_builtin;
@@ -62,7 +62,7 @@ impl FamiliesTabProps {
         }
         let FamiliesTabProps { config, session, layout, playhead, selection, shows_routine } = self.clone();
         let systems = LAST_SYSTEMS.with(|cache| cache.get_or_compute(&config.run_key(), |it| self.run().systems(it)));
-        Some(SimPage { session, systems, playhead, layout, live: None, selection, shows_routine })
+        Some(SimPage { session, run: PageRun::Finite(systems), playhead, layout, selection, shows_routine })
     }
 
     /// Returns the scene with the playhead at the moment of the call.

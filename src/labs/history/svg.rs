@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::strings;
 use super::view_model::Scene;
 use crate::ui::format::pluralise;
-use crate::viz::primitives::{label, text};
+use crate::viz::primitives::{label, path, rect, text};
 
 /// The attributes with an operation's index, and with 0 or 1 for the start or the end of its bar.
 pub const OP: &str = "data-op";
@@ -51,15 +51,6 @@ fn text_alternative(scene: &Scene) -> String {
     format!("A history of operations. {}. {verdict} {reason}", ops.collect::<Vec<_>>().join("; "))
 }
 
-fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
-    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
-    html! { <rect {class} {x} {y} {width} {height} rx="4" /> }
-}
-
-fn path(class: &'static str, d: String) -> Html {
-    html! { <path {class} {d} /> }
-}
-
 /// Shades the time between two operations whose real-time order is the conflict.
 fn gap(scene: &Scene) -> Option<Html> {
     let is_timed = scene.history.is_timed && scene.assessment?.model == Model::Linearizable;
@@ -79,7 +70,7 @@ fn lanes(scene: &Scene) -> Vec<Html> {
         let y = geometry.y(row);
         let Some(client) = client else {
             let is_first = row == 0 || scene.rows[row - 1].is_some();
-            parts.extend(is_first.then(|| text("start soft", [x, y + 5], 14, if row == 0 { "All" } else { "Other" })));
+            parts.extend(is_first.then(|| text("start soft", [x, y + 5], 15, if row == 0 { "All" } else { "Other" })));
             continue;
         };
         // A long name keeps its end, which tells numbered clients apart.
@@ -123,7 +114,7 @@ fn value_strip(scene: &Scene) -> Vec<Html> {
             held.push((&op.key, &history.initial));
         }
     }
-    let mut parts = vec![text("start soft", [if scene.is_narrow { 3 } else { 14 }, top + 16], 14, "Value")];
+    let mut parts = vec![text("start soft", [if scene.is_narrow { 3 } else { 14 }, top + 16], 15, "Value")];
     let writes =
         points.iter().filter(|(op, _)| history.ops[*op].writes()).map(|(op, at)| (Some(*op), geometry.x_of_point(*at)));
     let (mut from, mut is_odd) = (geometry.left, false);
@@ -133,7 +124,7 @@ fn value_strip(scene: &Scene) -> Vec<Html> {
             let short = held.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(",");
             let words = [long, short].into_iter().find(|words| words.len() as i32 * 7 < to - from).unwrap_or_default();
             parts.push(rect(if is_odd { "odd" } else { "even" }, [from, top], [to - from, 22]));
-            parts.push(text("", [(from + to) / 2, top + 16], 14, words));
+            parts.push(text("", [(from + to) / 2, top + 16], 15, words));
             (from, is_odd) = (to, !is_odd);
         }
         if let Some(write) = write.map(|write| &history.ops[write]) {
@@ -171,7 +162,7 @@ fn bar(scene: &Scene, interaction: &Interaction, index: usize, row: usize) -> Ht
     let lines = bar_lines(&name, op.kind, op.completion, width * 2 / size, height >= 30);
     let line = |(nth, words): (usize, &String)| match lines.len() {
         1 => text("", [x + width / 2, y + size / 3], size, words.clone()),
-        _ => text("", [x + width / 2, y - 2 + 14 * nth as i32], 14, words.clone()),
+        _ => text("", [x + width / 2, y - 2 + 14 * nth as i32], 15, words.clone()),
     };
     let body =
         html! { <>{ rect("op-bar", [x, top], [width, height]) }<g>{ for lines.iter().enumerate().map(line) }</g></> };
@@ -285,7 +276,7 @@ fn numbers(scene: &Scene) -> Vec<Html> {
         Some(html! {
             <g class="order-mark">
                 <circle cx={x.to_string()} cy={y.to_string()} r={if is_long { "5" } else { "10" }} />
-                { text("", [x, y + 4], 14, if is_long { String::new() } else { (nth + 1).to_string() }) }
+                { text("", [x, y + 4], 15, if is_long { String::new() } else { (nth + 1).to_string() }) }
             </g>
         })
     };
@@ -311,7 +302,7 @@ fn notes(scene: &Scene) -> Vec<Html> {
     };
     let axis = if history.is_timed { "time →" } else { "no times: program order only" };
     let mut notes =
-        vec![text("start soft", [x, height - 7], 14, key), text("axis-end soft", [width - 8, height - 7], 14, axis)];
+        vec![text("start soft", [x, height - 7], 15, key), text("axis-end soft", [width - 8, height - 7], 15, axis)];
     if let Some(assessment) = scene.assessment.filter(|_| !scene.is_interactive) {
         let class =
             if assessment.conflict().is_some() { "start figure-verdict forbids" } else { "start figure-verdict" };

@@ -11,6 +11,7 @@ use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
+use crate::viz::cluster::draw::label as text;
 use crate::viz::cluster::labels::{Term, Tone, term_label};
 
 const HEARTBEAT: Term = Term { text: "heartbeat", id: "heartbeat", tone: Tone::Plain };
@@ -62,7 +63,7 @@ impl Geometry {
 /// Lays out the three servers, the monitor and their links.
 pub fn monitor_layout(is_narrow: bool) -> ClusterLayout {
     let geometry = Geometry::new(is_narrow);
-    let mut layout = ClusterLayout { is_narrow, size: geometry.size, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { is_narrow, size: geometry.size, ..ClusterLayout::default() };
     let width = if is_narrow { 40.0 } else { 58.0 };
     let monitor = Rect::new((geometry.left - width / 2.0, geometry.y(1)), (width, geometry.row_height * 3.0));
     for server in 0..MONITOR {
@@ -111,10 +112,6 @@ pub fn overlay(monitor: &Monitor, &OverlayContext { layout, snapshot, at, .. }: 
 
 fn rect(class: &'static str, (left, right): (f64, f64), (top, bottom): (f64, f64)) -> Html {
     html! { <rect {class} x={coord(left)} y={coord(top)} width={coord((right - left).max(0.0))} height={coord(bottom - top)} rx="2" /> }
-}
-
-fn text(class: &'static str, (x, y): (f64, f64), font_size: f64, text: impl Into<AttrValue>) -> Html {
-    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(font_size)}>{ text.into() }</text> }
 }
 
 fn bar(geometry: Geometry, row: u8, class: &'static str, ends: (f64, f64)) -> Html {

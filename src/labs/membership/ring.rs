@@ -47,7 +47,7 @@ pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[Messag
 
 /// Lays out a live run's servers in a ring, with a link between every pair.
 pub fn ring_layout(n: u8, is_narrow: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout { is_narrow, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { is_narrow, ..ClusterLayout::default() };
     let (size, largest) = if is_narrow { ((390.0, 330.0), (104.0, 52.0)) } else { ((856.0, 400.0), (150.0, 62.0)) };
     let shrink = (6.0 / f64::from(n)).min(1.0);
     let node_size = (largest.0 * shrink, largest.1 * shrink.max(0.45));

@@ -63,7 +63,7 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
 pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
     let mut config = page.config().without_playhead();
     // A live run shows none of the sections that need this run, so its actions must not recompute it.
-    if page.live.is_some() {
+    if page.live().is_some() {
         config = MembershipConfig::default();
     }
     let run = LAST_RUN.with(|cache| cache.get_or_compute(&config, MembershipRun::compute));
@@ -72,7 +72,7 @@ pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
 
 /// Renders the view matrix at the playhead, but only while its tab is open.
 fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
-    let (index, at) = (&page.systems[0].index, page.playhead.at);
+    let (index, at) = (&page.systems()[0].index, page.playhead.at);
     let views = match page.layout.is_open(Tab::Run) {
         true => render_matrix(&Snapshot::new(&run.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
@@ -123,7 +123,7 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
 /// Renders the menu of actions on the cluster at the playhead.
 pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
     let actions = MenuOptions { operations: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
-    let system = &page.systems[0];
+    let system = &page.systems()[0];
     let n = usize::from(page.config().servers);
     let hold = match page.controls(system).selected() {
         Some(Selection::Replica(replica)) if usize::from(replica) < n => hold_button(page, replica),
@@ -137,7 +137,7 @@ fn hold_button(page: &SimPage<MembershipConfig>, replica: u8) -> Html {
     let others: Vec<Endpoint> =
         (0..page.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
     let me = Endpoint::Replica(replica);
-    let is_held = ClusterState::from_index(&page.systems[0].index, page.playhead.at).is_held(others[0], me);
+    let is_held = ClusterState::from_index(&page.systems()[0].index, page.playhead.at).is_held(others[0], me);
     let links = HoldTarget::Links(Links::Between(vec![vec![me], others]));
     let (name, action) = match is_held {
         false => (strings::HOLD, Action::Hold(links)),

@@ -53,5 +53,5 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::me
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = MembershipConfig::from_query(&props.query).0;
-    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), MembershipConfig::overlay)
+    finite_run(&(config, true)).clip(MembershipConfig::overlay)
 }

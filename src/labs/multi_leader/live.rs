@@ -285,7 +285,7 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
 
 /// Lays out one data centre on each side, with Ben below and between them.
 fn cluster_layout(is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout { is_narrow: is_tall, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { is_narrow: is_tall, ..ClusterLayout::default() };
     let (ana, ben, cleo) = (Participant::Client(ANA), Participant::Client(BEN), Participant::Client(CLEO));
     let (a, b) = (Participant::Server(0), Participant::Server(1));
     if is_tall {

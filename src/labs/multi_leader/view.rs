@@ -51,7 +51,7 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = MultiConfig::from_query(&props.query).0;
-    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
+    finite_run(&(config, true)).clip(|_| Html::default())
 }
 
 #[cfg(test)]
@@ -65,7 +65,7 @@ mod tests {
     fn the_caption_names_the_message_that_is_still_on_its_way() {
         let query = "do=0 write c0 x=1;100 skew r0 -80;200 write c1 x=2;260 read c0 x;270 write c0 x=3;400 read c0 x";
         let run = finite_run(&(MultiConfig::from_query(query).0, false));
-        let caption = (run.caption)(&Instant::at(&run.illustration(), Tick(347_000), false));
+        let caption = (run.caption)(&Instant::at(&run.run, Tick(347_000), false));
         assert_eq!(caption, "C acknowledges the update to A.");
     }
 }

@@ -15,7 +15,8 @@ use crate::lab_kit::sim::counterexample::goal;
 pub struct ChallengeState<'a> {
     pub config: &'a QuorumConfig,
     pub exact: &'a ClosedForm,
-    pub experiment: &'a Experiment,
+    /// `None` in a live run.
+    pub experiment: Option<&'a Experiment>,
     /// `None` until all trials have been sampled.
     pub sampled: Option<&'a Evaluated>,
 }
@@ -42,10 +43,10 @@ pub fn condition(name: &str, value: &str, state: &ChallengeState) -> Option<Cond
             (strings::goal_current(value, share), is_met)
         }
         "latency" => (strings::goal_latency(value), config.latency.to_string() == value),
-        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment.violates(Property::NoStaleRead)),
-        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment.violates(Property::NoAckedWriteLost)),
-        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment.violates(Property::Linearizable)),
-        _ => return goal::condition(name, value, config, experiment),
+        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment?.violates(Property::NoStaleRead)),
+        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment?.violates(Property::NoAckedWriteLost)),
+        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment?.violates(Property::Linearizable)),
+        _ => return goal::condition(name, value, config, experiment?),
     };
     Some(Condition { text, is_met })
 }

@@ -98,9 +98,11 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
 /// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &QuorumSession) -> Html {
     let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout", "ben"];
+    // In a finite scenario, the steps say what Ben does.
+    let keys = if session.config.scenario.live.until.is_some() { &keys[..] } else { &keys[..keys.len() - 1] };
     let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
     let stand_ins = strings::stand_in_rule(&session.config).map_or_else(placeholder, hint);
-    panel("replication", strings::REPLICATION, vec![fields(session, "", &keys), stand_ins, limit])
+    panel("replication", strings::REPLICATION, vec![fields(session, "", keys), stand_ins, limit])
 }
 
 /// Renders the network latency.

@@ -9,6 +9,7 @@ use faultline_model::scenario::{Action, ClientRequest, Links, Step};
 use faultline_model::tick::Tick;
 
 use super::settings::{N_MAX, QuorumConfig, SPARES_MAX};
+use crate::lab_kit::live::Participant;
 
 /// Maximum number of servers, including spares.
 pub const SERVERS_MAX: u8 = N_MAX + SPARES_MAX;
@@ -33,6 +34,11 @@ impl Coordinators {
             (false, SERVERS_MAX) => before_move::<N_MAX, SERVERS_MAX>,
             _ => std::convert::identity,
         }
+    }
+
+    /// Returns the server or the client as which one of the simulator's replicas is drawn.
+    pub fn participant(self, replica: u8) -> Participant {
+        replica.checked_sub(self.0).map_or(Participant::Server(replica), Participant::Client)
     }
 
     pub fn n_replicas(self) -> u8 {

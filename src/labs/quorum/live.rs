@@ -12,24 +12,28 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::Setup;
 use yew::Html;
 
+use super::catch_up::CatchUp;
 use super::coordinators::{Coordinators, SERVERS_MAX};
 use super::goals::COUNTERS;
-use super::live_layout::cluster_layout;
-use super::live_overlay::{self, Badges};
+use super::layout::cluster_layout;
+use super::overlay::overlay;
+use super::rounds::{Coordinator, QuorumTrace, marks};
 use super::run::ClosedForm;
 use super::settings::QuorumConfig;
 use super::{refusals, strings};
 use crate::lab_kit::live::{
     ClientHistory, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop,
     Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, lost_at,
-    server_list, trace_fingerprint, with_clients,
+    participant_name, server_list, trace_fingerprint, with_clients,
 };
 use crate::lab_kit::sim::live_params::config_at;
-use crate::lab_kit::sim::quorums::{Coordinator, QuorumTrace, marks};
 use crate::platform::query_values::parse_builtin;
+use crate::ui::format::pluralise;
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::clients::Summarise;
-use crate::viz::cluster::view_model::{AnyTrace, LabData};
+use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
+use crate::viz::time_order::sort_by_time;
 
 const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
                                Ben’s write succeeded without any replica that had confirmed Ana’s.";
@@ -59,44 +63,45 @@ impl LiveLab for QuorumConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let (config, coordinators) = (&phases[0].1, Coordinators::new(phases));
-        let mut badges = TimeSeries::default();
-        phases
-            .iter()
-            .for_each(|(from, config)| badges.push(*from, Badges { votes: config.votes().to_vec(), n: config.n }));
+        let configs = phases;
         let phase = |(from, config): &(Tick, Self)| Phase {
             from: *from,
             protocol: config.live_protocol(coordinators),
             round: workload(coordinators, config.ben_writes),
         };
         let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
-        let key = parse_builtin("x");
+        let mut catch_up = CatchUp::default();
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); SERVERS_MAX.into()];
-        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(0, true)));
+        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, ServerView::default()));
         let mut timing = Timing::default();
         timing.stream_id = coordinators.stream_ids(config.n);
         timing.work_max = config.work_max();
         let run = play_timed(&config.live_setup(coordinators), &phases, until, timing, &mut |snapshot| {
-            let Some(server) = servers[..coordinators.0.into()].get_mut(usize::from(snapshot.replica)) else { return };
-            let protocol = &phases.iter().rfind(|phase| phase.from <= snapshot.at).unwrap_or(&phases[0]).protocol;
-            let is_spare = (protocol.inner.n..protocol.inner.n_replicas()).contains(&snapshot.replica);
-            let value = match is_spare {
-                true => snapshot.state.newest_hint(key),
-                false => snapshot.state.newest(key),
-            };
-            server.push(snapshot.at, server_view(Value::number(value.map(|version| &version.value)), snapshot.is_up));
+            let participant = coordinators.participant(snapshot.replica);
+            catch_up.observe(snapshot.at, participant, snapshot.state);
+            if let Participant::Server(server) = participant {
+                let versions = snapshot.state.stored().next().map_or(&[][..], |(_, versions)| versions);
+                servers[usize::from(server)].push(snapshot.at, server_view(versions, snapshot.is_up, coordinators));
+            }
         });
+        catch_up.add_transfers(&run.trace);
+        if configs.iter().any(|(_, config)| config.n_active_spares() > 0 || !config.votes().is_empty()) {
+            servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
+        }
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
-        let mut model = view_model(run.trace, servers, &quorums, coordinators);
-        model.panels[0].lab_data = LabData::new(badges);
-        model
+        view_model(run.trace, servers, catch_up, &quorums, coordinators)
     }
 
     fn strings(&self) -> &'static LiveStrings {
         if self.ben_writes { TWO_WRITERS } else { Self::STRINGS }
     }
 
+    fn play_prompt(&self) -> Option<&'static str> {
+        self.ben_writes.then_some("Ana and Ben take turns to write. Press a server to crash it, or a link to cut it.")
+    }
+
     fn overlay(context: &OverlayContext) -> Html {
-        live_overlay::overlay(context)
+        overlay(context)
     }
 
     fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
@@ -108,8 +113,9 @@ impl LiveLab for QuorumConfig {
         trace_fingerprint::<WithOptions>(&*traces[0])
     }
 
-    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
-        cluster_layout(self.n + self.n_active_spares(), is_narrow)
+    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
+        let catch_up = model.panels[0].lab_data.get().expect("`simulate` records the hints");
+        cluster_layout(&Cast::live(self.n + self.n_active_spares(), &[]), self.n, catch_up, is_narrow)
     }
 
     fn explain_settings(&self) -> String {
@@ -135,9 +141,34 @@ impl LiveLab for QuorumConfig {
     }
 }
 
-fn server_view(value: i64, is_up: bool) -> ServerView {
-    let card = (value > 0).then_some(ValueCard { value, style: ValueStyle::Latest });
-    ServerView { is_down: !is_up, cards: card.into_iter().map(Some).collect(), ..ServerView::default() }
+/// Returns the view of a replica. Siblings name their writers.
+fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators) -> ServerView {
+    let mut view = ServerView { is_down: !is_up, ..ServerView::default() };
+    let sibling = |version: &Version| TextCard {
+        caption: participant_name(coordinators.participant(version.stamp.replica)).to_owned(),
+        ..TextCard::new(&version.value, ValueStyle::Latest)
+    };
+    match versions {
+        [_] => view.cards.push(Some(ValueCard { value: number(versions), style: ValueStyle::Latest })),
+        _ => view.values = versions.iter().map(sibling).collect(),
+    }
+    view
+}
+
+/// Adds the notes that the settings give a server at each time. A spare serves none of the data that it once had.
+fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, QuorumConfig)]) -> TimeSeries<ServerView> {
+    let mut times: Vec<Tick> = views.times().chain(phases.iter().map(|(from, _)| *from)).collect();
+    sort_by_time(&mut times, |at| *at);
+    let mut noted = TimeSeries::default();
+    for at in times {
+        let (_, config) = phases.iter().rfind(|(from, _)| *from <= at).unwrap_or(&phases[0]);
+        let mut view = views.at(at).cloned().unwrap_or_default();
+        if server >= config.n {
+            view = ServerView { is_down: view.is_down, ..ServerView::default() };
+        }
+        noted.push(at, ServerView { notes: config.server_notes(server), ..view });
+    }
+    noted
 }
 
 /// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
@@ -164,6 +195,15 @@ fn workload(coordinators: Coordinators, ben_writes: bool) -> Round {
 }
 
 impl QuorumConfig {
+    /// Returns what the picture says beside a server: its votes, or that it is a spare.
+    pub fn server_notes(&self, server: u8) -> Vec<String> {
+        match self.votes().get(usize::from(server)) {
+            Some(votes) => vec![pluralise((*votes).into(), "vote")],
+            None if server >= self.n => vec!["spare".to_owned()],
+            None => Vec::new(),
+        }
+    }
+
     fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
         let mut protocol = self.protocol();
         protocol.inner.spares = self.n_active_spares();
@@ -206,6 +246,7 @@ impl QuorumConfig {
 fn view_model(
     trace: Trace<WithOptions>,
     servers: Vec<TimeSeries<ServerView>>,
+    catch_up: CatchUp,
     phases: &[(Tick, &WithOptions)],
     coordinators: Coordinators,
 ) -> LiveViewModel {
@@ -214,7 +255,7 @@ fn view_model(
     let mut missed = vec![None; trace.operations.len()];
     ops.iter().for_each(|op| missed[op.op] = op.missed);
     let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, missed: &missed }.rounds();
-    let (quorums, labels) = marks(&rounds);
+    let (quorums, overlaps) = marks(&rounds);
     let refused = ops.iter().zip(&mut results).filter(|(op, _)| rounds[op.op].is_refused());
     refusals::relabel(refused, &mut speech);
     LiveViewModel {
@@ -225,7 +266,8 @@ fn view_model(
             speech,
             newest,
             quorums,
-            labels,
+            labels: catch_up.labels(&overlaps),
+            lab_data: LabData::new(catch_up),
             ..Panel::default()
         }],
         results,
@@ -245,7 +287,7 @@ fn view_model(
     }
 }
 
-/// Returns the messages between the clients' coordinators and the servers.
+/// Returns the messages among the clients' coordinators and the servers.
 fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
     let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
         let Payload::Peer(message) = payload else { return None };
@@ -270,6 +312,7 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool, Option<OpId>)
         | Message::Repair { versions, .. }
         | Message::HandOff { versions, .. } => (card(versions), true, None),
         Message::Stored { task, .. } | Message::Kept { task, .. } => (MessageGlyph::Ack, true, Some(*task)),
+        Message::Sync { versions, .. } if !versions.is_empty() => (card(versions), true, None),
         Message::Fetch { .. } => (MessageGlyph::Request, false, None),
         Message::Fetched { task, versions, .. } => (card(versions), false, Some(*task)),
         _ => return None,
@@ -280,19 +323,10 @@ fn number(versions: &[Version]) -> i64 {
     versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
 }
 
-/// Returns a message's sender and receiver as drawn, or `None` if it is not between a coordinator and a server.
+/// Returns a message's sender and receiver as drawn, or `None` if it is between a client and its own coordinator.
 fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(Participant, Participant)> {
-    let end = |endpoint| match endpoint {
-        Endpoint::Replica(replica) if replica < coordinators.0 => Some(Participant::Server(replica)),
-        Endpoint::Replica(replica) => Some(Participant::Client(replica - coordinators.0)),
-        Endpoint::Client(_) => None,
-    };
-    let (from, to) = (end(record.from)?, end(record.to)?);
-    matches!(
-        (from, to),
-        (Participant::Client(_), Participant::Server(_)) | (Participant::Server(_), Participant::Client(_))
-    )
-    .then_some((from, to))
+    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { return None };
+    Some((coordinators.participant(from), coordinators.participant(to)))
 }
 
 #[cfg(test)]
@@ -326,7 +360,8 @@ mod tests {
             assert!(!has_stale_read || r + w <= 3, "{query}");
             assert!(has_stale_read || r > 1, "{query}");
             for read in model.results.iter().filter(|result| result.is_read) {
-                let Quorums { write, read: answered } = model.panels[0].quorums.at(read.returned).expect("a quorum");
+                let Quorums { write, read: answered, .. } =
+                    model.panels[0].quorums.at(read.returned).expect("a quorum");
                 assert_eq!((write.len(), answered.len()), (w, r), "{query}");
             }
         }

@@ -6,24 +6,28 @@
 //! evaluates challenge conditions. The rest is UI.
 
 mod analysis;
+mod catch_up;
 mod challenge;
 mod controls;
 mod coordinators;
 mod counting;
+mod finite;
 mod goals;
+mod layout;
 mod live;
-mod live_layout;
-mod live_overlay;
 mod metrics;
 mod numbers;
 mod overlap;
+mod overlay;
 mod play;
 mod problem;
 mod refusals;
+mod rounds;
 mod run;
 mod sampling;
 mod settings;
 mod staleness_curve;
+mod stored;
 mod strings;
 mod tabs;
 mod theory;
@@ -71,7 +75,7 @@ impl LabSpec for QuorumConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        static_picture(self, props.viewport, finite::finite_run)
     }
 
     fn numbers(&self) -> Numbers {

@@ -1,7 +1,7 @@
 //! The quorum lab's settings and their URL parameters.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::latency::Latency;
+use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair, WithOptions};
 use faultline_model::tick::Tick;
@@ -364,6 +364,15 @@ impl Config for QuorumConfig {
         counting::apply_aliases(params);
     }
 
+    /// Raises a timeout that the new latency would nearly always exceed.
+    fn follow_edit(&mut self, key: &str) {
+        let round_trip_ms = self.latency.mean_ms(Leg::Write, true) + self.latency.mean_ms(Leg::Ack, true);
+        let round_trip = Tick(round_trip_ms.ceil() as u64 * Tick::MILLISECOND.0);
+        if key == "lat" && round_trip >= self.timeout {
+            self.timeout = (round_trip + round_trip).min(TIMEOUT_MAX);
+        }
+    }
+
     /// A lock on R or W also covers its sets, and holds throughout a live run, in which a smaller N would reduce it.
     fn evades_lock(&self, before: &Self, key: &str) -> bool {
         let Some(side) = ["r", "w"].iter().position(|it| *it == key) else { return false };
@@ -475,5 +484,13 @@ mod tests {
             assert_eq!(config.version_vector_limit(), (n_siblings > 1).then_some(strings::VECTOR_LIMIT), "{sizes}");
         }
         assert_eq!(parse("live=on&n=12&conflicts=siblings").version_vector_limit(), None);
+    }
+
+    #[test]
+    fn the_timeout_follows_a_chosen_latency_but_not_a_linked_one() {
+        let mut config = QuorumConfig::from_query("live=on&lat=wan").0;
+        assert_eq!(config.timeout, Tick(24_000));
+        config.follow_edit("lat");
+        assert!(config.timeout > Tick(300_000));
     }
 }

@@ -54,13 +54,13 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
             true => folded(strings::DETAILS, metrics_tab(props)),
             false => placeholder(),
         }),
-        section(Tab::Theory, "Riak", |props| real_system_section(&props.page.layout)),
+        section(Tab::Theory, "Riak", |props| real_system_section(&props.page.layout, super::layout::plain_layout)),
         section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
     condition: quorum_condition,
     report: |QuorumTabProps { page, exact, .. }| {
-        strings::report(page.config(), exact, &page.systems[0].experiment, run::sampled(page.config()).as_ref())
+        strings::report(page.config(), exact, &page.systems()[0].experiment, run::sampled(page.config()).as_ref())
     },
 };
 
@@ -142,7 +142,8 @@ fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
 
 fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {
     let QuorumTabProps { page, exact, sampled, is_current } = props;
-    let (config, experiment) = (page.config(), &page.systems[0].experiment);
+    let config = page.config();
+    let experiment = page.systems().first().map(|system| &system.experiment);
     condition(
         name,
         value,

@@ -1,9 +1,10 @@
 //! The geometry of the Raft picture: clients on top, the servers in a ring, and the log table beside or below them.
 
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::Point;
+use crate::viz::cluster::layout::{Point, straight};
 use crate::viz::cluster::recorded::routing::route;
 
 /// The height of a row of clients on a phone.
@@ -52,7 +53,7 @@ fn narrow_row_height(n_servers: f64) -> f64 {
 /// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
 pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narrow: bool) -> ClusterLayout {
     let (n, n_clients) = (f64::from(n_servers), n_clients.min(4));
-    let mut layout = ClusterLayout { is_narrow, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { is_narrow, ..ClusterLayout::default() };
     let slot = |client: u8| {
         let ((x, y), scale, width, font_size) = match is_narrow {
             true => {
@@ -95,7 +96,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
             // The cracks show a partition; its label would cover other links.
             layout.label_spots.push((Anchor::Link(layout.links.len()), None));
             let ends = [rect.edge_towards(centre(other)), layout.servers[usize::from(other)].edge_towards(rect.centre)];
-            layout.add_link(Participant::Server(one), Participant::Server(other), line(ends), true);
+            layout.add_link(Participant::Server(one), Participant::Server(other), straight(ends[0], ends[1]), true);
         }
     }
     let bubbles = layout.clients.iter().flatten().map(|slot| {
@@ -133,8 +134,14 @@ fn direction(server: u8, n_servers: u8) -> Point {
     (0..server).fold((0.0, -1.0), |(x, y), _| (x * cos - y * sin, x * sin + y * cos))
 }
 
-fn line([from, to]: [Point; 2]) -> [Point; 4] {
-    [0.0, 1.0, 2.0, 3.0].map(|nth| (from.0 + (to.0 - from.0) * nth / 3.0, from.1 + (to.1 - from.1) * nth / 3.0))
+/// Lays out the ring alone, for a recording, which has no logs.
+pub fn ring_layout(cast: &Cast, _is_narrow: bool) -> ClusterLayout {
+    let routes: Vec<(u8, u8)> = cast.routes.iter().map(|route| (route.client, route.server)).collect();
+    let n_clients = cast.clients.last().map_or(0, |last| last + 1);
+    let mut layout = cluster_layout(cast.n_servers, n_clients, &routes, false);
+    let bubble_ends = layout.clients.iter().flatten().map(|slot| slot.bubble.corner.0 + slot.bubble.size.0 + 4.0);
+    layout.size.0 = bubble_ends.fold(TableArea::of(&layout).left, f64::max);
+    layout
 }
 
 #[cfg(test)]

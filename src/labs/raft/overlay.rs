@@ -13,6 +13,7 @@ use crate::lab_kit::live::Rect;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
+use crate::viz::cluster::draw::label as text;
 use crate::viz::cluster::layout::Point;
 
 /// How many of the latest overwritten entries can be on screen.
@@ -236,8 +237,4 @@ fn legend((x, y): Point, font_size: f64) -> Html {
 
 fn rect(class: &'static str, (x, y): Point, (width, height): Point) -> Html {
     html! { <rect {class} x={coord(x)} y={coord(y)} width={coord(width)} height={coord(height)} rx="3" /> }
-}
-
-fn text(class: &'static str, (x, y): Point, size: f64, text: String) -> Html {
-    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(size)}>{ text }</text> }
 }

@@ -52,12 +52,12 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Theory, "Voting · Committing · Cluster size", |_| theory::view()),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Run, "1,000 runs", trials).also_live(),
-        section(Tab::Theory, "etcd", |page| real_system_section(&page.layout)),
+        section(Tab::Theory, "etcd", |page| real_system_section(&page.layout, super::layout::ring_layout)),
         section(Tab::Settings, "Timers · Network", settings),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
-    report: |page| strings::report(page.config(), &page.systems[0].experiment),
+    condition: |page, name, value| condition(name, value, page.config(), &page.systems()[0].experiment),
+    report: |page| strings::report(page.config(), &page.systems()[0].experiment),
 };
 
 /// Renders the lab's tabs.

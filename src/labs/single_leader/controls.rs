@@ -8,7 +8,13 @@ use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::fields;
+use crate::platform::navigation::Link;
+use crate::platform::query::encode_query;
+use crate::platform::route::Route;
 use crate::ui::widgets::{dynamic_text, panel};
+
+/// A scenario in which the settings for reads decide what Ben gets.
+const FOLLOWER_READS: &str = "failover=off&do=0 write c1 x=1;8 read c1 x";
 
 type LeaderSession = Session<LeaderConfig>;
 
@@ -16,12 +22,27 @@ type LeaderSession = Session<LeaderConfig>;
 /// reads go.
 pub fn main_controls(session: &LeaderSession) -> Controls {
     let result = html! { <p class="working">{ dynamic_text(session.config.explain_settings()) }</p> };
-    Controls::default().basic_fields(session, &["followers", "acks", "reads"]).with_result(result)
+    let keys: &[&str] = if is_live(session) { &["followers", "acks"] } else { &["followers", "acks", "reads"] };
+    Controls::default().basic_fields(session, keys).with_result(result)
 }
 
 /// Renders the settings for replication lag and read routing.
 pub fn read_settings(session: &LeaderSession) -> Html {
-    panel("reading", strings::READING, vec![fields(session, "", &["ask", "lag"])])
+    let content = match is_live(session) {
+        true => html! {
+            <p>
+                { "In this run, Ben always reads from the leader. " }
+                <Link to={Route::lab(super::LAB.id)} query={encode_query(FOLLOWER_READS)}>{ "Let him read from a follower" }</Link>
+            </p>
+        },
+        false => fields(session, "", &["ask", "lag"]),
+    };
+    panel("reading", strings::READING, vec![content])
+}
+
+/// Returns whether the clients ask only the leader, so that the settings for reads would change nothing.
+fn is_live(session: &LeaderSession) -> bool {
+    session.config.scenario.live.until.is_some()
 }
 
 /// Renders the settings for failure detection and failover.

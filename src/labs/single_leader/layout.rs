@@ -1,130 +1,108 @@
-//! The geometry of the single-leader lab's live picture.
+//! The single-leader lab's picture: the first leader between the clients, above a row of followers. A unit is a pixel.
 
-use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
+use crate::viz::cluster::cast::Cast;
+use crate::viz::cluster::labels::Anchor;
+use crate::viz::cluster::layout::{LinkCurve, PictureStyle, Point, elbow, straight};
+use crate::viz::cluster::seats::{BELOW_HEIGHT, Edge, cell};
 
-/// Number of log entries shown in the wide and in the tall layout.
-pub const N_CARDS: (usize, usize) = (4, 3);
+/// The most log entries that a live run shows.
+pub const N_CARDS: usize = 4;
 
-/// Lays out the first replica above the others, with the clients linked to the current leader.
-pub fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout {
-        is_narrow: is_tall,
-        n_cards: if is_tall { N_CARDS.1 } else { N_CARDS.0 },
-        ..ClusterLayout::default()
-    };
-    let n_below = f64::from(n - 1);
-    let (ana, ben) = (Participant::Client(0), Participant::Client(1));
-    let leader_index = usize::from(leader);
-    if is_tall {
-        let width = if n <= 3 { 150.0 } else { 370.0 / n_below - 8.0 };
-        let step = if n <= 3 { 190.0 } else { 370.0 / n_below };
-        layout.size = (390.0, if n <= 3 { 302.0 } else { 324.0 });
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (42.0, 46.0),
-                scale: 0.76,
-                bubble: Bubble::new((6.0, 110.0), (116.0, 48.0), 16.5, (80.0, 98.0)),
-            }),
-            Some(ClientSlot {
-                at: (348.0, 46.0),
-                scale: 0.76,
-                bubble: Bubble::new((268.0, 110.0), (116.0, 48.0), 16.5, (310.0, 98.0)),
-            }),
-        ];
-        layout.servers.push(Rect::new((195.0, 60.0), (128.0, 78.0)));
-        let below = |node: u8| (195.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 248.0);
-        layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 78.0))));
-        for node in 1..n {
-            let (x, from) = (
-                layout.servers[usize::from(node)].centre.0,
-                170.0 + 50.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
-            );
-            let curve = [(from, 99.0), (from, 150.0), (x, 178.0), (x, 209.0)];
-            layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
-        }
-        if leader != 0 {
-            layout.stems = "M20 80V158M370 80V158".to_owned();
-        }
-        let to = layout.servers[leader_index].centre;
-        let (left, right) = match leader {
-            0 => (
-                [(78.0, 52.0), (95.0, 52.0), (115.0, 52.0), (131.0, 52.0)],
-                [(312.0, 52.0), (295.0, 52.0), (275.0, 52.0), (259.0, 52.0)],
-            ),
-            _ => (
-                [(20.0, 158.0), (20.0, 188.0), (to.0 - 30.0, 178.0), (to.0 - 30.0, 209.0)],
-                [(370.0, 158.0), (370.0, 188.0), (to.0 + 30.0, 178.0), (to.0 + 30.0, 209.0)],
-            ),
-        };
-        layout.add_link(ana, Participant::Server(leader), left, false);
-        layout.add_link(ben, Participant::Server(leader), right, false);
-    } else {
-        let (width, step) = if n <= 3 { (250.0, 320.0) } else { (836.0 / n_below - 16.0, 836.0 / n_below) };
-        layout.size = (856.0, 392.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (96.0, 176.0),
-                scale: 1.15,
-                bubble: Bubble::new((16.0, 36.0), (160.0, 72.0), 23.0, (96.0, 122.0)),
-            }),
-            Some(ClientSlot {
-                at: (760.0, 176.0),
-                scale: 1.15,
-                bubble: Bubble::new((680.0, 36.0), (160.0, 72.0), 23.0, (760.0, 122.0)),
-            }),
-        ];
-        layout.servers.push(Rect::new((428.0, 76.0), (250.0, 88.0)));
-        let below = |node: u8| (428.0 + (f64::from(node) - (n_below - 1.0) / 2.0) * step, 312.0);
-        layout.servers.extend((0..n - 1).map(|node| Rect::new(below(node), (width, 88.0))));
-        for node in 1..n {
-            let (x, from) = (
-                layout.servers[usize::from(node)].centre.0,
-                378.0 + 100.0 * f64::from(node - 1) / (n_below - 1.0).max(1.0),
-            );
-            // The outer links end short of the clients' names.
-            let x = if (x - 428.0).abs() > 285.0 { x + (width / 2.0 - 8.0).copysign(428.0 - x) } else { x };
-            let curve = [(from, 120.0), (from - 10.0, 180.0), (x, 200.0), (x, 268.0)];
-            layout.add_link(Participant::Server(0), Participant::Server(node), curve, true);
-        }
-        layout.ports = vec![(162.0, 180.0), (694.0, 180.0)];
-        let to = layout.servers[leader_index].centre;
-        let (left, right) = match leader {
-            0 => (
-                [(162.0, 180.0), (230.0, 180.0), (230.0, 76.0), (303.0, 76.0)],
-                [(694.0, 180.0), (626.0, 180.0), (626.0, 76.0), (553.0, 76.0)],
-            ),
-            // They pass below the handles of A's links.
-            _ => (
-                [(162.0, 180.0), (230.0, 220.0), (to.0 - 70.0, 215.0), (to.0 - 70.0, 268.0)],
-                [(694.0, 180.0), (626.0, 220.0), (to.0 + 70.0, 215.0), (to.0 + 70.0, 268.0)],
-            ),
-        };
-        layout.add_link(ana, Participant::Server(leader), left, false);
-        layout.add_link(ben, Participant::Server(leader), right, false);
+/// The sizes of the picture.
+struct Geometry {
+    size: Point,
+    server: Point,
+    /// The greatest distance between the centres of neighbouring followers.
+    pitch: f64,
+    /// The width of a side with one client, and with two.
+    seat_widths: [f64; 2],
+}
+
+const WIDE: Geometry =
+    Geometry { size: (688.0, 316.0), server: (200.0, 72.0), pitch: 262.0, seat_widths: [134.0, 190.0] };
+const NARROW: Geometry = Geometry { size: (390.0, 276.0), server: (144.0, 64.0), pitch: 190.0, seat_widths: [96.0; 2] };
+
+/// Lays out a run whose later leaders are not known.
+pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
+    cluster_layout(cast, &[], is_narrow)
+}
+
+/// Lays out a run. Like the first server, each of the `leaders` has a link to all others.
+pub fn cluster_layout(cast: &Cast, leaders: &[u8], is_narrow: bool) -> ClusterLayout {
+    let Geometry { mut size, server, pitch, seat_widths } = if is_narrow { NARROW } else { WIDE };
+    if is_narrow && cast.clients.len() > 4 {
+        size.1 += BELOW_HEIGHT;
     }
-    link_lower_row(&mut layout, n, leader);
+    let mut layout = ClusterLayout { style: PictureStyle::Logs, is_narrow, size, ..ClusterLayout::default() };
+    let middle = size.0 / 2.0;
+    let first = Rect::new((middle, 24.0 + server.1 / 2.0), server);
+    let n_followers = f64::from(cast.n_servers - 1);
+    let pitch = pitch.min((size.0 - 4.0) / n_followers);
+    let row_top = size.1 - 26.0 - server.1;
+    layout.servers.push(first);
+    for follower in 1..cast.n_servers {
+        let offset = f64::from(follower) - (n_followers + 1.0) / 2.0;
+        let rect =
+            Rect::new((middle + offset * pitch, row_top + server.1 / 2.0), (server.0.min(pitch * 0.9), server.1));
+        layout.servers.push(rect);
+        let from = (middle + offset * server.0 * 0.8 / n_followers, first.bottom());
+        let to = (rect.centre.0 - offset * rect.size.0 * 0.5 / n_followers, row_top);
+        let curve = [from, (from.0, row_top - 30.0), (to.0, row_top - 40.0), to];
+        layout.add_link(Participant::Server(0), Participant::Server(follower), curve, true);
+    }
+    link_followers(&mut layout, leaders);
+    // The label of a partition goes where it covers no link.
+    layout.label_spots.extend((0..layout.links.len()).map(|link| (Anchor::Link(link), Some((middle, 12.0)))));
+    for (edge, clients) in Edge::BOTH.into_iter().zip(cast.left_and_right()) {
+        let width = seat_widths[usize::from(clients.len() > 1)];
+        let height = row_top - 22.0;
+        let area = Rect::new((edge.away(middle, middle - width / 2.0 - 1.0), height / 2.0 + 2.0), (width, height));
+        let lane = edge.away(middle, (middle - width).midpoint(server.0 / 2.0));
+        for (nth, &client) in clients.iter().enumerate() {
+            let port = layout.seat(client, cell(area, nth, clients.len()), edge);
+            for server in 0..cast.n_servers {
+                let rect = layout.servers[usize::from(server)];
+                let x = edge.away(rect.centre.0, rect.size.0 * (0.26 + 0.09 * nth as f64));
+                // From an upper seat, the link swings outwards to pass the first server.
+                let turn = if clients.len() > 1 { lane + (lane - x) * 0.4 } else { x.midpoint(lane) };
+                let curve = match server {
+                    0 => elbow(port, lane, (edge.away(middle, rect.size.0 / 2.0), rect.centre.1 + 14.0 * nth as f64)),
+                    _ => [port, (edge.away(lane, -24.0), port.1), (turn, row_top - 30.0), (x, row_top)],
+                };
+                let link = LinkCurve::new(Participant::Client(client), Participant::Server(server), curve);
+                layout.links.push(LinkCurve {
+                    can_partition: false,
+                    is_quiet: cast.server_of(client) != Some(server),
+                    ..link
+                });
+            }
+        }
+    }
     layout
 }
 
-/// Links neighbours directly, and a leader to the others by arcs under the row. All other pairs are linked out of sight.
-fn link_lower_row(layout: &mut ClusterLayout, n: u8, leader: u8) {
-    for node in 1..n - 1 {
-        let (one, other) = (layout.servers[usize::from(node)], layout.servers[usize::from(node) + 1]);
-        let y = one.centre.1 + 8.0;
-        let third = (other.left() - one.right()) / 3.0;
-        let curve = [(one.right(), y), (one.right() + third, y), (other.left() - third, y), (other.left(), y)];
-        layout.add_link(Participant::Server(node), Participant::Server(node + 1), curve, true);
-    }
-    for (one, other) in (1..n).flat_map(|one| (one + 2..n).map(move |other| (one, other))) {
-        let ends = (Participant::Server(one), Participant::Server(other));
-        if leader == one || leader == other {
-            let [(from, y), (to, _)] =
-                [one, other].map(|node| layout.servers[usize::from(node)]).map(|it| (it.centre.0, it.bottom()));
-            let low = y + 6.0 + 8.0 * f64::from(other - one);
-            layout.add_link(ends.0, ends.1, [(from, y), (from, low), (to, low), (to, y)], true);
-        } else {
-            layout.undrawn_links.push(ends);
-        }
+/// Links neighbours directly, and all other followers by arcs under the row.
+fn link_followers(layout: &mut ClusterLayout, leaders: &[u8]) {
+    let n = layout.servers.len() as u8;
+    for (one, other) in (1..n).flat_map(|one| (one + 1..n).map(move |other| (one, other))) {
+        let [left, right] = [one, other].map(|server| layout.servers[usize::from(server)]);
+        let are_neighbours = other == one + 1;
+        let low = left.bottom() + 7.0 * f64::from(other - one);
+        let curve = match are_neighbours {
+            true => straight((left.right(), left.centre.1), (right.left(), right.centre.1)),
+            false => [
+                (left.centre.0, left.bottom()),
+                (left.centre.0, low),
+                (right.centre.0, low),
+                (right.centre.0, right.bottom()),
+            ],
+        };
+        let is_quiet = !are_neighbours && !leaders.contains(&one) && !leaders.contains(&other);
+        layout.links.push(LinkCurve {
+            is_quiet,
+            ..LinkCurve::new(Participant::Server(one), Participant::Server(other), curve)
+        });
     }
 }
 
@@ -138,14 +116,34 @@ mod tests {
     use crate::lab_kit::sim::live_params::phases;
     use crate::labs::single_leader::settings::LeaderConfig;
     use crate::viz::cluster::labels::{PARTITION, visible_labels};
+    use crate::viz::cluster::layout::bezier_point;
     use crate::viz::cluster::snapshot::ClusterSnapshot;
+
+    #[test]
+    fn no_link_to_a_follower_passes_behind_the_first_server() {
+        for (n, is_narrow) in (2..=6).flat_map(|n| [(n, false), (n, true)]) {
+            let layout = plain_layout(&Cast { clients: vec![0, 1, 2], ..Cast::live(n, &[0; 3]) }, is_narrow);
+            for link in layout.links.iter().filter(|link| ![link.ends.0, link.ends.1].contains(&Participant::Server(0)))
+            {
+                let mut points = (0..20).map(|step| bezier_point(link.curve, f64::from(step) / 20.0));
+                assert!(
+                    points.all(|at| !layout.servers[0].overlaps(Rect::new(at, (0.0, 0.0)), (0.0, 0.0))),
+                    "{link:?}"
+                );
+            }
+        }
+    }
 
     #[test]
     fn the_leader_has_a_link_to_every_follower() {
         for leader in 0..6 {
-            let layout = cluster_layout(6, leader, false);
+            let layout = cluster_layout(&Cast::live(6, &[leader; 2]), &[leader], false);
             for follower in (0..6).filter(|node| *node != leader) {
-                assert!(layout.find_link(Participant::Server(leader), Participant::Server(follower)).is_some());
+                assert!(
+                    layout
+                        .find_link(Participant::Server(leader), Participant::Server(follower))
+                        .is_some_and(|(link, _)| !link.is_quiet)
+                );
             }
         }
     }
@@ -155,7 +153,7 @@ mod tests {
         for (others, is_partition) in [("r2", false), ("r2 r3 r4 r5", true)] {
             let config =
                 LeaderConfig::from_query(&format!("live=3ms&followers=5&do=1 crash r0;2 partition r1 | {others}")).0;
-            let (at, layout) = (Tick(3_000), cluster_layout(6, 0, false));
+            let (at, layout) = (Tick(3_000), plain_layout(&Cast::live(6, &[0; 2]), false));
             let model = LeaderConfig::simulate(&phases(&config), at);
             let snapshot = ClusterSnapshot::at(&model.panels[0], &layout, &user_actions(&config), at, at);
             let labels = visible_labels(&[], &layout, &snapshot, &[]);

@@ -17,6 +17,7 @@ use crate::lab_kit::live::{
     OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, ValueCard, ValueStyle, leader_workload,
     participant_name, trace_fingerprint, with_clients,
 };
+use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;
 
@@ -101,7 +102,7 @@ impl LiveLab for LeaderConfig {
         let config = config.clone();
         let explain = move |op: OpToExplain, logs: &LogRecorder| explain(op, logs, &config);
         with_late_switches(
-            with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain)),
+            with_failovers(logs.into_view_model(run.trace, N_CARDS, glyph, committed, explain)),
             &switches,
         )
     }
@@ -111,7 +112,8 @@ impl LiveLab for LeaderConfig {
     }
 
     fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
-        cluster_layout(self.followers + 1, view_model.panels[0].leader.at(at).copied().unwrap_or_default(), is_tall)
+        let leader = view_model.panels[0].leader.at(at).copied().unwrap_or_default();
+        cluster_layout(&Cast::live(self.followers + 1, &[leader; 2]), &[leader], is_tall)
     }
 
     fn explain_settings(&self) -> String {

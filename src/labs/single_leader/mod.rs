@@ -9,6 +9,7 @@
 mod challenge;
 mod controls;
 mod failover;
+mod finite;
 mod layout;
 mod live;
 mod logs;
@@ -59,7 +60,7 @@ impl LabSpec for LeaderConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        static_picture(self, props.viewport, finite::finite_run)
     }
 
     fn summary(&self) -> RunSummary {

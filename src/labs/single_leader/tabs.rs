@@ -30,7 +30,6 @@ lazy_view! { static SEARCH: SearchRequest<LeaderConfig> = single_leader_search::
 
 /// Renders the verdict summary, with a counterexample search for each guarantee.
 pub fn guarantees(page: &LeaderPage) -> Html {
-    run::check(&page.systems[0].experiment);
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -46,16 +45,17 @@ static TABS: TabSet<LeaderPage> = TabSet {
         goal_section(|page| shorter_run(page, &SEARCH)),
         dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))).finite_only(),
-        section(Tab::Theory, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
+        section(Tab::Theory, "PostgreSQL · Valkey", |page| {
+            real_system_section(&page.layout, super::layout::plain_layout)
+        }),
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment),
-    report: |page| strings::report(page.config(), &page.systems[0].experiment),
+    condition: |page, name, value| condition(name, value, page.config(), &page.systems()[0].experiment),
+    report: |page| strings::report(page.config(), &page.systems()[0].experiment),
 };
 
 pub fn render_tabs(page: &LeaderPage) -> Html {
-    run::check(&page.systems[0].experiment);
     let note = simulated_recording(page).unwrap_or_else(|| lost_write_offer(page));
     html! { <><div>{ for [note] }</div>{ page.tabs(page.clone(), &TABS) }</> }
 }
@@ -72,7 +72,7 @@ fn settings_tab(page: &LeaderPage) -> Html {
 }
 
 fn failover_tab(page: &LeaderPage) -> Html {
-    failover_panel(page.config(), &page.systems[0].experiment)
+    failover_panel(page.config(), &page.systems()[0].experiment)
 }
 
 /// Renders the menu of actions on the cluster at the playhead.

@@ -148,7 +148,8 @@ impl StoreConfig {
         }
     }
 
-    /// Changes one of the [`SIZES`], and whichever others have to follow. New nodes get even tokens and no faults.
+    /// Changes one of the [`SIZES`], and whichever others have to follow. The nodes get even tokens, and the parts that
+    /// remain keep their faults.
     fn resized(mut self, key: &str, size: u8) -> StoreConfig {
         let [regions, zones, nodes, n] = SIZES.map(|other| if other == key { size } else { self.size(other) });
         let old = &self.scenario;
@@ -159,6 +160,12 @@ impl StoreConfig {
                 (new.keys, new.selected) = (old.keys.clone(), old.selected);
             }
             new.replication = old.replication;
+            for part in old.faults.down().iter().filter(|part| new.topology.has(**part)) {
+                new.faults.crash(*part);
+            }
+            for region in old.faults.cut().iter().filter(|region| regions > 1 && **region < regions) {
+                new.faults.cut_off(*region);
+            }
             self.scenario = new;
         }
         self.scenario.replication.n = n.min(self.size("nodes"));

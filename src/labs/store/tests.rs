@@ -112,7 +112,7 @@ fn a_control_starts_a_new_run_in_the_state_that_the_old_one_has_reached() {
         "w=one&key=likes&down=C&cut=eu"
     );
     assert_eq!(set("regions=1&zones=1&nodes=3&do=0 join eu:140&at=1s", "n", "2"), "n=2&tokens=80,200,320,140");
-    assert_eq!(set("regions=1&nodes=2&down=A", "n", "4"), "regions=1&zones=2&nodes=4&n=4");
+    assert_eq!(set("regions=1&nodes=2&down=A", "n", "4"), "regions=1&zones=2&nodes=4&n=4&down=A");
     assert_eq!(set("regions=1&zones=1&nodes=10&n=5", "regions", "2"), "zones=1&nodes=6&n=5");
     assert_eq!(set("ring=64&tokens=1,8&keys=10", "nodes", "1"), "regions=1&nodes=1");
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::store::Change;
+use faultline_model::store::{Change, Client};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ use crate::lab_kit::cluster_page::dispatch::next_tenth;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
-use crate::lab_kit::page_state::{Mode, Move};
+use crate::lab_kit::page_state::{Cause, Mode, Move};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
@@ -31,6 +31,9 @@ use crate::viz::playback::{Playhead, animated};
 pub const CONTROLS: &str = "Guide and controls";
 /// The keys of the settings whose controls start a new run from the state at the playhead.
 const DESIGN_KEYS: &[&str] = &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region"];
+
+/// Precedes the caption after one of those has changed, until the first read.
+const RESTARTED: &str = "The new design starts again from 0. ";
 
 lazy_view! { static TABS: StoreTabProps = store_tabs::load_tabs(tabs::render_tabs); }
 
@@ -155,6 +158,10 @@ impl Page {
         let (mode, exhibit): (&Mode, _) = (self.session.mode(), self.exhibit.clone());
         let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         let tells_all = !self.playhead.is_playing || mode.is_scripted();
+        let has_restarted = *mode == Mode::Play
+            && self.session.state.cause == Cause::Edit
+            && self.session.config.scenario.events.is_empty();
+        let first_read = playable.next_result(Client::Reader, Tick::ZERO);
         animated(&self.playhead, move |at| {
             let frame = Frame::at(&playable, at);
             let text = match (&exhibit, &scripted) {
@@ -170,6 +177,9 @@ impl Page {
                 }
                 (None, Some(text)) => text.clone(),
                 (None, None) if is_asking => situation(&frame.epoch),
+                (None, None) if has_restarted && at < first_read => {
+                    RESTARTED.to_owned() + &caption(&playable, &frame, at, tells_all)
+                }
                 (None, None) => caption(&playable, &frame, at, tells_all),
             };
             caption_of(dynamic_text(text), true)

@@ -8,6 +8,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Figure, FigureControl};
+use crate::lab_kit::descriptor::InLesson;
 use crate::labs::{self, StaticViewProps};
 use crate::platform::browser;
 use crate::platform::loader;
@@ -65,7 +66,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let lab = content::lab(&figure.lab).map(Route::Lab).unwrap_or(Route::Home);
     html! {
         <figure class="run-figure" id={id.clone()} aria-labelledby={format!("{id}-caption")}>
-            <div class="squared">{ visualisation }</div>
+            <div class="squared"><ContextProvider<InLesson> context={InLesson}>{ visualisation }</ContextProvider<InLesson>></div>
             <div class="controls">
                 { from.map_or_else(placeholder, |from| player(&time, from, end)) }
                 { setting(&id, figure, &selected, &on_choose) }

@@ -52,12 +52,17 @@ fn steps_until(history: &[UserAction], until: Tick) -> impl DoubleEndedIterator<
     })
 }
 
-/// Returns whether the link between `a` and `b` is partitioned at `at`.
+/// Returns whether the link between `a` and `b` is cut in either direction at `at`.
 pub fn is_link_down(history: &[UserAction], at: Tick, a: Participant, b: Participant) -> bool {
-    let pair = (to_endpoint(a), to_endpoint(b));
+    is_cut(history, at, a, b) || is_cut(history, at, b, a)
+}
+
+/// Returns whether a partition stops the messages from `sender` to `receiver` at `at`.
+pub fn is_cut(history: &[UserAction], at: Tick, sender: Participant, receiver: Participant) -> bool {
+    let pair = (to_endpoint(sender), to_endpoint(receiver));
     let matches_pair = |links: &Links| {
         let mut matches_pair = false;
-        for_each_link(links, &mut |from, to| matches_pair |= (from, to) == pair || (to, from) == pair);
+        for_each_link(links, &mut |from, to| matches_pair |= (from, to) == pair);
         matches_pair
     };
     let last = steps_until(history, at).rev().find_map(|action| match action {

@@ -11,8 +11,8 @@ use super::actions::is_partitioned;
 use super::draw::{self, Utterance, coord};
 use super::hit_targets::{self, HitTarget, hit_targets};
 use super::instant::Instant;
-use super::labels::{render_labels, visible_labels};
-use super::layout::ClusterLayout;
+use super::labels::{self, Anchor, Label, render_labels, visible_labels};
+use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle, Rect};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use super::viewpoint;
@@ -68,19 +68,19 @@ pub struct OverlayContext<'a> {
     pub snapshot: &'a ClusterSnapshot,
     pub staging: &'a Staging,
     pub at: Tick,
+    /// Whether a question about the run is open.
+    pub is_asking: bool,
 }
 
 /// Computes the picture of a finished run on demand. A function value, so that live pages do not load its code.
 #[derive(Clone)]
 pub struct Replay(pub Rc<ReplayFn>);
 
-type ReplayFn = dyn Fn(&Panel, &Rc<ClusterLayout>, Tick) -> ReplayFrame;
+type ReplayFn = dyn Fn(&Panel, &Rc<ClusterLayout>, &ClusterSnapshot, Tick) -> ReplayFrame;
 
 /// One instant of a finished run.
 pub struct ReplayFrame {
     pub servers: Vec<ServerView>,
-    /// Whether each link is cut in either direction, by its index in the layout.
-    pub is_link_down: Vec<bool>,
     pub utterances: Vec<Utterance>,
     /// Stored values, notes and link markers.
     pub annotations: Html,
@@ -131,34 +131,30 @@ impl Canvas {
 
     /// Renders the systems at `at`, each under its title.
     pub fn view(&self, at: Tick) -> Html {
-        let scene = |(index, panel): (usize, &Panel)| {
-            let tally = panel.tally.at(at).map(|(number, rest, is_bad)| {
-                html! {
-                    <p class={if *is_bad { "tally bad" } else { "tally" }}>
-                        <b>{ dynamic_text(number.clone()) }</b>{ " " }{ dynamic_text(rest.clone()) }
-                    </p>
-                }
-            });
+        let scene = |index: usize| {
+            // A lane draws its own title.
+            let class = self.layouts[index].is_lane.then_some("hidden-name");
             let title = Some(self.title(index)).filter(|title| !title.is_empty());
             html! {
                 <div key={index} class="scene">
-                    <div>{ for title.map(|title| html! { <h2>{ dynamic_text(title.to_owned()) }</h2> }) }{ for tally }</div>
+                    <div>{ for title.map(|title| html! { <h2 {class}>{ dynamic_text(title.to_owned()) }</h2> }) }</div>
                     { self.svg(index, at) }
                 </div>
             }
         };
-        let panels = self.run.model.panels.iter().take(self.layouts.len());
         let class = classes!("pictures", format!("n{}", self.layouts.len()), self.is_stacked().then_some("stacked"));
-        html! { <div {class}>{ for panels.enumerate().map(scene) }</div> }
+        html! { <div {class}>{ for (0..self.layouts.len()).map(scene) }</div> }
     }
 
     fn title(&self, index: usize) -> &str {
         if self.staging.heading.is_empty() { self.run.model.panels[index].title } else { &self.staging.heading }
     }
 
-    /// Returns whether each system needs a phone's full width.
+    /// Returns whether the systems stand one above the other.
     fn is_stacked(&self) -> bool {
-        self.layouts.first().is_some_and(|layout| layout.is_narrow && (380.0..400.0).contains(&layout.size.0))
+        self.layouts
+            .first()
+            .is_some_and(|layout| layout.is_lane || layout.is_narrow && (380.0..400.0).contains(&layout.size.0))
     }
 
     /// Renders one system at `at`.
@@ -177,7 +173,7 @@ impl Canvas {
     fn svg_as(&self, role: &'static str, name: String, index: usize, at: Tick) -> Html {
         let (layers, is_divided) = self.layers(index, at, true);
         html! {
-            <svg class={classes!("people-picture", is_divided.then_some("divided"))} {role}
+            <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}
                 aria-label={name} viewBox={draw::view_box(self.layouts[index].size)}>
                 { layers }
             </svg>
@@ -186,7 +182,7 @@ impl Canvas {
 
     /// Renders all systems at `at` as one image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick, description: String) -> Html {
-        let above = if self.layouts.len() > 1 { TITLE_HEIGHT } else { 0.0 };
+        let above = if self.layouts.len() > 1 && !self.layouts[0].is_lane { TITLE_HEIGHT } else { 0.0 };
         let (mut width, mut height) = (0.0, 0.0_f64);
         let mut scenes = Vec::new();
         for (index, (layout, panel)) in self.layouts.iter().zip(&self.run.model.panels).enumerate() {
@@ -200,7 +196,7 @@ impl Canvas {
             });
         }
         html! {
-            <svg class="people-picture" role="img" aria-label={description} viewBox={draw::view_box((width, height))}>
+            <svg class={self.layouts[0].style.class()} role="img" aria-label={description} viewBox={draw::view_box((width, height))}>
                 { for scenes }
             </svg>
         }
@@ -209,11 +205,11 @@ impl Canvas {
     /// Returns the layers of one system, and whether its partition line is in force.
     fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
         let ClusterRun { model, actions, stale_from, .. } = &self.run;
-        let (panel, layout) = (&model.panels[index], &self.layouts[index]);
+        let panel = &model.panels[index];
+        let layout = panel.layouts.at(at).unwrap_or(&self.layouts[index]);
         let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
         let (mut replayed, mut annotations, mut messages) = (Vec::new(), None, None);
-        if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, at)) {
-            snapshot.is_link_down = frame.is_link_down;
+        if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, &snapshot, at)) {
             if panel.servers.is_empty() {
                 snapshot.servers = frame.servers;
             }
@@ -221,24 +217,34 @@ impl Canvas {
             (annotations, messages) = (Some(frame.annotations), panel.hops.is_empty().then_some(frame.messages));
         }
         let mut utterances = self.instant(at).utterances(panel, replayed);
-        if panel.replay.is_some() {
+        if panel.replay.is_some() && !layout.is_in_pixels() {
             keep_side_bubbles(&mut utterances, layout);
         }
         if let Some(server) = self.staging.viewpoint() {
             messages = Some(viewpoint::restrict(server, (panel, layout, at), &mut snapshot, &mut utterances));
         }
-        let (snapshot, staging) = (Rc::new(snapshot), &self.staging);
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
         let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
-        let overlay =
-            (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, staging, at });
+        clear_notes_under_labels(&mut snapshot, &labels, layout);
+        let snapshot = Rc::new(snapshot);
+        let has_band = layout.is_lane && !self.title(index).is_empty();
+        let overlay = (self.overlay)(&OverlayContext {
+            run: &self.run,
+            index,
+            layout,
+            snapshot: &snapshot,
+            staging: &self.staging,
+            at,
+            is_asking: self.is_asking,
+        });
         // Nothing can be pressed in a prerendered page.
         let input = self.input.as_ref().filter(|_| IS_BROWSER);
         let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, panel.replay.is_some()));
         let layers = html! {
             <>
                 { memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }
+                <g>{ for has_band.then(|| title_band(self.title(index), layout)) }</g>
                 <g>{ for annotations }</g>
                 <g>{ overlay }</g>
                 { messages.unwrap_or_else(|| draw::messages(panel, layout, at)) }
@@ -248,6 +254,25 @@ impl Canvas {
             </>
         };
         (layers, is_divided)
+    }
+}
+
+/// Renders a lane's title. A phone has room only for the system's name, without the description after the colon.
+fn title_band(title: &str, layout: &ClusterLayout) -> Html {
+    let title = if layout.is_narrow { title.split(':').next().unwrap_or(title) } else { title };
+    let band = Rect::new((layout.size.0 / 2.0, BAND_HEIGHT / 2.0), (layout.size.0, BAND_HEIGHT));
+    html! { <>{ draw::rectangle("title-band", band, 0.0) }{ draw::centred("start", (8.0, band.centre.1), 14.0, title.to_owned()) }</> }
+}
+
+/// Removes a server's notes where its label takes their place.
+fn clear_notes_under_labels(snapshot: &mut ClusterSnapshot, labels: &[Label], layout: &ClusterLayout) {
+    if !matches!(layout.style, PictureStyle::Column | PictureStyle::Sides) {
+        return;
+    }
+    for (anchor, server) in (0..).map(Anchor::Server).zip(&mut snapshot.servers) {
+        if labels.iter().any(|label| label.anchor == anchor) && labels::position(anchor, layout).is_some() {
+            server.notes.clear();
+        }
     }
 }
 

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::actions::to_endpoint;
 use super::canvas::Press;
 use super::draw::{bezier_path, coord};
-use super::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
+use super::layout::{ClusterLayout, LinkCurve, PictureStyle, Point, Rect};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::Participant;
 use crate::platform::browser;
@@ -69,11 +69,13 @@ pub fn hit_targets(
             false => ("Cut", Action::Partition(links)),
         };
         let label = format!("{verb} the link between {} and {}", layout.name(a), layout.name(b));
-        let at = bezier_point(link.curve, 0.5);
+        let at = link.mark();
         HitTarget { id: TargetId::Link(index), at, label, is_broken, press: Press::Act(action) }
     };
     let more = |(index, rect): (u8, &Rect)| {
-        let inset = if rect.is_flat() {
+        let inset = if layout.is_in_pixels() {
+            (if layout.style == PictureStyle::Column { 19.0 } else { 11.0 }, 5.5)
+        } else if rect.is_flat() {
             (9.0, -8.0)
         } else if layout.is_narrow {
             (12.0, 11.0)
@@ -92,7 +94,8 @@ pub fn hit_targets(
     };
     let mut all: Vec<HitTarget> =
         layout.partition_links.iter().map(|links| partition_target(links, is_divided, layout)).collect();
-    all.extend(layout.links.iter().enumerate().filter(|(_, link)| link.can_partition).map(link));
+    let is_offered = |(index, link): &(usize, &LinkCurve)| link.can_partition && snapshot.shows_link(layout, *index);
+    all.extend(layout.links.iter().enumerate().filter(is_offered).map(link));
     all.extend((0..).zip(&layout.servers).map(server));
     all.extend((0..).zip(&layout.servers).map(more));
     let clients = (0..).zip(&layout.clients).filter(|_| has_client_menus);
@@ -208,15 +211,16 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
     match hit.id {
         TargetId::Server(index) => {
             let rect = layout.servers[usize::from(index)];
+            let margin = if rect.size.1 < 30.0 { 2.0 } else { 5.0 };
             html! {
-                <rect x={coord(rect.left() - 5.0)} y={coord(rect.top() - 5.0)} width={coord(rect.size.0 + 10.0)}
-                    height={coord(rect.size.1 + 10.0)} rx="5" />
+                <rect x={coord(rect.left() - margin)} y={coord(rect.top() - margin)} width={coord(rect.size.0 + 2.0 * margin)}
+                    height={coord(rect.size.1 + 2.0 * margin)} rx="5" />
             }
         }
         TargetId::Link(index) => html! {
             <>
                 <path class="reach" d={bezier_path(layout.links[index].curve)} />
-                <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "15" } else { "17" }} />
+                <circle cx={coord(x)} cy={coord(y)} r={coord(layout.small_font() + 2.0)} />
                 <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
             </>
         },
@@ -227,14 +231,16 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
         }
         TargetId::Partition => html! {
             <>
-                <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "16" } else { "19" }} />
+                <circle cx={coord(x)} cy={coord(y)} r="14" />
                 <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))}
                     d={if hit.is_broken { LINK } else { SCISSORS }} />
             </>
         },
         TargetId::Menu(index) => html! {
             <>
-                if layout.servers[usize::from(index)].is_flat() {
+                if layout.is_in_pixels() {
+                    <rect x={coord(x - 12.0)} y={coord(y - 10.0)} width="25" height="25" rx="4" />
+                } else if layout.servers[usize::from(index)].is_flat() {
                     <rect x={coord(x - 14.0)} y={coord(y - 14.0)} width="28" height="24" rx="4" />
                 } else if layout.servers[usize::from(index)].size.0 < 80.0 {
                     // The middle of a small box must still crash or restart it.

@@ -1,7 +1,7 @@
 //! What is current at the playhead. Bubbles, labels, the caption and the counters all ask here, so they agree.
 //!
-//! A client's result is retired when its next request starts, or when a fault, a repair or a setting changes the
-//! system. A read's result is also retired by a newer write.
+//! A client's result is retired when its next request starts. In a live run, it is also retired when a fault, a repair
+//! or a setting changes the system, and a read's result by a newer write.
 
 use faultline_model::tick::Tick;
 
@@ -20,10 +20,8 @@ const READING_TIME: Tick = Tick(10_000);
 pub enum RunKind {
     /// Requests follow each other closely, so a newer write leaves a read's result a second to be read.
     Live { time_scale: u64 },
-    /// A finite scenario in a lab. The repairs that close it retire nothing.
+    /// A scenario, a card, a figure or a recording, whose text is about its results.
     Finite,
-    /// A card, a figure or a recording, whose text is about its results. No fault or repair retires them.
-    Illustration,
 }
 
 /// A run at one time.
@@ -120,7 +118,7 @@ impl<'a> Instant<'a> {
         let returned = request.returned.filter(|returned| *returned <= self.at)?;
         let is_being_read = match self.run.kind {
             RunKind::Live { time_scale } => !self.is_asking && self.at.0 < returned.0 + READING_TIME.0 * time_scale,
-            RunKind::Finite | RunKind::Illustration => false,
+            RunKind::Finite => return Some(request),
         };
         // However recent it is, the old value never stands beside the newer write's "Saved".
         let is_superseded = request.is_read()
@@ -138,7 +136,7 @@ impl<'a> Instant<'a> {
 
     /// The results before a question are its premise, so the fault that it asks about leaves them.
     fn is_retired_by_change(&self, since: Tick) -> bool {
-        !self.is_asking && self.run.kind != RunKind::Illustration && self.has_changed_since(since)
+        !self.is_asking && self.run.kind != RunKind::Finite && self.has_changed_since(since)
     }
 
     /// Returns whether an open question may be about this client: it is waiting, or nobody is and its read comes next.

@@ -11,6 +11,7 @@ pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: 
 pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };
 pub const TIMEOUT: Term = Term { text: "timeout", id: "time-out", tone: Tone::Failure };
 pub const PARTITION: Term = Term { text: "network partition", id: "network-partition", tone: Tone::Plain };
+pub const SIBLINGS: Term = Term { text: "siblings", id: "sibling", tone: Tone::Highlight };
 pub const CRASH: Term = Term { text: "crash fault", id: "crash", tone: Tone::Plain };
 
 /// A glossary term as a label shows it.
@@ -41,6 +42,8 @@ pub enum Anchor {
     Server(u8),
     /// A link, by its index in the layout.
     Link(usize),
+    /// A rift, by its index in the layout.
+    Rift(usize),
 }
 
 /// A term at a part of the picture.
@@ -61,11 +64,15 @@ pub fn visible_labels(
     let of_clients = (0..).zip(speeches).filter_map(|(client, speech)| Some((speech.term?, Anchor::Client(client))));
     let crashed = (0..).zip(&snapshot.servers).find(|(_, server)| server.is_down);
     let crash = crashed.map(|(server, _)| (&CRASH, Anchor::Server(server)));
-    let is_severing =
-        |link: &usize| snapshot.is_link_down.get(*link) == Some(&true) && !has_detour(layout, snapshot, *link);
+    let is_severing = |link: &usize| {
+        snapshot.is_link_down.get(*link) == Some(&true)
+            && snapshot.shows_link(layout, *link)
+            && !has_detour(layout, snapshot, *link)
+    };
     let partition = (0..layout.links.len()).rfind(is_severing).map(|link| (&PARTITION, Anchor::Link(link)));
+    let rifts = snapshot.rifts.iter().enumerate().filter_map(|(nth, state)| Some((state.term()?, Anchor::Rift(nth))));
     let mut all = own.to_vec();
-    for (term, anchor) in of_clients.chain(crash).chain(partition) {
+    for (term, anchor) in of_clients.chain(crash).chain(partition).chain(rifts) {
         if all.iter().all(|label| label.anchor != anchor) {
             all.push(Label { term, anchor });
         }
@@ -77,7 +84,8 @@ pub fn visible_labels(
 fn has_detour(layout: &ClusterLayout, snapshot: &ClusterSnapshot, link: usize) -> bool {
     let Some((from @ Participant::Server(_), to)) = layout.links.get(link).map(|link| link.ends) else { return false };
     let is_running = |end| matches!(end, Participant::Server(nth) if snapshot.servers.get(usize::from(nth)).is_some_and(|it| !it.is_down));
-    let working = || layout.link_ends().zip(&snapshot.is_link_down).filter(|(_, is_down)| !**is_down);
+    let working =
+        || layout.links.iter().map(|link| link.ends).zip(&snapshot.is_link_down).filter(|(_, is_down)| !**is_down);
     let mut reached = vec![from];
     while let Some(next) = working()
         .flat_map(|((one, other), _)| [(one, other), (other, one)])
@@ -90,7 +98,7 @@ fn has_detour(layout: &ClusterLayout, snapshot: &ClusterSnapshot, link: usize) -
 
 /// Renders labels at their anchors. Unless `is_interactive`, they are plain text.
 pub fn render_labels(labels: &[Label], layout: &ClusterLayout, is_interactive: bool) -> Html {
-    let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
+    let font_size = layout.small_font();
     let label = |label: &Label| {
         Some(pill(label.term, position(label.anchor, layout)?, font_size, layout.size.0, is_interactive))
     };
@@ -98,7 +106,7 @@ pub fn render_labels(labels: &[Label], layout: &ClusterLayout, is_interactive: b
 }
 
 /// Returns the centre of the label at an anchor, or `None` if the layout does not draw that part.
-fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> {
+pub(super) fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> {
     if let Some((_, spot)) = layout.label_spots.iter().find(|(other, _)| *other == anchor) {
         return *spot;
     }
@@ -114,6 +122,7 @@ fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> {
         Anchor::Server(server) => {
             layout.servers.get(usize::from(server)).map(|rect| (rect.centre.0, rect.bottom() + 3.0))?
         }
+        Anchor::Rift(rift) => layout.rifts.get(rift)?.label?,
         Anchor::Link(link) => {
             let (x, y) = bezier_point(layout.links.get(link)?.curve, 0.5);
             (x, y + if y < layout.size.1 / 2.0 { -34.0 } else { 34.0 })

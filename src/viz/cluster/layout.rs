@@ -2,26 +2,59 @@
 
 use faultline_model::scenario::Links;
 
-use super::draw::name_among;
+use super::draw::{LEGIBLE_FONT_SIZE, name_among};
 use super::labels::Anchor;
+use super::rift::Rift;
 use super::view_model::Participant;
 
 /// A point in SVG units.
 pub type Point = (f64, f64);
+
+/// The kind of picture, which decides how its servers are drawn. In all but the first, a unit is a pixel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum PictureStyle {
+    /// Boxes anywhere, in a picture that is scaled down to fit.
+    #[default]
+    Free,
+    /// Replicas in a column, with room for quorum badges.
+    Column,
+    /// Servers on the two sides of a partition.
+    Sides,
+    /// Servers with their roles and logs.
+    Logs,
+}
+
+impl PictureStyle {
+    /// Returns the picture's CSS classes.
+    pub fn class(self) -> &'static str {
+        match self {
+            PictureStyle::Free => "people-picture",
+            PictureStyle::Column => "people-picture in-pixels replica-column",
+            PictureStyle::Sides => "people-picture in-pixels two-sides",
+            PictureStyle::Logs => "people-picture in-pixels replica-logs",
+        }
+    }
+}
+
+/// The height of a lane's title band.
+pub const BAND_HEIGHT: f64 = 22.0;
 
 /// The geometry of one cluster view.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ClusterLayout {
     pub size: Point,
     pub is_narrow: bool,
-    /// Whether a narrow layout keeps the writer on the left and the reader on the right, as a wide one does.
-    pub is_across: bool,
+    pub style: PictureStyle,
+    /// Whether the system is drawn under a title band, with any others above or below it.
+    pub is_lane: bool,
     /// Indexed by client number; `None` for a client that is not drawn.
     pub clients: Vec<Option<ClientSlot>>,
     pub servers: Vec<Rect>,
     pub links: Vec<LinkCurve>,
-    /// The links that exist, but would crowd the picture.
-    pub undrawn_links: Vec<(Participant, Participant)>,
+    /// The partitions that are drawn as one line while they last.
+    pub rifts: Vec<Rift>,
+    /// The arms that coordinators extend towards their clients.
+    pub arms: Vec<Rect>,
     /// The points at which the clients' links begin.
     pub ports: Vec<Point>,
     /// SVG path data that joins clients to links which start beyond their speech bubbles.
@@ -34,8 +67,6 @@ pub struct ClusterLayout {
     pub partition_links: Option<Links>,
     /// Positions of labels where the default would cover something; `None` omits the label.
     pub label_spots: Vec<(Anchor, Option<Point>)>,
-    /// Number of log entries shown per server; 1 for a single large value.
-    pub n_cards: usize,
     /// The servers' names; empty for letters.
     pub server_names: &'static [&'static str],
 }
@@ -73,6 +104,54 @@ pub struct LinkCurve {
     pub curve: [Point; 4],
     /// Whether the user can partition this link.
     pub can_partition: bool,
+    /// Whether it would crowd the picture, and so is drawn only under a message or a fault of its own.
+    pub is_quiet: bool,
+    /// Where its handle and its crack are, from 0 to 1.
+    pub mark_at: f64,
+}
+
+impl LinkCurve {
+    /// Creates a link that is always drawn and can be cut.
+    pub fn new(from: Participant, to: Participant, curve: [Point; 4]) -> LinkCurve {
+        LinkCurve { ends: (from, to), curve, can_partition: true, is_quiet: false, mark_at: 0.5 }
+    }
+
+    /// Returns the position of the handle.
+    pub fn mark(&self) -> Point {
+        bezier_point(self.curve, self.mark_at)
+    }
+
+    /// Returns the curve's parameter for a message's `progress`. A message passes the handle halfway through its journey.
+    pub fn parameter(&self, progress: f64, is_reversed: bool) -> f64 {
+        let along = if is_reversed { 1.0 - progress } else { progress };
+        match along < 0.5 {
+            true => 2.0 * along * self.mark_at,
+            false => 1.0 - 2.0 * (1.0 - along) * (1.0 - self.mark_at),
+        }
+    }
+
+    /// Returns the curve from its start up to the parameter `t`, or from its end back to there.
+    pub fn part(&self, t: f64, is_from_end: bool) -> [Point; 4] {
+        let [a, b, c, d] = self.curve;
+        let (start, first, second, share) = if is_from_end { (d, c, b, 1.0 - t) } else { (a, b, c, t) };
+        let near = between(start, first, share);
+        let far = between(near, between(first, second, share), share);
+        [start, near, far, bezier_point(self.curve, t)]
+    }
+}
+
+fn between(from: Point, to: Point, share: f64) -> Point {
+    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+}
+
+/// Returns a straight line, along which a message moves evenly.
+pub fn straight(from: Point, to: Point) -> [Point; 4] {
+    [0.0, 1.0, 2.0, 3.0].map(|thirds| between(from, to, thirds / 3.0))
+}
+
+/// Returns a curve that leaves level, turns along the upright line at `lane`, and arrives level.
+pub fn elbow(from: Point, lane: f64, to: Point) -> [Point; 4] {
+    [from, (lane, from.1), (lane, to.1), to]
 }
 
 impl Rect {
@@ -128,12 +207,41 @@ impl ClusterLayout {
     }
 
     pub fn add_link(&mut self, from: Participant, to: Participant, curve: [Point; 4], can_partition: bool) {
-        self.links.push(LinkCurve { ends: (from, to), curve, can_partition });
+        self.links.push(LinkCurve { can_partition, ..LinkCurve::new(from, to, curve) });
     }
 
-    /// Returns the ends of the drawn links, followed by those of the undrawn ones.
-    pub fn link_ends(&self) -> impl Iterator<Item = (Participant, Participant)> {
-        self.links.iter().map(|link| link.ends).chain(self.undrawn_links.iter().copied())
+    /// Adds a quiet link, unless the two are already linked.
+    pub fn add_quiet_link(&mut self, from: Participant, to: Participant, curve: [Point; 4]) {
+        if self.find_link(from, to).is_none() {
+            self.links.push(LinkCurve { is_quiet: true, ..LinkCurve::new(from, to, curve) });
+        }
+    }
+
+    /// Leaves out the label that would name a cut link as a partition.
+    pub fn omit_link_labels(&mut self) {
+        self.label_spots.extend((0..self.links.len()).map(|link| (Anchor::Link(link), None)));
+    }
+
+    pub fn is_in_pixels(&self) -> bool {
+        self.style != PictureStyle::Free
+    }
+
+    /// Returns the font size of labels and notes, which is at least 12 px on screen.
+    pub fn small_font(&self) -> f64 {
+        match (self.is_in_pixels(), self.is_narrow) {
+            (true, _) => LEGIBLE_FONT_SIZE,
+            (false, true) => 13.0,
+            (false, false) => 15.0,
+        }
+    }
+
+    /// Returns the scale of messages and cracks.
+    pub fn symbol_scale(&self) -> f64 {
+        match (self.is_in_pixels(), self.is_narrow) {
+            (true, true) => 0.7,
+            (true, false) | (false, true) => 0.82,
+            (false, false) => 1.05,
+        }
     }
 
     /// Returns the link between two participants, and whether it is drawn from `to` to `from`.

@@ -4,15 +4,17 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use super::actions::{UserAction, UserActionKind, fault_labels, is_link_down};
-use super::layout::ClusterLayout;
-use super::view_model::{Panel, Quorums, ServerView, ValueStyle};
+use super::layout::{ClusterLayout, LinkCurve};
+use super::rift::RiftState;
+use super::view_model::{Panel, Participant, Quorums, ServerView, ValueStyle};
 
 /// The part of the cluster view that changes only on events.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct ClusterSnapshot {
     pub servers: Vec<ServerView>,
-    /// Whether each link is partitioned, in the order of [`ClusterLayout::link_ends`].
+    /// Whether each link is partitioned, by its index in the layout.
     pub is_link_down: Vec<bool>,
+    pub rifts: Vec<RiftState>,
     pub quorums: Quorums,
 }
 
@@ -46,12 +48,25 @@ impl ClusterSnapshot {
                 server.is_down = is_down;
             }
         }
-        let links_down = layout.link_ends().map(|(one, other)| is_link_down(actions, at, one, other)).collect();
+        let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
         ClusterSnapshot {
             servers,
             is_link_down: links_down,
+            rifts: layout.rifts.iter().map(|rift| rift.state(actions, at)).collect(),
             quorums: panel.quorums.at(at).cloned().unwrap_or_default(),
         }
+    }
+
+    /// Returns whether a rift already shows that this link is cut.
+    pub fn is_across_rift(&self, layout: &ClusterLayout, link: &LinkCurve) -> bool {
+        layout.rifts.iter().zip(&self.rifts).any(|(rift, state)| *state != RiftState::Closed && rift.crosses(link))
+    }
+
+    /// Returns whether the link with this index is drawn.
+    pub fn shows_link(&self, layout: &ClusterLayout, index: usize) -> bool {
+        let link = &layout.links[index];
+        let joins_servers = matches!(link.ends.0, Participant::Server(_));
+        !link.is_quiet || joins_servers && self.is_link_down[index] && !self.is_across_rift(layout, link)
     }
 
     pub fn is_down(&self, server: u8) -> bool {

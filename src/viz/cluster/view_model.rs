@@ -11,6 +11,7 @@ use super::actions::UserAction;
 use super::canvas::Replay;
 use super::instant::RunKind;
 use super::labels::{self, Label, Term};
+use super::layout::ClusterLayout;
 use super::requests::Requests;
 use crate::viz::time_order::sort_by_time;
 
@@ -27,6 +28,37 @@ pub enum Participant {
 pub struct ValueCard {
     pub value: i64,
     pub style: ValueStyle,
+}
+
+/// A value of any type, drawn as a card.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TextCard {
+    /// The value in the text notation, possibly with its key: `7`, `y=2`, `{bread, milk}`. Empty for a gap.
+    pub text: String,
+    pub style: ValueStyle,
+    /// A word below the card, such as a sibling's writer.
+    pub caption: String,
+}
+
+impl TextCard {
+    pub fn new(text: impl ToString, style: ValueStyle) -> TextCard {
+        TextCard { text: text.to_string(), style, caption: String::new() }
+    }
+
+    /// Creates the outline of a value that a server lacks.
+    pub fn gap() -> TextCard {
+        TextCard::new("", ValueStyle::Stale)
+    }
+
+    pub fn is_gap(&self) -> bool {
+        self.text.is_empty()
+    }
+}
+
+impl From<ValueCard> for TextCard {
+    fn from(card: ValueCard) -> TextCard {
+        TextCard::new(card.value, card.style)
+    }
 }
 
 /// The status of a value, which determines how its card is drawn.
@@ -82,6 +114,8 @@ pub struct ServerView {
     pub notes: Vec<String>,
     /// Stored values in order; `None` for an entry that only other servers have.
     pub cards: Vec<Option<ValueCard>>,
+    /// Stored values that are more than a live run's counter. They follow `cards`.
+    pub values: Vec<TextCard>,
 }
 
 /// A client's facial expression.
@@ -194,6 +228,11 @@ impl<T> TimeSeries<T> {
         self.0.iter().map(|(at, _)| *at)
     }
 
+    /// Returns the successive values.
+    pub fn values(&self) -> impl Iterator<Item = &T> {
+        self.0.iter().map(|(_, value)| value)
+    }
+
     /// Returns the value at `at`, or `None` before the first one.
     pub fn at(&self, at: Tick) -> Option<&T> {
         self.entry_at(at).map(|(_, value)| value)
@@ -210,8 +249,8 @@ impl<T> TimeSeries<T> {
 pub struct Panel {
     /// Empty if there is only one panel.
     pub title: &'static str,
-    /// A running total: the number, its description, and whether it is bad.
-    pub tally: TimeSeries<(String, String, bool)>,
+    /// The layout over time, where it follows the requests of a finite run.
+    pub layouts: TimeSeries<Rc<ClusterLayout>>,
     /// Sorted by send time.
     pub hops: Vec<MessageHop>,
     pub servers: Vec<TimeSeries<ServerView>>,
@@ -265,6 +304,8 @@ impl PartialEq for LabData {
 pub struct Quorums {
     pub write: Vec<u8>,
     pub read: Vec<u8>,
+    /// The replicas for which a hint counted towards the write.
+    pub hinted: Vec<u8>,
 }
 
 /// Later than any run.

@@ -491,10 +491,10 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
     await expect(lab.calculation).toBeInViewport({ ratio: 0.99 });
   });
 
-  await test.step("a long series runs downwards", async () => {
+  await test.step("a long series runs from left to right", async () => {
     await lab.reopen("d=a 99% > b 99% > c 99% > d 99%");
     const [a, b] = [await lab.block("a, 99 %").boundingBox(), await lab.block("b, 99 %").boundingBox()];
-    expect(b.y).toBeGreaterThan(a.y + a.height - 1);
+    expect(b.x).toBeGreaterThan(a.x + a.width - 1);
   });
 
   await test.step("the labels of the simulated year are legible", async () => {

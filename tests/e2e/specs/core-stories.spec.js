@@ -65,6 +65,8 @@ const STORIES = {
     await expect(working).toContainText("4 + 2 > 5");
     await press("Crash B");
     await expectStep(7, "her write times out");
+    await story.follow("Add a coordinator");
+    await expectStep(8, "counts itself");
   },
 
   async cap(page, expectStep) {

@@ -211,8 +211,8 @@ async function checkExport(lab) {
   const titles = await pictures.locator("option").allTextContents();
   expect(titles[0]).toContain(stage);
   expect(titles).toEqual(expect.arrayContaining(others.map((name) => expect.stringContaining(name))));
-  // Systems side by side are also offered one by one.
-  for (const name of await lab.live.region.locator(".scene h2").allTextContents()) expect(titles.join()).toContain(name);
+  // Compared systems are also offered one by one, by their names without the descriptions.
+  for (const name of await lab.live.region.locator(".scene h2").allTextContents()) expect(titles.join()).toContain(name.split(":")[0]);
   for (const [index, title] of titles.entries()) {
     if (index > 0) await pictures.selectOption(String(index));
     const { name, bytes } = await save("SVG");

@@ -13,7 +13,7 @@ const SIDEWAYS = { width: 844, height: 390 };
 
 /** The smallest text in a picture, in screen pixels. */
 const MIN_PICTURE_FONT = 12;
-/** The labs whose drawings have yet to be fitted to the frame. The same goes for every finite run of a cluster. */
+/** The labs whose drawings have yet to be fitted to the frame. */
 const UNFITTED = ["multi_leader", "membership", "healing", "storm", "cache", "queues"];
 
 for (const id of LAB_IDS) {
@@ -25,8 +25,7 @@ for (const id of LAB_IDS) {
     const check = async (size, screen) => {
       await expect(page.locator("[data-stale], #picture progress")).toHaveCount(0, { timeout: 30_000 });
       const found = await problemsOf(page, frameProblems);
-      const isFiniteRun = (await page.locator(".bench:has(.living):has(.scrubber)").count()) > 0;
-      if (size !== SIDEWAYS && !UNFITTED.includes(id) && !isFiniteRun) {
+      if (size !== SIDEWAYS && !UNFITTED.includes(id)) {
         found.push(...(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT)).slice(0, 1));
       }
       problems.push(...found.map((problem) => `${size.width} px, ${screen}: ${problem}`));

@@ -58,13 +58,13 @@ test.describe("on a phone-sized screen with reduced motion", () => {
     });
   }
 
-  test("cap: a released link to both banks shows the CP bank, which fails a request in a partition", async ({ page }) => {
+  test("cap: a released link to both banks stacks them, and the CP bank fails a request in a partition", async ({ page }) => {
     const { live, stage, press, playback } = await openLab(page, "cap", "live=130ms&story=bank&lat=3ms&timeout=14ms&do=");
-    await expect(stage.getByRole("heading")).toHaveText([/^CP bank/]);
+    await expect(stage.getByRole("heading")).toHaveText([/^CP bank/, /^AP bank/]);
     for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
     await press("Partition the network");
     await playback.stepUntil(async () => expect(await live.tally.textContent()).toContain("with a failed request"));
-    await expect(live.marks("wrong")).toHaveCount(0);
+    await expect(stage.getByRole("group", { name: /^CP bank/ }).locator(".cap-meter .over")).toHaveCount(0);
   });
 });
 

@@ -58,7 +58,7 @@ test.describe("with reduced motion", () => {
   test.use(STILL);
 
   test("Page Up returns from a takeover, the summary and every further question", async ({ page }) => {
-    const lab = await openLab(page, "quorum", "present=7");
+    const lab = await openLab(page, "quorum", "present=8");
     const { story } = lab;
     const { next } = presenter(lab);
     const press = (key) => page.keyboard.press(key);
@@ -66,11 +66,11 @@ test.describe("with reduced motion", () => {
     await lab.target("Crash A").click();
     await expect(story.currentStep).toHaveCount(0);
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("7");
+    await expect(story.currentStep).toHaveText("8");
     await press("PageDown");
     await expect(story.summary).toBeInViewport({ ratio: 1 });
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("7");
+    await expect(story.currentStep).toHaveText("8");
     const slides = [];
     for (const name of ["Next question", "Show it", "Next question", "Show it"]) {
       await press("PageDown");

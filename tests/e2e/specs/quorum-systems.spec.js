@@ -60,7 +60,7 @@ test("sets are typed, and an error gives its place", async ({ page }) => {
   await enter(reads, "A | B > C");
   await expect(lab.result).toContainText("After a write to BC, a read from A is stale");
   await enter(page.getByRole("textbox", { name: "Write quorums" }), "");
-  await expect(lab.result).toContainText("Every read overlaps every write");
+  await expect(lab.result).toContainText("Every read overlaps every completed write");
 });
 
 test("a refusal on Riak leads to the same steps in the simulator", async ({ page }) => {

@@ -112,3 +112,12 @@ test("the availability opens as a block diagram, and the run as a history", asyn
   await expect(page).toHaveURL(/labs\/history\//);
   await expect(page.locator("main")).toContainText(/not linearizable/i);
 });
+
+test("a lesson's figure takes presses, as the lab does", async ({ page }) => {
+  await page.goto("topics/store/");
+  const figure = page.locator("#figure-1");
+  await figure.getByRole("button", { name: /likes/ }).click();
+  await expect(figure.locator(".key.taken")).toHaveText("likes");
+  await figure.getByRole("button", { name: /^Crash.*zone 2/i }).press("Enter");
+  await expect(figure.getByRole("button", { name: /^Restart.*zone 2/i })).toBeVisible();
+});

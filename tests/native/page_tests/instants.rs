@@ -279,11 +279,14 @@ fn routine_messages_count_as_something_happening() {
 }
 
 #[test]
-fn only_the_repairs_that_close_a_finite_run_leave_its_results() {
+fn a_scripted_result_stays_until_that_clients_next_request() {
     let is_marked = |more: &str| {
         let steps = "0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;40 read c1 r2 x";
         let query = faultline::platform::query::encode_query(&format!("r=1&lat=2ms&at=60ms&do={steps};{more}"));
         Page::new(&open::<quorum::Spec>(&query)).text_of(&["pictures"]).contains("stale read")
     };
-    assert_eq!(["60 heal", "60 crash r1", "55 write c0 r0 x=3"].map(is_marked), [true, false, false]);
+    assert_eq!(
+        ["60 heal", "60 crash r1", "55 write c0 r0 x=3", "59.5 read c1 r0 x"].map(is_marked),
+        [true, true, true, false]
+    );
 }

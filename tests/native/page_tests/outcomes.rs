@@ -57,7 +57,7 @@ fn check<C: Config>() {
 #[test]
 fn the_quorum_rule_leaves_out_writes_made_under_earlier_sizes() {
     let rule = |query| Page::new(&open::<quorum::Spec>(query)).text_of(&["quorum-rule"]);
-    assert!(rule("live=200ms&w=3&r=1&do=").contains("every write"));
+    assert!(rule("live=200ms&w=3&r=1&do=").contains("every completed write"));
     assert!(rule("live=200ms&w=1&r=1&do=&set=150ms+w=3").contains("every new write"));
 }
 
@@ -116,7 +116,7 @@ fn the_rewind_shows_the_decision_that_was_not_taken() {
 #[test]
 fn s3_sees_nothing_of_the_other_side() {
     let page = Page::new(&open::<cap::Spec>("step=2"));
-    assert_eq!(page.texts_of_each("held"), ["", "", "1"]);
+    assert_eq!(page.texts_of_each("held"), ["?", "?", "1"]);
     assert_eq!(page.texts_of_each("bubble"), ["?"]);
     assert!(!page.text_of(&["stage-caption"]).contains("Ana"));
 }

@@ -93,13 +93,18 @@ impl Page {
 
     /// Returns the visible words and numbers of the picture and its caption.
     pub fn picture_text(&self) -> String {
+        self.visible_text("stage")
+    }
+
+    /// Returns the visible words and numbers within the elements of a class.
+    pub fn visible_text(&self, class: &str) -> String {
         let is_unseen = |element: &Element| {
             element.get("hidden").is_some() || element.has_class("hidden-name") || element.name == "details"
         };
         let is_seen = |index: &usize| {
             let chain = || std::iter::once(&self.0[*index]).chain(ancestors(&self.0, *index));
             let is_text = ["text", "p", "td", "th", "li", "button"].contains(&self.0[*index].name.as_str());
-            is_text && chain().any(|element| element.has_class("stage")) && !chain().any(is_unseen)
+            is_text && chain().any(|element| element.has_class(class)) && !chain().any(is_unseen)
         };
         let words = (0..self.0.len()).filter(is_seen).flat_map(|index| self.0[index].text.split_whitespace());
         words.collect::<Vec<_>>().join(" ")

@@ -23,7 +23,8 @@ fn the_working_covers_k_of_n_and_nested_groups_and_says_when_it_does_not_apply()
     check("d=2 of 3 a 99%", &["0.99³ + 3 × 0.99² × 0.01 = 0.999702"]);
     check("d=a 99% > b 99% | c 90%", &["a and b, in series: 0.99 × 0.99 = 0.9801", "1 − 0.0199 × 0.1 = 0.99801"]);
     check("d=a 99% > db 99% | b 99% > db", &["A = 0.9899", "“db” is shared", "simple product does not apply"]);
-    check("d=a 99.9% | b 99.9%&beta=5", &["A = 0.9999491", "common cause", "It would give 0.999999."]);
+    check("d=a 99.9% | b 99.9%&beta=5", &["(1 − 0.00095²) × 0.99995 = 0.9999491", "about 98 % of the system’s"]);
+    check("d=a 90% | b 90% | c 90% > d 90%&beta=5", &["common cause", "It would give 0.9981."]);
 }
 
 #[test]
@@ -42,7 +43,7 @@ fn a_spare_is_named_for_each_replica_that_it_stands_in_for_and_is_drawn_in_a_liv
     let check = check::<quorum::Spec>;
     check(&format!("{sloppy};1 write c0 r0 x=1&at=30ms"), CAPTION, &["A and D (for B and C) confirmed the 1"]);
     check(sloppy, &["quorum-panel"], &["describe strict quorums", "Without stand-ins, writes can stop after 1 crash"]);
-    check(&format!("live=on&{sloppy}"), &["votes"], &["spare"]);
+    check(&format!("live=on&{sloppy}"), &["replica-column"], &["spare", "hint for B", "hint for C"]);
 }
 
 #[test]

@@ -229,7 +229,7 @@ impl CommonCause {
     }
 
     /// Returns the independent part of a group member's availability: U = (1 − β)q, A = p + βq.
-    pub(super) fn independent_part(self, member: Probability) -> Probability {
+    pub fn independent_part(self, member: Probability) -> Probability {
         let beta = self.share();
         Probability { up: (member.up + beta.up * member.down).min(1.0), down: beta.down * member.down }
     }
@@ -238,6 +238,11 @@ impl CommonCause {
     pub(super) fn common_cause_part(self, mean: Probability) -> Probability {
         let beta = self.share();
         Probability { up: (beta.down + beta.up * mean.up).min(1.0), down: beta.up * mean.down }
+    }
+
+    /// Returns the probability that the common cause of a group with these members is not active.
+    pub fn shared_part(self, members: &[Probability]) -> Probability {
+        self.common_cause_part(super::failure_processes::geometric_mean(members))
     }
 }
 

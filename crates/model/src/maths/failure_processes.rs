@@ -89,7 +89,7 @@ impl Processes {
                     processes.shared[member] = Some(processes.all.len());
                 }
                 let (members, mttrs): (Vec<Probability>, _) = group.iter().map(|&i| parameters(i)).unzip();
-                let probability = common_cause.common_cause_part(geometric_mean(&members));
+                let probability = common_cause.shared_part(&members);
                 processes.all.push(Process { is_shared: true, probability, mttrs, ..process.clone() });
             }
             processes.own.push(processes.all.len());
@@ -116,7 +116,7 @@ impl Processes {
 }
 
 /// Returns the probability whose `down` is the geometric mean of the members'.
-fn geometric_mean(members: &[Probability]) -> Probability {
+pub(super) fn geometric_mean(members: &[Probability]) -> Probability {
     let first = members.first().copied().unwrap_or(Probability::UP);
     if members.iter().all(|member| *member == first) {
         return first;

@@ -46,7 +46,7 @@ fn parse_property(value: &str, experiment: &Experiment) -> Option<Property> {
 pub fn shorter_run<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
     searchable(page, search, |page, search_button| {
         let reached = page.layout.mode.goal().filter(|_| page.layout.mode.is_goal_reached());
-        reached.and_then(|goal| shorter_run_button(goal, &page.systems, search_button)).unwrap_or_else(placeholder)
+        reached.and_then(|goal| shorter_run_button(goal, page.systems(), search_button)).unwrap_or_else(placeholder)
     })
 }
 

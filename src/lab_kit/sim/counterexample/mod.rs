@@ -42,7 +42,7 @@ type View<C> = Rc<dyn Fn(&SimPage<C>, &SearchButton) -> Html>;
 /// lab's lazily loaded search view.
 pub fn searchable_verdicts<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
     let view = |page: &SimPage<C>, search_button: &SearchButton| {
-        let experiment = &page.systems[0].experiment;
+        let experiment = &page.systems()[0].experiment;
         let verdicts = sorted_verdicts(experiment);
         guarantees_panel_with(&verdict_lines(experiment), &page.playhead, &|at| search_button(0, verdicts[at].property))
     };
@@ -87,7 +87,7 @@ fn Searchable<C: SimConfig + 'static>(SearchableProps { page, search, view }: &S
     let active = use_state(|| None::<ActiveSearch>);
     let settings = settings_key(page.config());
     let search_button = |system: usize, property: Property| {
-        let user_run = violating_length(&page.systems[system], property);
+        let user_run = violating_length(&page.systems()[system], property);
         let matches = |it: &&ActiveSearch| (it.system, it.property, &it.settings) == (system, property, &settings);
         let current = active.as_ref().filter(matches);
         let wants_shorter = current.map_or(user_run.is_some(), |active| active.wants_shorter);
@@ -96,7 +96,7 @@ fn Searchable<C: SimConfig + 'static>(SearchableProps { page, search, view }: &S
             let settings = settings.clone();
             setter.set((!is_open).then_some(ActiveSearch { system, property, settings, wants_shorter }));
         });
-        let name = if page.systems.len() > 1 { page.systems[system].name } else { "" };
+        let name = if page.systems().len() > 1 { page.systems()[system].name } else { "" };
         html! {
             <>
                 { find_button(name, property, user_run.map(strings::own_run).unwrap_or_default(), (wants_shorter, is_open), onclick) }

@@ -28,7 +28,7 @@ where
     let SearchRequest { page, system, property } = request;
     let (session, on_run) = (page.session.clone(), page.playhead.on_run());
     // With several systems, the verdicts are below the visualisations.
-    let needs_scroll = page.layout.viewport.is_narrow || page.systems.len() > 1;
+    let needs_scroll = page.layout.viewport.is_narrow || page.systems().len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
         session.change(false, move |config| {
@@ -39,11 +39,11 @@ where
             browser::scroll_to(STAGE_ID);
         }
     });
-    let others = page.systems.iter().enumerate().filter(|(at, _)| at != system);
+    let others = page.systems().iter().enumerate().filter(|(at, _)| at != system);
     let other_systems: String =
         others.map(|(_, it)| strings::other_system(it.name, it.experiment.violates(*property))).collect();
-    let user_run = violating_length(&page.systems[*system], *property);
-    let names = Names::of(page.systems[*system].index.recording());
+    let user_run = violating_length(&page.systems()[*system], *property);
+    let names = Names::of(page.systems()[*system].index.recording());
     html! { <SearchView<P> {spec} {names} {user_run} {other_systems} {on_found} /> }
 }
 

@@ -94,7 +94,8 @@ fn key(total: u8, counts_replicas: bool) -> Html {
         (
             WRITES_MISS,
             format!(
-                "{} illegal: 2W ≤ {name}, so two writes can miss each other",
+                "{} illegal: 2W ≤ {name}, so two writes can miss each other. Only Gifford’s voting forbids that; \
+                 the story’s store orders writes by timestamp",
                 rules.n_overlapping() - rules.n_legal()
             ),
         ),

@@ -41,7 +41,7 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
         (None, _) if config.is_sloppy() => SLOPPY_OVERLAP.to_owned(),
         (None, _) if holds == Some(false) => "They still overlap: a replica’s votes cannot be split.".to_owned(),
         (None, false) if has_older_writes => "Reads [overlap](term:quorum-overlap) every new write.".to_owned(),
-        (None, false) => "Every read [overlaps](term:quorum-overlap) every write.".to_owned(),
+        (None, false) => "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned(),
         (None, true) if has_older_writes => "Any two new writes overlap.".to_owned(),
         (None, true) => "Any two writes overlap.".to_owned(),
     };

@@ -25,6 +25,7 @@ use super::caption::caption;
 use super::frame::Frame;
 use super::playable::Playable;
 use super::settings::StoreConfig;
+use crate::lab_kit::descriptor::InLesson;
 use crate::platform::browser::IS_BROWSER;
 use crate::ui::format::pluralise;
 use crate::ui::memo::memo;
@@ -101,6 +102,26 @@ impl Picture {
 
 /// Renders a run at its playhead or, without one, at the first read after its last event.
 pub fn still(config: &StoreConfig, is_narrow: bool) -> Html {
+    html! { <Still config={config.clone()} {is_narrow} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct StillProps {
+    config: StoreConfig,
+    is_narrow: bool,
+}
+
+/// In a lesson, a press changes the state in which the run starts.
+#[component]
+fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
+    let presses = use_state(Vec::<Change>::new);
+    let is_in_lesson = use_context::<InLesson>().is_some() && IS_BROWSER;
+    let mut config = config.clone();
+    for change in presses.iter() {
+        config.add_event(config.last_event(), change.clone());
+        config = config.resumed();
+    }
+    let on_press = Callback::from(move |change| presses.set(presses.iter().cloned().chain([change]).collect()));
     let playable = Playable::new(&config.scenario, config.now() + Tick::SECOND);
     let at = config.at.unwrap_or_else(|| playable.next_result(Client::Reader, config.last_event()));
     let picture = Picture {
@@ -108,15 +129,16 @@ pub fn still(config: &StoreConfig, is_narrow: bool) -> Html {
         keys: config.scenario.keys.as_slice().into(),
         is_asking: false,
         data_gb: None,
-        input: None,
+        input: is_in_lesson.then_some(Input { on_press, suggested: None, can_join: false, can_follow: true }),
     };
     let frame = Frame::at(&playable, at);
     let layout = picture.layout(&frame);
     html! {
-        <svg class="people-picture store-picture" role="img" aria-label={caption(&playable, &frame, at, true)} viewBox={view_box(layout.size)}>
+        <svg class="people-picture store-picture" role={if is_in_lesson { "group" } else { "img" }}
+            aria-label={caption(&playable, &frame, at, true)} viewBox={view_box(layout.size)}>
             { picture.scenery(&frame, &layout) }
             { messages::view(&playable, &frame, &layout, at) }
-            { people::labels(&frame, &layout, false) }
+            { if is_in_lesson { picture.controls(&frame) } else { people::labels(&frame, &layout, false) } }
         </svg>
     }
 }

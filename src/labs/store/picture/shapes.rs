@@ -2,26 +2,18 @@
 
 use yew::prelude::*;
 
-use crate::viz::cluster::draw::{LEGIBLE_FONT_SIZE, coord};
-use crate::viz::cluster::layout::{Point, Rect};
+pub use crate::viz::cluster::draw::rectangle as rect;
+use crate::viz::cluster::draw::{LEGIBLE_FONT_SIZE, centred, coord};
+use crate::viz::cluster::layout::Point;
+pub use crate::viz::primitives::path;
 
 /// Renders text that is centred vertically on a point, and never too small to read.
-pub fn text(class: &'static str, (x, y): Point, size: f64, content: impl Into<AttrValue>) -> Html {
-    let size = size.max(LEGIBLE_FONT_SIZE);
-    html! { <text {class} x={coord(x)} y={coord(y + size * 0.35)} font-size={coord(size)}>{ content.into() }</text> }
-}
-
-pub fn rect(class: &'static str, rect: Rect, radius: f64) -> Html {
-    let [x, y, width, height, rx] = [rect.left(), rect.top(), rect.size.0, rect.size.1, radius].map(coord);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
+pub fn text(class: &'static str, at: Point, size: f64, content: impl Into<AttrValue>) -> Html {
+    centred(class, at, size.max(LEGIBLE_FONT_SIZE), content)
 }
 
 pub fn disc(class: &'static str, (x, y): Point, radius: f64) -> Html {
     html! { <circle {class} cx={coord(x)} cy={coord(y)} r={coord(radius)} /> }
-}
-
-pub fn path(class: &'static str, d: String) -> Html {
-    html! { <path {class} {d} /> }
 }
 
 /// Renders one of the line icons.

@@ -75,8 +75,20 @@ fn snapshot(run: &DemoRun, layout: &ClusterLayout, at: Tick) -> ClusterSnapshot 
     ClusterSnapshot {
         servers: (0..SERVERS).map(server).collect(),
         is_link_down: layout.links.iter().map(|link| is_cut && link.ends == CUT_LINK).collect(),
-        quorums: Quorums::default(),
+        quorums: Quorums {
+            write: quorum(run, Client::Ana, run.acked_at, at),
+            read: quorum(run, Client::Ben, run.read_result.map(|(returned, _)| returned), at),
+            ..Quorums::default()
+        },
+        ..ClusterSnapshot::default()
     }
+}
+
+/// Returns the servers whose replies have reached a client by `at`, and before its request `ended`.
+fn quorum(run: &DemoRun, client: Client, ended: Option<Tick>, at: Tick) -> Vec<u8> {
+    let until = ended.map_or(at, |ended| ended.min(at));
+    let replies = run.hops.iter().filter(|hop| matches!(hop.kind, MessageKind::Ack | MessageKind::Reply(_)));
+    replies.filter(|hop| hop.client == client && !hop.is_lost && hop.arrives <= until).map(|hop| hop.server).collect()
 }
 
 /// Returns what Ana and Ben say.

@@ -18,7 +18,7 @@ pub fn demo_layout(is_narrow: bool) -> ClusterLayout {
         false => ((900.0, 548.0), vec![wide(96.0), wide(804.0)], vec![(160.0, 286.0), (740.0, 286.0)]),
         true => ((390.0, 428.0), vec![tall(38.0), tall(372.0)], vec![(195.0, 101.0), (195.0, 328.0)]),
     };
-    let mut layout = ClusterLayout { size, is_narrow, clients, ports, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { size, is_narrow, clients, ports, ..ClusterLayout::default() };
     for server in 0..SERVERS {
         let offset = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
         let rect = match is_narrow {

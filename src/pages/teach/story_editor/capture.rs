@@ -9,7 +9,7 @@ use crate::content::Scene;
 use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
 use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
-use crate::lab_kit::sim::quorums::REPLIED_FIRST;
+use crate::lab_kit::sim::strings::REPLIED_FIRST;
 use crate::labs;
 use crate::platform::browser;
 use crate::platform::query::{Query, is_live, value_of, with_value};

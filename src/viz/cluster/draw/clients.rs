@@ -2,23 +2,28 @@
 
 use yew::prelude::*;
 
-use super::{LEGIBLE_FONT_SIZE, card, coord, participant_name, text_card, text_card_width, value_class};
+use super::cards::{card_grid, pitch};
+use super::{LEGIBLE_FONT_SIZE, centred, coord, label, participant_name, text_width};
 use crate::ui::format::fixed;
 use crate::ui::memo::memo;
 use crate::viz::avatar::{self, face};
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point};
-use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, ValueCard, ValueStyle};
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect};
+use crate::viz::cluster::seats::HEAD_SCALE;
+use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, TextCard};
 
-/// A speech bubble, optionally followed by a value that is not a plain number: `x=milk`.
+/// A speech bubble, with what a finished run adds to it.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Utterance {
     pub speech: Speech,
-    pub value: Option<(String, ValueStyle)>,
+    /// Values of any type, which follow the speech's own.
+    pub values: Vec<TextCard>,
+    /// A second line, such as `no majority`.
+    pub note: String,
 }
 
 impl From<Speech> for Utterance {
     fn from(speech: Speech) -> Utterance {
-        Utterance { speech, value: None }
+        Utterance { speech, ..Utterance::default() }
     }
 }
 
@@ -29,8 +34,7 @@ pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
 
 /// Like [`clients`], for values of any type.
 pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html {
-    // A wide picture is scaled down further than a narrow one.
-    let name_size_min = if layout.is_narrow { 14.0 } else { 15.0 };
+    let name_size_min = layout.small_font().max(14.0);
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     html! {
         <g>
@@ -51,6 +55,7 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
     let below = y + 47.0 * scale + name_size;
     // Above the head if the picture ends below it.
     let name_y = if below + 2.0 > max_y { y - 45.0 * scale } else { below };
+    let name_at = if scale > HEAD_SCALE { (x, name_y) } else { (x + 28.0, y + 5.0) };
     let expression = match speech.expression {
         Expression::Calm => avatar::Expression::Calm,
         Expression::Good => avatar::Expression::Good,
@@ -63,7 +68,7 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
             <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2))}>
                 { face(client, expression) }
             </g>
-            <text x={coord(x)} y={coord(name_y)} font-size={coord(name_size)}>{ participant_name(Participant::Client(client)) }</text>
+            { label("", name_at, name_size, participant_name(Participant::Client(client))) }
             if speech.text.is_empty() {
                 <g></g>
             } else {
@@ -73,102 +78,76 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
     }
 }
 
-/// Renders a speech bubble: text, value cards, and a second line for an anomaly. Its size is fixed to avoid layout
-/// shifts.
-fn bubble(bubble: Bubble, Utterance { speech, value }: &Utterance, expression_class: &'static str) -> Html {
-    let Bubble { corner: (x, y), size: (width, height), font_size, tail } = bubble;
-    let cards: Vec<ValueCard> = speech.cards.iter().copied().flatten().collect();
-    let size = font_size * if cards.len() > 1 { 1.2 } else { 1.45 };
-    let size = if speech.second_line == SecondLine::None { size } else { size.min(height * 0.47) };
-    let text_width = speech.text.chars().count() as f64 * font_size * 0.52;
-    let value_size =
-        (width - 18.0 - text_width * 0.75, size * if speech.second_line == SecondLine::None { 1.0 } else { 0.8 });
-    let cards_width = match value {
-        Some((text, _)) => text_card_width(text, value_size),
-        None => size * 1.08 * cards.len() as f64,
-    };
-    // Shrink long text to fit.
-    let shrunk = ((width - 16.0 - cards_width) / text_width).min(1.0);
-    let (font_size, text_width) = (font_size * shrunk, text_width * shrunk);
-    let gap = if cards_width == 0.0 { 0.0 } else { 7.0 };
-    let left = x + (width - text_width - gap - cards_width) / 2.0;
-    let second = match speech.second_line {
-        SecondLine::None => String::new(),
+/// Renders a speech bubble: text, value cards and a second line. Its size is fixed to avoid layout shifts, so cards
+/// that do not fit beside the text take the place of the second line.
+fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expression_class: &'static str) -> Html {
+    let Bubble { corner: (left, top), size: (width, height), font_size, tail } = bubble;
+    let x = left + width / 2.0;
+    let counted = speech.cards.iter().flatten().map(|card| TextCard::from(*card));
+    let cards: Vec<TextCard> = counted.chain(values.iter().cloned()).collect();
+    let mut second = match speech.second_line {
+        SecondLine::None => note.clone(),
         SecondLine::ShouldBe(value) => format!("should be {value}"),
     };
-    let middle = if second.is_empty() { y + height / 2.0 } else { y + height * 0.36 };
-    let render_card = |(nth, value): (usize, &ValueCard)| {
-        card((left + text_width + gap + size * 1.08 * (nth as f64 + 0.5), middle), *value, size)
+    let second_size = (font_size * 0.85).min((width - 8.0) / text_width(&second, 1.0)).max(LEGIBLE_FONT_SIZE);
+    let row_height = height - 6.0 - if second.is_empty() { 0.0 } else { second_size + 2.0 };
+    let y = top + 3.5 + row_height / 2.0;
+    let side = (font_size * if cards.len() > 1 { 1.2 } else { 1.45 }).min(row_height - 2.0);
+    let cards_width = pitch(&cards, row_height, side) * cards.len() as f64;
+    let fitting = (width - 10.0 - cards_width) / (text_width(speech.text, 1.0) * 1.08);
+    let word_size = font_size.min(fitting).max(LEGIBLE_FONT_SIZE);
+    let (word_at, area) = if cards.is_empty() {
+        ((x, y), None)
+    } else if fitting >= LEGIBLE_FONT_SIZE {
+        let cards_x = x + text_width(speech.text, word_size) * 0.54 + 3.0;
+        ((x - cards_width / 2.0 - 1.5, y), Some(Rect::new((cards_x, y), (cards_width, row_height))))
+    } else {
+        second.clear();
+        ((x, top + 9.0), Some(Rect::new((x, top + height / 2.0 + 7.0), (width - 8.0, height - 19.0))))
     };
     html! {
         <g class={classes!("bubble", expression_class)}>
-            <path class="skin" d={bubble_path((x, y), (width, height), tail)} />
-            <text x={coord(left + text_width / 2.0)} y={coord(middle + font_size * 0.35)} font-size={coord(font_size)}>
-                { speech.text }
-            </text>
-            { for cards.iter().enumerate().map(render_card) }
-            { for value.iter().map(|(text, style)| {
-                text_card((left + text_width + gap + cards_width / 2.0, middle), text, value_class(*style), value_size)
-            }) }
-            <text class="second" x={coord(x + width / 2.0)} y={coord(y + height - font_size * 0.5)}
-                font-size={coord((bubble.font_size * 0.85).max(LEGIBLE_FONT_SIZE))}>
-                { second }
-            </text>
+            <path class="skin" d={bubble_path(bubble.corner, bubble.size, tail)} />
+            { centred("", word_at, word_size, speech.text) }
+            <g>{ for area.map(|area| card_grid(&cards, area, side)) }</g>
+            { label("second", (x, top + height - second_size * 0.42), second_size, second) }
         </g>
     }
 }
 
-/// Returns the path of a rounded box with a tail that points down, up or left.
-fn bubble_path((x, y): Point, (width, height): Point, (tail_x, tail_y): Point) -> String {
-    const R: f64 = 7.0;
-    let (right, bottom) = (x + width, y + height);
-    let top = match tail_y < y {
-        true => format!(
-            "M{} {}H{}L{} {}L{} {}H{}",
-            coord(x + R),
-            coord(y),
-            coord(tail_x - 10.0),
-            coord(tail_x),
-            coord(tail_y),
-            coord(tail_x + 10.0),
-            coord(y),
-            coord(right - R)
-        ),
-        false => format!("M{} {}H{}", coord(x + R), coord(y), coord(right - R)),
+/// Returns the path of a rounded box, with a tail on the side that faces `tip`.
+fn bubble_path((left, top): Point, (width, height): Point, tip: Point) -> String {
+    const RADIUS: f64 = 7.0;
+    const HALF_TAIL: f64 = 8.0;
+    let right = left + width;
+    let bottom = top + height;
+    let point = |(x, y): Point, (dx, dy): Point, distance: f64| {
+        format!("{} {}", coord(x + dx * distance), coord(y + dy * distance))
     };
-    let corners = format!(
-        "Q{0} {1} {0} {2}V{3}Q{0} {4} {5} {4}",
-        coord(right),
-        coord(y),
-        coord(y + R),
-        coord(bottom - R),
-        coord(bottom),
-        coord(right - R)
-    );
-    let below = match tail_y > bottom {
-        true => format!(
-            "H{}L{} {}L{} {}",
-            coord(tail_x + 10.0),
-            coord(tail_x),
-            coord(tail_y),
-            coord(tail_x - 10.0),
-            coord(bottom)
-        ),
-        false => String::new(),
-    };
-    let side = match (y..=bottom).contains(&tail_y) {
-        true => {
-            format!("V{}L{} {}L{} {}", coord(tail_y + 8.0), coord(tail_x), coord(tail_y), coord(x), coord(tail_y - 8.0))
+    // Clockwise: each side's direction, its last corner, and the foot of the tail if it has it.
+    let sides = [
+        ((1.0, 0.0), (right, top), (tip.1 < top).then_some((tip.0, top))),
+        ((0.0, 1.0), (right, bottom), (tip.0 > right).then_some((right, tip.1))),
+        ((-1.0, 0.0), (left, bottom), (tip.1 > bottom).then_some((tip.0, bottom))),
+        ((0.0, -1.0), (left, top), (tip.0 < left).then_some((left, tip.1))),
+    ];
+    let mut path = format!("M{} {}", coord(left + RADIUS), coord(top));
+    for (along, corner, foot) in sides {
+        if let Some(foot) = foot {
+            path += &format!(
+                "L{}L{}L{}",
+                point(foot, along, -HALF_TAIL),
+                point(tip, along, 0.0),
+                point(foot, along, HALF_TAIL)
+            );
         }
-        false => String::new(),
-    };
-    format!(
-        "{top}{corners}{below}H{}Q{1} {2} {1} {3}{side}V{4}Q{1} {5} {0} {5}Z",
-        coord(x + R),
-        coord(x),
-        coord(bottom),
-        coord(bottom - R),
-        coord(y + R),
-        coord(y)
-    )
+        let next = (-along.1, along.0);
+        path += &format!(
+            "L{}Q{} {}",
+            point(corner, along, -RADIUS),
+            point(corner, along, 0.0),
+            point(corner, next, RADIUS)
+        );
+    }
+    path + "Z"
 }

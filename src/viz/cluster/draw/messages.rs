@@ -23,7 +23,7 @@ pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
 
 /// Renders those messages in flight for which `is_shown` holds.
 pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown: &dyn Fn(&MessageHop) -> bool) -> Html {
-    let scale = if layout.is_narrow { 0.82 } else { 1.05 };
+    let scale = layout.symbol_scale();
     let time_scale = panel.time_scale.max(1);
     let visible = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter_map(|(key, hop)| {
         let (link, is_reversed) = layout.find_link(hop.from, hop.to).filter(|_| is_shown(hop))?;
@@ -53,7 +53,7 @@ fn message(
     let span = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
     let progress = at.min(ends).0.saturating_sub(hop.sent.0) as f64 / span;
     let progress = progress.min(1.0);
-    let (x, y) = bezier_point(link.curve, if is_reversed { 1.0 - progress } else { progress });
+    let (x, y) = bezier_point(link.curve, link.parameter(progress, is_reversed));
     if at > ends {
         let fallen = ((at.0 - ends.0) as f64 / fall.0 as f64).min(1.0).powi(2);
         let fades = (at.0 - ends.0) as f64 / linger.0 as f64;
@@ -71,12 +71,9 @@ fn message(
 
 /// Inks a link as far as a message has come. `progress` runs from 0 to 1.
 pub fn trail(link: &LinkCurve, is_reversed: bool, progress: f64, is_write: bool) -> Html {
-    let dashes = match is_reversed {
-        true => format!("0 {} 101", coord(100.0 * (1.0 - progress))),
-        false => format!("{} 101", coord(100.0 * progress)),
-    };
+    let part = link.part(link.parameter(progress, is_reversed), is_reversed);
     let class = if is_write { "trail write" } else { "trail" };
-    html! { <path {class} pathLength="100" stroke-dasharray={dashes} d={bezier_path(link.curve)} /> }
+    html! { <path {class} d={bezier_path(part)} /> }
 }
 
 /// Renders a message's symbol.

@@ -4,18 +4,21 @@
 //! are messages without a value. A jagged line in the text colour marks every fault; red is reserved for anomalies that
 //! clients see.
 
+mod cards;
 mod clients;
 mod messages;
+mod pixel_servers;
 mod servers;
 mod topology;
 
 use yew::prelude::*;
 
+pub use self::cards::card_grid;
 pub use self::clients::{Utterance, clients, clients_saying};
 pub use self::messages::{message_glyph, messages, messages_where, trail};
-pub use self::servers::{hatching, value_area};
+pub use self::servers::{hatching, quorum_tag, value_area};
 pub use self::topology::topology;
-use super::layout::Point;
+use super::layout::{Point, Rect};
 use super::view_model::{Participant, ValueCard, ValueStyle};
 use crate::viz::message_style::format_tenths;
 
@@ -42,7 +45,7 @@ pub fn name_among(server_names: &[&'static str], participant: Participant) -> &'
 }
 
 /// The smallest font size for text that must be read on a phone, where a unit is about a pixel.
-pub const LEGIBLE_FONT_SIZE: f64 = 12.2;
+pub const LEGIBLE_FONT_SIZE: f64 = 12.5;
 
 /// Formats an SVG coordinate to one decimal place.
 pub fn coord(value: f64) -> String {
@@ -74,8 +77,6 @@ pub fn shorten(text: &str, n_max: usize) -> String {
 
 /// Width of a character in the label font, as a share of the font size.
 const CHAR_WIDTH: f64 = 0.52;
-/// Text is shortened rather than drawn smaller than this.
-const FONT_SIZE_MIN: f64 = 11.0;
 
 /// Returns the width of a [`text_card`].
 pub fn text_card_width(text: &str, (width_max, height): Point) -> f64 {
@@ -86,7 +87,7 @@ pub fn text_card_width(text: &str, (width_max, height): Point) -> f64 {
 pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) -> Html {
     let (width, height) = (text_card_width(text, size_max), size_max.1);
     let fitting = (width - 6.0) / (text.chars().count().max(1) as f64 * CHAR_WIDTH);
-    let font_size = (height * 0.62).min(fitting).max(FONT_SIZE_MIN);
+    let font_size = (height * 0.62).min(fitting).max(LEGIBLE_FONT_SIZE);
     let shown = shorten(text, (((width - 3.0) / (font_size * CHAR_WIDTH)) as usize).max(2));
     html! {
         <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
@@ -98,15 +99,31 @@ pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) ->
 
 /// Renders a value card.
 pub fn card(at: Point, card: ValueCard, size: f64) -> Html {
-    let class = value_class(card.style);
     let text = card.value.to_string();
-    let font_size = if text.len() > 2 { size * 0.44 } else { (size * 0.58).max(LEGIBLE_FONT_SIZE) };
-    html! {
-        <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
-            <rect x={coord(-size / 2.0)} y={coord(-size / 2.0)} width={coord(size)} height={coord(size)} rx="3" />
-            <text y={coord(font_size * 0.35)} font-size={coord(font_size)}>{ text }</text>
-        </g>
-    }
+    let width = size.max(text_width(&text, LEGIBLE_FONT_SIZE) + 6.0);
+    text_card(at, &text, value_class(card.style), (width, size))
+}
+
+/// Estimates the width of a line of text.
+pub fn text_width(text: &str, font_size: f64) -> f64 {
+    text.chars().count() as f64 * font_size * 0.48
+}
+
+/// Renders text on the baseline at a position. It is centred, unless `class` has `start` or `end`.
+pub fn label(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
+    let text: AttrValue = text.into();
+    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(font_size)}>{ text }</text> }
+}
+
+/// Like [`label`], but the text is also centred vertically.
+pub fn centred(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
+    label(class, (x, y + font_size * 0.35), font_size, text)
+}
+
+/// Renders a rectangle with this corner radius.
+pub fn rectangle(class: &'static str, rect: Rect, radius: f64) -> Html {
+    let [x, y, width, height, rx] = [rect.left(), rect.top(), rect.size.0, rect.size.1, radius].map(coord);
+    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
 }
 
 /// Renders the jagged line that marks a fault.
@@ -132,4 +149,13 @@ pub fn bezier_path([a, b, c, d]: [Point; 4]) -> String {
         coord(d.0),
         coord(d.1)
     )
+}
+
+/// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
+pub fn arrowhead(dx: f64, dy: f64) -> String {
+    let length = (dx * dx + dy * dy).sqrt().max(1.0);
+    let (dx, dy) = (dx / length * 8.0, dy / length * 8.0);
+    let barb = |side: f64| (-dx + side * dy * 0.45, -dy - side * dx * 0.45);
+    let [(x1, y1), (x2, y2)] = [barb(1.0), barb(-1.0)];
+    format!("m{} {}l{} {}l{} {}", coord(x1), coord(y1), coord(-x1), coord(-y1), coord(x2), coord(y2))
 }

@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
-use super::{card, coord, crack};
+use super::{LEGIBLE_FONT_SIZE, card, centred, coord, crack, label, pixel_servers, rectangle};
 use crate::viz::cluster::layout::{ClusterLayout, Point, Rect};
 use crate::viz::cluster::view_model::{Participant, ServerView, ValueCard};
+use crate::viz::primitives::server_box_with_overshoot;
 
 /// Returns the part of a server's box that neither its name nor its menu button covers.
 pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
@@ -22,34 +23,29 @@ pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
 /// side.
 pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout: &ClusterLayout) -> Html {
     let (x, y) = rect.centre;
-    let (radius, [write_at, read_at]) = match layout.is_narrow {
-        true if layout.is_across => (11.0, [(rect.left() - 5.0, y), (rect.right() + 7.0, y)]),
-        // The label of an overlap takes the lower edge.
-        true if has_confirmed && has_answered => (11.0, [(x - 13.0, rect.top() - 3.0), (x + 13.0, rect.top() - 3.0)]),
-        true => (11.0, [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)]),
-        false => (14.0, [(rect.left(), y), (rect.right(), y)]),
+    let radius = (layout.symbol_scale() * 14.0).min(rect.size.1 / 2.0 + 1.0);
+    let [write_at, read_at] = match layout.is_narrow && !layout.is_in_pixels() {
+        true => [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)],
+        false => [(rect.left(), y), (rect.right(), y)],
     };
-    let tag = |class: &'static str, letter: &'static str, (x, y): Point| {
-        html! {
-            <g {class} transform={format!("translate({} {})", coord(x), coord(y))}>
-                <circle r={coord(radius)} />
-                <text y={coord(radius * 0.4)} font-size={coord(radius + 2.0)}>{ letter }</text>
-            </g>
-        }
-    };
-    let (write, read) =
-        (has_confirmed.then(|| tag("tag", "W", write_at)), has_answered.then(|| tag("tag read", "R", read_at)));
+    let write = has_confirmed.then(|| quorum_tag("tag", "W", write_at, radius));
+    let read = has_answered.then(|| quorum_tag("tag read", "R", read_at, radius));
     html! { <g>{ for write }{ for read }</g> }
 }
 
-/// Returns whether a log needs the whole width of its box, so that the name goes above it.
-fn is_crowded(rect: Rect, layout: &ClusterLayout) -> bool {
-    layout.n_cards > 1 && rect.size.0 < if layout.is_narrow { 120.0 } else { 240.0 }
+/// Renders a round badge with a letter.
+pub fn quorum_tag(class: &'static str, letter: &'static str, at: Point, radius: f64) -> Html {
+    html! {
+        <g {class}>
+            <circle cx={coord(at.0)} cy={coord(at.1)} r={coord(radius)} />
+            { centred("", at, (radius + 2.0).max(LEGIBLE_FONT_SIZE), letter) }
+        </g>
+    }
 }
 
 /// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one, and a flat box none.
 fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String> {
-    if rect.is_flat() && !server.cards.is_empty() || is_crowded(rect, layout) && rect.size.0 < 110.0 {
+    if rect.is_flat() && !server.cards.is_empty() {
         return Vec::new();
     }
     if layout.is_narrow && rect.size.0 > 200.0 && server.notes.len() > 1 {
@@ -59,85 +55,55 @@ fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String>
 }
 
 pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+    let name = layout.name(Participant::Server(index as u8));
+    let contents = if layout.is_in_pixels() { pixel_servers::contents } else { free_contents };
+    let overshoot = if rect.size.1 < 30.0 { 0 } else { 3 };
+    let whole = |(x, y): Point| [x.round() as i32, y.round() as i32];
+    let halo = Rect::new(rect.centre, (rect.size.0 + 12.0, rect.size.1 + 12.0));
+    html! {
+        <g key={index} class={classes!("server", server.is_down.then_some("down"))}>
+            <g>{ for (server.is_leader && !server.is_down).then(|| rectangle("halo", halo, 6.0)) }</g>
+            { server_box_with_overshoot(whole(rect.centre), whole(rect.size), overshoot) }
+            if server.is_down { <path class="hatch" d={hatching(rect)} /> } else { <g></g> }
+            { contents(name, server, rect, layout) }
+        </g>
+    }
+}
+
+/// Renders the name, notes and values of a server in a picture that is scaled to fit.
+fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
     let Rect { centre: (x, y), size: (width, height) } = rect;
-    let (left, right, top, bottom) = (rect.left(), rect.right(), rect.top(), rect.bottom());
-    let overshoot = if layout.is_narrow { 3.0 } else { 4.0 };
-    let is_log = layout.n_cards > 1;
-    // A long log leaves no space next to the name.
-    let is_above = !is_log || width < 300.0;
     let is_small = width < 100.0;
-    let is_crowded = is_crowded(rect, layout);
-    let font_size = if is_crowded {
-        18.0
+    let font_size = match is_small {
+        true => (height * 0.48).min(20.0),
+        false => (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 }),
+    };
+    let name_at = if rect.is_flat() {
+        (rect.left() + width * 0.22, y + font_size * 0.35)
     } else if is_small {
-        (height * 0.48).min(20.0)
+        (rect.left() + 17.0, rect.top() + 22.0)
     } else {
-        (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 })
-    };
-    let name_x = if is_crowded {
-        left + 15.0
-    } else if rect.is_flat() && !is_log {
-        left + width * 0.22
-    } else if is_small && !is_log {
-        left + 17.0
-    } else {
-        left + if layout.is_narrow { 17.0 } else { 32.0 }
-    };
-    let name_y = match (is_small, notes.is_empty() || !is_above) {
-        (true, _) if rect.is_flat() && !is_log => y + font_size * 0.35,
-        _ if is_small || is_crowded => top + 22.0,
-        (_, true) => y + font_size * 0.35,
-        (_, false) => y + font_size * 0.55,
+        let inset = if layout.is_narrow { 17.0 } else { 32.0 };
+        (rect.left() + inset, y + font_size * if notes.is_empty() { 0.35 } else { 0.55 })
     };
     let note = |(nth, text): (usize, &String)| {
-        let is_tight = layout.is_narrow || width < 130.0 || is_crowded;
-        let size = if is_tight { 14.0 } else { 17.0 };
-        let (note_x, note_y) = match is_above {
-            _ if is_crowded => (left + 27.0, name_y),
-            false => {
-                (name_x + font_size * 0.7, y + 6.0 + (nth as f64 - (notes.len() as f64 - 1.0) / 2.0) * (size + 3.0))
-            }
-            true => (left + if is_tight { 9.0 } else { 16.0 }, top + size + 4.0 + nth as f64 * (size + 2.0)),
-        };
+        let (inset, size) = if layout.is_narrow || width < 130.0 { (9.0, 14.0) } else { (16.0, 17.0) };
         let class = if server.is_leader && nth == 0 { "note leads" } else { "note" };
-        html! { <text key={nth} {class} x={coord(note_x)} y={coord(note_y)} font-size={coord(size)}>{ text.clone() }</text> }
+        label(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, text.clone())
     };
-    let clear_of_name = name_x + font_size * 0.4 + height / 4.0;
-    let (crack_x, crack_height) = match () {
-        () if height > 2.0 * width => (x, width),
-        // A log fills the box, and its entries are what the reader wants to see.
-        () if layout.n_cards > 1 && width >= 100.0 => (rect.right() - 2.0, height * 0.7),
-        () => (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height),
+    let clear_of_name = name_at.0 + font_size * 0.4 + height / 4.0;
+    let (crack_x, crack_height) = match height > 2.0 * width {
+        true => (x, width),
+        false => (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height),
     };
-    let class = classes!("server", server.is_down.then_some("down"));
     html! {
-        <g key={index} {class}>
-            if server.is_leader && !server.is_down {
-                <rect class="halo" x={coord(left - 7.0)} y={coord(top - 7.0)} width={coord(width + 14.0)} height={coord(height + 14.0)}
-                    rx="6" />
-            } else {
-                <g></g>
-            }
-            <rect class="fill" x={coord(left)} y={coord(top)} width={coord(width)} height={coord(height)} />
-            <path class="thin" d={format!("M{} {}H{}M{} {}V{}", coord(left - overshoot), coord(top), coord(right + overshoot), coord(left),
-                coord(top - overshoot), coord(bottom + overshoot))} />
-            <path class="thick" d={format!("M{} {}H{}M{} {}V{}", coord(left - overshoot), coord(bottom), coord(right + overshoot), coord(right),
-                coord(top - overshoot), coord(bottom + overshoot))} />
-            if server.is_down {
-                <path class="hatch" d={hatching(rect)} />
-            } else {
-                <g></g>
-            }
-            <text class="name" x={coord(name_x)} y={coord(name_y)} font-size={coord(font_size)}>{ layout.name(Participant::Server(index as u8)) }</text>
+        <>
+            { label("name", name_at, font_size, name) }
             <g>{ for notes.iter().enumerate().map(note) }</g>
-            <g class="held">{ stored_values(server, rect, layout) }</g>
-            if server.is_down {
-                { crack((crack_x, y), crack_height / 50.0, 0.0) }
-            } else {
-                <g></g>
-            }
-        </g>
+            <g class="held">{ stored_values(server, rect) }</g>
+            <g>{ for server.is_down.then(|| crack((crack_x, y), crack_height / 50.0, 0.0)) }</g>
+        </>
     }
 }
 
@@ -154,90 +120,30 @@ pub fn hatching(rect: Rect) -> String {
     (1..((width + height) / SPACING).ceil() as u32).map(line).collect()
 }
 
-/// Renders a server's data: one large value card, or its log with gaps.
-fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+/// Renders a server's data: one large value card, or two siblings.
+fn stored_values(server: &ServerView, rect: Rect) -> Html {
     let Rect { centre: (x, y), size: (width, height) } = rect;
-    if layout.n_cards <= 1 {
-        let cards: Vec<ValueCard> = server.cards.iter().copied().flatten().collect();
-        // Clear of the name and of the menu button.
-        let (at, space) = match (rect.is_flat(), width < 100.0) {
-            (true, _) => {
-                let space = (height - 12.0).min(width * 0.48);
-                ((rect.right() - 5.0 - space / 2.0, y), space)
-            }
-            (false, true) => ((x, y + 14.0), 40.0),
-            (false, false) => {
-                let space = (height - 18.0).min(54.0).min(width * 0.4);
-                (((x + width * 0.11).min(rect.right() - 26.0 - space / 2.0), y), space)
-            }
-        };
-        return match cards[..] {
-            [] => html! { <g></g> },
-            [only] => card(at, only, space),
-            [first, second, ..] => html! {
-                <>
-                    { card((at.0 - space * 0.42, at.1), first, space * 0.78) }
-                    { card((at.0 + space * 0.42, at.1), second, space * 0.78) }
-                </>
-            },
-        };
-    }
-    log_entries(&server.cards, rect, layout)
-}
-
-/// Returns the last `n` slots of a log. If they are all gaps, the first shows the server's newest entry.
-fn last_slots(slots: &[Option<ValueCard>], n: usize) -> Vec<Option<ValueCard>> {
-    let mut last = slots[slots.len().saturating_sub(n)..].to_vec();
-    if last.iter().all(Option::is_none)
-        && let Some(first) = last.first_mut()
-    {
-        *first = slots.iter().copied().flatten().last();
-    }
-    last
-}
-
-fn log_entries(slots: &[Option<ValueCard>], rect: Rect, layout: &ClusterLayout) -> Html {
-    let Rect { centre: (_, y), size: (width, height) } = rect;
-    let is_crowded = is_crowded(rect, layout);
-    let slots = last_slots(slots, if width < 100.0 { 2 } else { layout.n_cards });
-    let n_cards = if width < 100.0 { 2.0 } else { layout.n_cards as f64 };
-    let (gap, edge) = if layout.is_narrow { (4.0, if is_crowded { 5.0 } else { 8.0 }) } else { (6.0, 12.0) };
-    let space = match () {
-        () if is_crowded => width - 2.0 * edge + gap,
-        () if width < 150.0 => width * 0.7,
-        () if width < 300.0 => width * 0.76,
-        () => width * 0.66,
-    };
-    let size = ((space - gap * n_cards) / n_cards).min(height * if layout.is_narrow { 0.5 } else { 0.48 });
-    let step = size + gap;
-    let render_slot = |(nth, entry): (usize, &Option<ValueCard>)| {
-        let at = (
-            rect.right() - edge - size / 2.0 - (n_cards - 1.0 - nth as f64) * step,
-            y + height * if is_crowded { 0.17 } else { 0.1 },
-        );
-        match entry {
-            Some(entry) => html! { <g key={nth}>{ card(at, *entry, size) }</g> },
-            None => html! {
-                <rect key={nth} class="hole" x={coord(at.0 - size / 2.0)} y={coord(at.1 - size / 2.0)} width={coord(size)}
-                    height={coord(size)} rx="3" />
-            },
+    let cards: Vec<ValueCard> = server.cards.iter().copied().flatten().collect();
+    // Clear of the name and of the menu button.
+    let (at, space) = match (rect.is_flat(), width < 100.0) {
+        (true, _) => {
+            let space = (height - 12.0).min(width * 0.48);
+            ((rect.right() - 5.0 - space / 2.0, y), space)
+        }
+        (false, true) => ((x, y + 14.0), 40.0),
+        (false, false) => {
+            let space = (height - 18.0).min(54.0).min(width * 0.4);
+            (((x + width * 0.11).min(rect.right() - 26.0 - space / 2.0), y), space)
         }
     };
-    html! { <>{ for slots.iter().enumerate().map(render_slot) }</> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::viz::cluster::view_model::ValueStyle;
-
-    #[test]
-    fn a_shortened_log_keeps_its_newest_entry() {
-        let shown = |values: [Option<i64>; 4]| {
-            let slots = values.map(|value| Some(ValueCard { value: value?, style: ValueStyle::Committed }));
-            last_slots(&slots, 2).into_iter().map(|slot| slot.map(|card| card.value)).collect::<Vec<_>>()
-        };
-        assert_eq!(shown([Some(1), Some(2), Some(3), Some(4)]), [Some(3), Some(4)]);
-        assert_eq!(shown([Some(1), Some(2), None, None]), [Some(2), None]);
+    match cards[..] {
+        [] => html! { <g></g> },
+        [only] => card(at, only, space),
+        [first, second, ..] => html! {
+            <>
+                { card((at.0 - space * 0.42, at.1), first, space * 0.78) }
+                { card((at.0 + space * 0.42, at.1), second, space * 0.78) }
+            </>
+        },
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::servers::{quorum_tags, server_box};
-use super::{bezier_path, coord, crack};
+use super::{bezier_path, centred, coord, crack, rectangle};
 use crate::ui::memo::memo;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Rect, bezier_point};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
@@ -34,26 +34,28 @@ fn separate(points: impl Iterator<Item = Option<(f64, f64)>>, distance: f64) -> 
 
 /// Renders the links, sites and servers, which change only on events.
 pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
-    let scale = if layout.is_narrow { 0.82 } else { 1.05 };
-    let is_dense = layout.links.len() > DENSE_FROM;
-    let crack_scale = scale * if is_dense { 0.4 } else { 0.8 };
-    let cut_at = layout.links.iter().zip(&snapshot.is_link_down);
-    let cracks =
-        separate(cut_at.map(|(link, is_cut)| is_cut.then(|| bezier_point(link.curve, 0.5))), CRACK_ROOM * crack_scale);
+    let is_dense = layout.links.iter().filter(|link| !link.is_quiet).count() > DENSE_FROM;
+    let crack_scale = layout.symbol_scale() * if is_dense { 0.5 } else { 0.8 };
+    let crack_at = |(index, link): (usize, &LinkCurve)| {
+        let is_cut = snapshot.is_link_down[index] && snapshot.shows_link(layout, index);
+        (is_cut && !snapshot.is_across_rift(layout, link)).then(|| link.mark())
+    };
+    let cracks = separate(layout.links.iter().enumerate().map(crack_at), CRACK_ROOM * crack_scale);
     let line = |(index, link): (usize, &LinkCurve)| {
         let d = bezier_path(link.curve);
         if !snapshot.is_link_down[index] {
-            let (x, y) = bezier_point(link.curve, 0.5);
+            let (x, y) = link.mark();
             let grip = link.can_partition.then(|| {
-                html! { <circle class="grip" cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "4" } else { "5" }} /> }
+                html! { <circle class="grip" cx={coord(x)} cy={coord(y)} r={coord(4.8 * layout.symbol_scale())} /> }
             });
             return html! { <g key={index}><path class="cable" {d} />{ for grip }</g> };
         }
-        let (middle, next) = (bezier_point(link.curve, 0.5), bezier_point(link.curve, 0.53));
+        let middle = link.mark();
+        let next = bezier_point(link.curve, link.mark_at + 0.03);
         let angle = (next.1 - middle.1).atan2(next.0 - middle.0) * 180.0 / PI - 18.0;
         html! {
             <g key={index}>
-                <path class="cable" pathLength="100" stroke-dasharray="44 12 44" {d} />
+                <path class="cable severed" {d} />
                 { for cracks[index].map(|at| crack(at, crack_scale, angle)) }
             </g>
         }
@@ -71,7 +73,7 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
     let server = |(index, (server, rect)): (usize, (&ServerView, &Rect))| {
         let all = layout.clone();
         let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
-        let deps = (index, server.clone(), *rect, tags, (layout.is_narrow, layout.n_cards, layout.server_names));
+        let deps = (index, server.clone(), *rect, tags, (layout.is_narrow, layout.style, layout.server_names));
         let server = memo(deps, move |(index, server, rect, tags, _)| {
             html! {
                 <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
@@ -85,13 +87,22 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
         <g class={classes!(is_dense.then_some("dense"))}>
             <g>{ for layout.sites.iter().map(site) }</g>
             <path class="cable" d={layout.stems.clone()} />
-            <g>{ for layout.links.iter().enumerate().map(line) }</g>
+            <g>{ for layout.links.iter().enumerate().filter(|(index, _)| snapshot.shows_link(layout, *index)).map(line) }</g>
+            <g>{ for layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| rift.view(*state)) }</g>
+            <g>{ for layout.arms.iter().map(|rect| arm(*rect, layout)) }</g>
             <g>{ for layout.ports.iter().enumerate().map(|(key, (x, y))| {
                 html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
             }) }</g>
             <g>{ for snapshot.servers.iter().zip(&layout.servers).enumerate().map(server) }</g>
         </g>
     }
+}
+
+/// Renders a coordinator's arm, whose inner end lies under its server and a badge.
+fn arm(rect: Rect, layout: &ClusterLayout) -> Html {
+    let x = rect.centre.0 + 7.0_f64.copysign(rect.centre.0 - layout.size.0 / 2.0);
+    let word = if layout.is_narrow { "via" } else { "coordinator" };
+    html! { <g class="arm">{ rectangle("", rect, 5.0) }{ centred("", (x, rect.centre.1 - 0.5), 13.0, word) }</g> }
 }
 
 #[cfg(test)]

@@ -10,9 +10,10 @@ use yew::prelude::*;
 use super::{Holding, Holdings, RecordedCluster};
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::to_endpoint;
-use crate::viz::cluster::draw::{coord, text_card, value_area, value_class};
+use crate::viz::cluster::draw::{card_grid, coord, label, value_area};
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
-use crate::viz::cluster::view_model::ValueStyle;
+use crate::viz::cluster::snapshot::ClusterSnapshot;
+use crate::viz::cluster::view_model::{ServerView, TextCard, ValueStyle};
 use crate::viz::fault_state::{ClusterState, ReplicaState};
 use crate::viz::strings;
 
@@ -20,20 +21,9 @@ use crate::viz::strings;
 const WRITES_MAX: usize = 100;
 /// The most links that get a note each.
 const NOTES_MAX: usize = 4;
-/// The least height of a row of stored values.
-const ROW_MIN: f64 = 16.0;
-
-/// A server's note and stored values.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ServerText {
-    note: String,
-    is_up: bool,
-    is_leader: bool,
-    values: Vec<(String, ValueStyle)>,
-}
 
 /// Describes every server at `at`.
-pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterState, at: Tick) -> Vec<ServerText> {
+pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterState, at: Tick) -> Vec<ServerView> {
     let recording = cluster.index.recording();
     let aged = |line| Some((key_of(line), written_at(recording, line, at)?));
     let ages: Vec<Vec<_>> =
@@ -51,7 +41,7 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
                 Some((key, _)) if newest(&ages[server..=server], key) < newest(&ages, key) => ValueStyle::Stale,
                 _ => ValueStyle::Latest,
             };
-            (cluster.without_only_key(line).to_owned(), style)
+            TextCard::new(cluster.without_only_key(line), style)
         };
         let values = holdings.get(server).map(|lines| lines.iter().zip(&ages[server]).map(value).collect());
         let is_spare = cluster.first_spare.is_some_and(|first| server >= usize::from(first));
@@ -60,9 +50,10 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
             .map(|term| if has_elections { strings::leader(term) } else { strings::LEADER.to_owned() })
             .or(is_spare.then(|| "spare".to_owned()));
         let notes: Vec<String> = role.into_iter().chain(strings::fault_labels(replica)).collect();
-        ServerText {
-            note: if replica.is_up { notes.join(" · ") } else { String::new() },
-            is_up: replica.is_up,
+        ServerView {
+            notes: if replica.is_up { notes } else { Vec::new() },
+            cards: Vec::new(),
+            is_down: !replica.is_up,
             is_leader: replica.term.is_some(),
             values: values.unwrap_or_default(),
         }
@@ -89,11 +80,23 @@ fn written_at(recording: &dyn Recording, line: &str, at: Tick) -> Option<Tick> {
 }
 
 /// Renders the servers' texts and the links' markers.
-pub fn render(layout: &Rc<ClusterLayout>, servers: Vec<ServerText>, state: &ClusterState) -> Html {
-    let markers =
-        layout.links.iter().enumerate().filter_map(|(index, link)| Some((index, link_marker(layout, link, state)?)));
+pub fn render(
+    layout: &Rc<ClusterLayout>,
+    servers: Vec<ServerView>,
+    snapshot: &ClusterSnapshot,
+    state: &ClusterState,
+) -> Html {
+    let is_marked = |(index, link): &(usize, &LinkCurve)| {
+        snapshot.shows_link(layout, *index) && !snapshot.is_across_rift(layout, link)
+    };
+    let markers = layout
+        .links
+        .iter()
+        .enumerate()
+        .filter(is_marked)
+        .filter_map(|(index, link)| Some((index, link_marker(layout, link, state)?)));
     memo((layout.clone(), servers, markers.collect::<Vec<_>>()), |(layout, servers, markers)| {
-        let server = |(text, rect): (&ServerText, &Rect)| {
+        let server = |(text, rect): (&ServerView, &Rect)| {
             memo((text.clone(), *rect, layout.clone()), |(text, rect, layout)| server(text, *rect, layout))
         };
         html! {
@@ -110,9 +113,7 @@ type Marker = (String, f64);
 
 /// Renders each link's note. So many that they would cover each other become one, in the corner of the picture.
 fn link_notes(layout: &ClusterLayout, markers: &[(usize, Marker)]) -> Html {
-    let note = |class: &'static str, (x, y): Point, text: String| {
-        html! { <text {class} x={coord(x)} y={coord(y)} font-size="13">{ text }</text> }
-    };
+    let note = |class: &'static str, at: Point, text: String| label(class, at, layout.small_font(), text);
     let on_link = |(index, (text, along)): &(usize, Marker)| {
         let (x, y) = bezier_point(layout.links[*index].curve, *along);
         note("link-note", (x, y - 18.0), text.clone())
@@ -125,56 +126,37 @@ fn link_notes(layout: &ClusterLayout, markers: &[(usize, Marker)]) -> Html {
     }
 }
 
-/// Describes a link that is cut in one direction only, or that holds messages.
+/// Describes a link that is cut in one direction only, or that holds messages. In a lab's own picture, the held messages
+/// say so themselves.
 fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -> Option<Marker> {
     let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
+    let is_held = |from, to| state.is_held(from, to) && !layout.is_in_pixels();
     let describe = |word: &str, directions: (bool, bool)| {
         let (from, to) = if directions.0 { link.ends } else { (link.ends.1, link.ends.0) };
         (directions.0 != directions.1).then(|| format!("{} → {} {word}", layout.name(from), layout.name(to)))
     };
-    let held = (state.is_held(a, b), state.is_held(b, a));
+    let held = (is_held(a, b), is_held(b, a));
     let cut = describe("cut", (state.is_cut(a, b), state.is_cut(b, a))).map(|text| (text, 0.5));
     // Held messages wait near their receiver.
     cut.or_else(|| Some((describe("held", held)?, if held.0 { 0.3 } else { 0.7 })))
         .or_else(|| held.0.then(|| ("held".to_owned(), 0.5)))
 }
 
-fn server(text: &ServerText, rect: Rect, layout: &ClusterLayout) -> Html {
+fn server(text: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let area = value_area(rect, layout.is_narrow);
-    let n_rows = ((area.size.1 / ROW_MIN) as usize).max(1);
-    let longest = text.values.iter().map(|(value, _)| value.chars().count()).max().unwrap_or_default();
-    let n_fitting = ((area.size.0 / (longest as f64 * 6.5 + 12.0)) as usize).max(1);
-    // Short siblings stand side by side, and longer values take a row each while there are enough rows.
-    let n_columns = match longest <= 2 {
-        true => text.values.len().clamp(1, n_fitting),
-        false => text.values.len().div_ceil(n_rows).clamp(1, n_fitting),
-    };
-    let mut cards: Vec<(String, &'static str)> =
-        text.values.iter().map(|(value, style)| (value.clone(), value_class(*style))).collect();
-    let n_max = n_rows * n_columns;
-    if cards.len() > n_max {
-        cards.truncate(n_max - 1);
-        let n_hidden = text.values.len() - cards.len();
-        cards.push((if n_max == 1 { format!("{n_hidden} values") } else { strings::more(n_hidden) }, "value more"));
-    }
-    let cell = (area.size.0 / n_columns as f64, area.size.1 / cards.len().div_ceil(n_columns).max(1) as f64);
-    let card = |(nth, (value, class)): (usize, &(String, &'static str))| {
-        let x = area.left() + cell.0 * ((nth % n_columns) as f64 + 0.5);
-        let y = area.top() + cell.1 * ((nth / n_columns) as f64 + 0.5);
-        text_card((x, y), value, class, (cell.0 - 3.0, (cell.1 - 3.0).min(42.0)))
-    };
+    let note = text.notes.join(" · ");
     let font_size = if layout.is_narrow || rect.is_flat() { 13.0 } else { 16.0 };
-    let half_note = text.note.chars().count() as f64 * font_size * 0.27;
+    let half_note = note.chars().count() as f64 * font_size * 0.27;
     let note_x = rect.centre.0.min(layout.size.0 - half_note - 2.0).max(half_note + 2.0);
     // The menu button of a flat box is above it.
     let note_y = if rect.is_flat() { rect.bottom() + 18.0 } else { rect.top() - 11.0 };
-    let all: Vec<&str> = text.values.iter().map(|(value, _)| value.as_str()).collect();
+    let all: Vec<&str> = text.values.iter().map(|card| card.text.as_str()).collect();
     html! {
-        <g class={classes!("stored", (!text.is_up).then_some("down"))}>
+        <g class={classes!("stored", text.is_down.then_some("down"))}>
             <title>{ if all.is_empty() { "No value".to_owned() } else { all.join(", ") } }</title>
             <text class={classes!("link-note", text.is_leader.then_some("leads"))} x={coord(note_x)} y={coord(note_y)}
-                font-size={coord(font_size)}>{ text.note.clone() }</text>
-            <g>{ for cards.iter().enumerate().map(card) }</g>
+                font-size={coord(font_size)}>{ note }</text>
+            <g>{ card_grid(&text.values, area, 42.0) }</g>
         </g>
     }
 }

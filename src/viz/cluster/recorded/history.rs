@@ -9,9 +9,11 @@ use faultline_model::trace::{DeliveryStatus, Event, EventKind};
 use super::RecordedCluster;
 use crate::viz::captions::{event_caption, message_sentence, result_sentence};
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
+use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::Term;
-use crate::viz::cluster::view_model::{ClientResult, NEVER, OpStatus, THEN_LOST};
+use crate::viz::cluster::view_model::{ClientResult, MessageGlyph, OpStatus, Participant, THEN_LOST};
+use crate::viz::narrated::{Narrated, Symbol};
 
 /// The width of the history chart's plot, wide and narrow, in SVG units.
 const PLOT_WIDTHS: [f64; 2] = [680.0, 300.0];
@@ -64,19 +66,40 @@ impl RecordedCluster {
     /// Returns a sentence about the latest event, unless an anomaly or a failure is still the subject. The sentence may
     /// link a glossary term.
     pub fn caption(&self, instant: &Instant) -> Option<String> {
-        let (event, recording) = (self.index.latest_event(instant.at)?, self.index.recording());
+        let event = self.index.latest_event(instant.at)?;
+        if self.is_housekeeping(event, instant) {
+            self.brief_caption(instant)
+        } else {
+            Some(self.describe(event, instant))
+        }
+    }
+
+    /// Returns whether an event is a message that no client waits for, and that ends the run or moves no value.
+    fn is_housekeeping(&self, event: &Event, instant: &Instant) -> bool {
+        let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { return false };
+        let symbol = Narrated::of(self.index.recording()).map(|narrated| narrated.trace.symbol(message));
+        let is_routine = matches!(symbol, Some(Symbol::Glyph(MessageGlyph::Ack | MessageGlyph::Heartbeat)));
+        let is_idle = !instant.results().is_empty()
+            && !self.index.recording().operations().is_empty()
+            && instant.latest_pending().is_none();
+        // Between sites, the replication that follows the responses is the subject.
+        is_idle && self.sites.is_none() && (is_routine || instant.at >= self.index.end())
+    }
+
+    fn describe(&self, event: &Event, instant: &Instant) -> String {
+        let recording = self.index.recording();
         let returned = match event.what {
             EventKind::Returned(op) => recording.operations().get(op.0 as usize),
             _ => None,
         };
-        Some(match self.current_problem(instant).or(returned) {
+        match self.current_problem(instant).or(returned) {
             Some(operation) if self.is_anomalous_read(operation) => self.account(operation) + &self.naming(operation),
             Some(operation) => self.account(operation),
             None => match self.message_that_outlasts(event, instant.at) {
                 Some(message) => message_sentence(recording, message) + ".",
                 None => event_caption(recording, event) + ".",
             },
-        })
+        }
     }
 
     /// If `event` sent a message that has arrived by `at`, returns the latest one that the picture still shows moving.
@@ -87,16 +110,17 @@ impl RecordedCluster {
         self.index.in_flight(at).into_iter().rfind(|message| !recording.journey(*message).was_held)
     }
 
-    /// Like [`Self::caption`], but keeps to the last response while no request is open and nothing else has been done.
+    /// Like [`Self::caption`], but tells only of requests, results, faults and new leaders.
     pub fn brief_caption(&self, instant: &Instant) -> Option<String> {
-        let operations = self.index.recording().operations();
-        let started = operations.iter().take_while(|operation| operation.invoked <= instant.at);
-        let last = started.map(|operation| operation.returned.unwrap_or(NEVER)).max().unwrap_or(NEVER);
-        let is_idle = last <= instant.at && self.index.steps_until(instant.at).all(|(at, _)| at <= last);
-        match operations.iter().rfind(|operation| is_idle && operation.returned == Some(last)) {
-            Some(operation) if self.current_problem(instant).is_none() => Some(self.account(operation)),
-            _ => self.caption(instant),
-        }
+        let events = self.index.recording().events();
+        let so_far = &events[..events.partition_point(|event| event.at <= instant.at)];
+        let is_milestone = |event: &&Event| {
+            matches!(
+                event.what,
+                EventKind::Invoked(_) | EventKind::Returned(_) | EventKind::Step(_) | EventKind::Leads { .. }
+            )
+        };
+        Some(self.describe(so_far.iter().rfind(is_milestone)?, instant))
     }
 
     /// Returns an anomalous read, or else a failed request, that nothing has followed but the protocol's own messages.
@@ -127,6 +151,27 @@ impl RecordedCluster {
     fn account(&self, operation: &Operation) -> String {
         let own = self.explanations.get(operation.id.0 as usize).cloned().flatten();
         own.unwrap_or_else(|| result_sentence(self.index.recording(), operation) + ".")
+            + &self.missing_item(operation).unwrap_or_default()
+    }
+
+    /// Names an acknowledged addition that a read of a set lacks.
+    fn missing_item(&self, read: &Operation) -> Option<String> {
+        if read.action != Command::Read || !read.outcome.is_done() {
+            return None;
+        }
+        let has = |item| {
+            read.outcome.seen().iter().any(|seen| matches!(&seen.value, Value::Set(items) if items.contains(item)))
+        };
+        let earlier = self.index.recording().operations()[..read.id.0 as usize]
+            .iter()
+            .rev()
+            .filter(|other| other.key == read.key);
+        earlier.take_while(|other| !matches!(other.action, Command::Write(_))).find_map(|add| {
+            let Command::Add(item) = &add.action else { return None };
+            let was_saved = add.outcome.is_done() && add.returned <= Some(read.invoked);
+            let client = participant_name(Participant::Client(add.client));
+            (was_saved && !has(item)).then(|| format!(" It lacks the {item} that {client} added."))
+        })
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.

@@ -1,12 +1,10 @@
-//! A layout for any number of servers and clients: servers on an ellipse between the clients, on two sides of a
-//! partition, or grouped by site.
+//! A layout for any number of servers and clients: servers on an ellipse between the clients, or grouped by site.
 
 use std::f64::consts::{PI, TAU};
 
 use faultline_model::network::Sites;
 
 use super::routing::{label_spot, route};
-use super::two_sides::TwoSides;
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect, bezier_point};
 use crate::viz::cluster::view_model::Participant;
@@ -24,8 +22,6 @@ const SITE_NAMES: [&str; 9] = [
 ];
 /// Height of a row of compact clients, including their labels.
 const CLIENT_ROW: f64 = 74.0;
-/// Width of the clients beside two sides of servers.
-const CLIENT_COLUMN: f64 = 194.0;
 /// With up to this many servers, every pair has a link that can be pressed.
 const FULL_MESH_MAX: u8 = 5;
 /// With more servers than this, links are straight.
@@ -37,8 +33,6 @@ pub struct Census {
     pub n_servers: u8,
     pub n_clients: u8,
     pub sites: Option<Sites>,
-    /// If set, the servers before this one face the others across a gap. Even clients are on their side.
-    pub split: Option<u8>,
 }
 
 /// The space available to one system.
@@ -76,14 +70,12 @@ pub fn general_layout(
     format: Format,
     is_used: &dyn Fn(Participant, Participant) -> bool,
 ) -> ClusterLayout {
-    let mut layout = ClusterLayout { is_narrow: format != Format::Wide, n_cards: 1, ..ClusterLayout::default() };
+    let mut layout = ClusterLayout { is_narrow: format != Format::Wide, ..ClusterLayout::default() };
     let sites = census.sites.filter(|sites| sites.n > 1);
-    let sides = census.split.map(|split| TwoSides::new(census.n_servers, split, format));
-    let seats = match (sites, sides, format) {
+    let seats = match (sites, format) {
         (Some(sites), ..) => place_at_sites(&mut layout, census, sites, format),
-        (None, Some(sides), _) => place_on_sides(&mut layout, census, sides, format),
-        (None, None, Format::Wide) => place_wide(&mut layout, census),
-        (None, None, Format::Upright(width)) => place_upright(&mut layout, census, width),
+        (None, Format::Wide) => place_wide(&mut layout, census),
+        (None, Format::Upright(width)) => place_upright(&mut layout, census, width),
     };
     layout.clients = seats.iter().map(|seat| Some(seat.slot)).collect();
     layout.label_spots = (0..).zip(&seats).map(|(client, seat)| (Anchor::Client(client), Some(seat.label))).collect();
@@ -99,9 +91,8 @@ pub fn general_layout(
         let is_client = matches!(from, Participant::Client(_));
         let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small && sites.is_none());
         for (to, to_rect) in servers.iter().copied().filter(|(to, _)| is_linked(*to)) {
-            let can_partition = is_small || is_client || sites.is_some() || sides.is_some();
-            let curve = sides.and_then(|sides| sides.link((from, from_rect), (to, to_rect)));
-            let curve = curve.unwrap_or_else(|| route(from_rect, to_rect, avoided, layout.size));
+            let can_partition = is_small || is_client || sites.is_some();
+            let curve = route(from_rect, to_rect, avoided, layout.size);
             layout.add_link(from, to, curve, can_partition);
         }
         if is_client && layout.links.last().is_some_and(|link| link.ends.0 == from) {
@@ -113,8 +104,7 @@ pub fn general_layout(
     obstacles.extend(seats.iter().map(|seat| Rect::new(seat.label, (110.0, 24.0))));
     for (index, link) in layout.links.iter().enumerate() {
         let spot = label_spot(bezier_point(link.curve, 0.5), &obstacles, layout.size);
-        // Two sides show their partition without a label, which would cover the few cracks between them.
-        layout.label_spots.push((Anchor::Link(index), spot.filter(|_| sides.is_none())));
+        layout.label_spots.push((Anchor::Link(index), spot));
     }
     layout
 }
@@ -220,25 +210,6 @@ fn seat_above_and_below(census: Census, width: f64, bottom: f64) -> Vec<Seat> {
         seat_in_rows(usize::from(client / 2), n_on_side(census, client), corner, width, is_above)
     };
     (0..census.n_clients).map(seat).collect()
-}
-
-fn place_on_sides(layout: &mut ClusterLayout, census: Census, sides: TwoSides, format: Format) -> Vec<Seat> {
-    let Format::Upright(width) = format else {
-        layout.size = (2.0 * CLIENT_COLUMN + sides.depth(), 400.0);
-        layout.servers = sides.servers((layout.size.0 / 2.0, layout.size.1 / 2.0));
-        return seat_left_and_right(census, layout.size);
-    };
-    let (above, below) = (rows_height(n_on_side(census, 0)), rows_height(n_on_side(census, 1)));
-    // The extra height keeps Ben's name clear of whatever a lab draws below.
-    layout.size = (width, above + sides.depth() + below + 10.0);
-    layout.servers = sides.servers((width / 2.0, above + sides.depth() / 2.0));
-    let mut seats = seat_above_and_below(census, width, above + sides.depth());
-    // Ben usually asks the last server, which is on the right.
-    if let [_, ben] | [_, ben, _] = &mut seats[..] {
-        let y = above + sides.depth() + 29.0;
-        *ben = Seat { label: (width - 248.0, y), ..compact_seat(width - 186.0, y, 184.0, false) };
-    }
-    seats
 }
 
 fn place_at_sites(layout: &mut ClusterLayout, census: Census, sites: Sites, format: Format) -> Vec<Seat> {
@@ -353,14 +324,11 @@ mod tests {
             for (n_servers, n_clients) in
                 (1..=12).flat_map(|n| [1, 2, 4, 9].map(|n_clients| (n, n_clients))).chain([(25, 0)])
             {
-                check(Census { n_servers, n_clients, sites: None, split: None }, format);
-            }
-            for (n_servers, split) in (6..=7).flat_map(|n| (1..n).map(move |split| (n, Some(split)))) {
-                (0..=9).for_each(|n_clients| check(Census { n_servers, n_clients, sites: None, split }, format));
+                check(Census { n_servers, n_clients, sites: None }, format);
             }
             for (n, size) in (2..=4).flat_map(|n| [(n, 1), (n, 3)]) {
                 let sites = Some(Sites { n, size, between: faultline_model::tick::Tick::ZERO });
-                check(Census { n_servers: n * size, n_clients: 2 * n, sites, split: None }, format);
+                check(Census { n_servers: n * size, n_clients: 2 * n, sites }, format);
             }
         }
     }

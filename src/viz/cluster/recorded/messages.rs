@@ -9,7 +9,7 @@ use super::label_symbols::{self, COPY};
 use crate::viz::cluster::draw::{coord, message_glyph, text_card, trail};
 use crate::viz::cluster::hops::to_participant;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
-use crate::viz::cluster::view_model::MessageGlyph;
+use crate::viz::cluster::view_model::{MessageGlyph, Panel};
 use crate::viz::fault_state::ClusterState;
 use crate::viz::names::Names;
 use crate::viz::narrated::{Narrated, Symbol};
@@ -25,12 +25,20 @@ const CROWDED_FROM: usize = 40;
 const N_CARDS_IN_CROWD: usize = 10;
 
 /// Renders the messages that are visible at `at`.
-pub fn render(cluster: &RecordedCluster, layout: &ClusterLayout, state: &ClusterState, at: Tick) -> Html {
+pub fn render(
+    cluster: &RecordedCluster,
+    panel: &Panel,
+    layout: &ClusterLayout,
+    state: &ClusterState,
+    at: Tick,
+) -> Html {
     let n_slots = cluster.index.n_slots();
     let (mut cards, mut dots) = (Vec::new(), String::new());
     for slot in 0..n_slots {
-        let id = cluster.index.message_in_slot(slot, at);
-        let Some(flight) = id.and_then(|id| flight(cluster, layout, state, id, at)) else { continue };
+        let Some(id) = cluster.index.message_in_slot(slot, at) else { continue };
+        // A message stays on its way, even if a later request has rearranged the links.
+        let when_sent = panel.layouts.at(cluster.index.recording().journey(id).sent).map_or(layout, |layout| layout);
+        let Some(flight) = flight(cluster, when_sent, state, id, at) else { continue };
         // A message keeps its slot, so it never changes from one form to the other on its way.
         if n_slots > CROWDED_FROM && slot >= N_CARDS_IN_CROWD && !flight.is_lost && !flight.is_held {
             dots.extend(["M", &coord(flight.position.0), " ", &coord(flight.position.1), "h0"]);
@@ -70,13 +78,19 @@ fn flight<'a>(
     let progress = lost.unwrap_or(at).0.saturating_sub(record.sent.0) as f64 / span;
     let is_link_held = state.is_held(record.from, record.to);
     let is_held = record.was_held && (at >= record.due || is_link_held || state.is_message_held(id));
-    let progress = progress.min(if record.was_held { HELD_AT } else { 1.0 });
+    let held_at = if layout.is_in_pixels() { 0.55 } else { HELD_AT };
+    let progress = progress.min(if record.was_held { held_at } else { 1.0 });
     let [from, .., to] = link.curve;
     let leaves_bubble =
         matches!(record.from, Endpoint::Client(_)) && (from.1 - to.1).abs() > (from.0 - to.0).abs() / 4.0;
-    let progress = if leaves_bubble { CLEAR_OF_BUBBLE + progress * (1.0 - CLEAR_OF_BUBBLE) } else { progress };
-    let (x, y) = bezier_point(link.curve, if is_reversed { 1.0 - progress } else { progress });
+    let progress = if leaves_bubble && !layout.is_in_pixels() {
+        CLEAR_OF_BUBBLE + progress * (1.0 - CLEAR_OF_BUBBLE)
+    } else {
+        progress
+    };
+    let (x, y) = bezier_point(link.curve, link.parameter(progress, is_reversed));
     let position = (x, y + if lost.is_some() { 14.0 } else { 0.0 });
+    let is_link_held = is_link_held && !layout.is_in_pixels();
     Some(Flight { id, link, is_reversed, progress, position, is_lost: lost.is_some(), is_held, is_link_held })
 }
 
@@ -85,9 +99,8 @@ fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -
     let recording = cluster.index.recording();
     let scale = match layout.servers.len() {
         10.. => 0.7,
-        4.. => 0.78,
-        _ if layout.is_narrow => 0.82,
-        _ => 1.05,
+        4.. => layout.symbol_scale().min(0.82),
+        _ => layout.symbol_scale(),
     };
     let label = recording.label(id);
     let (symbol, is_duplicate) = match Narrated::of(recording) {
@@ -104,13 +117,13 @@ fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -
         Symbol::Value(value) | Symbol::Reply(value) => {
             text_card((x, y), cluster.without_only_key(&value), "value", (110.0 * scale, 29.0 * scale))
         }
-        Symbol::Name(name) => text_card((x, y), &name, "value named", (110.0, 21.0 * scale)),
+        Symbol::Name(name) => text_card((x, y), &name, "value named", (110.0, (23.0 * scale).max(17.0))),
     };
     let note = [(is_lost, "lost"), (is_held && !is_link_held, "held"), (is_duplicate, "duplicate")]
         .into_iter()
         .find(|(holds, _)| *holds);
     let note = note.map(|(_, note)| {
-        html! { <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size="13">{ note }</text> }
+        html! { <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size={coord(layout.small_font())}>{ note }</text> }
     });
     html! {
         <g key={id.0} class={classes!(is_lost.then_some("lost"))}>

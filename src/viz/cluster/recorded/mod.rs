@@ -9,7 +9,6 @@ pub mod layout;
 mod messages;
 pub mod routing;
 mod speech;
-mod two_sides;
 pub mod view;
 
 use std::cell::RefCell;
@@ -23,10 +22,11 @@ use self::layout::{Census, Format};
 use super::actions::to_endpoint;
 use super::canvas::{Replay, ReplayFrame};
 use super::labels::Term;
-use super::layout::{ClusterLayout, LinkCurve};
+use super::layout::ClusterLayout;
 use super::requests::Requests;
-use super::view_model::{Panel, ServerView};
-use crate::viz::fault_state::{ClusterState, ReplicaState};
+use super::snapshot::ClusterSnapshot;
+use super::view_model::Panel;
+use crate::viz::fault_state::ClusterState;
 use crate::viz::message_style::MessageStyle;
 use crate::viz::names::Names;
 use crate::viz::playback::trace_index::TraceIndex;
@@ -56,6 +56,8 @@ pub struct Anomaly {
     pub at: Tick,
     /// The name of the anomaly, if known.
     pub term: Option<&'static Term>,
+    /// The write that it missed, or the earlier read that saw more.
+    pub witness: Option<OpId>,
 }
 
 /// A finished run and what is needed to draw it.
@@ -71,14 +73,12 @@ pub struct RecordedCluster {
     pub sites: Option<Sites>,
     /// Servers from this one on are spares, which store only hints.
     pub first_spare: Option<u8>,
-    /// See [`Census::split`].
-    pub split: Option<u8>,
 }
 
 impl RecordedCluster {
     /// Creates a cluster without sites or spares. `violating` lists operations with the time their anomaly appears.
     pub fn new(index: Rc<TraceIndex>, holdings_at: Rc<dyn Fn(Tick) -> Holdings>, violating: &[(OpId, Tick)]) -> Self {
-        let anomalies = violating.iter().map(|&(op, at)| Anomaly { op, at, term: None }).collect();
+        let anomalies = violating.iter().map(|&(op, at)| Anomaly { op, at, term: None, witness: None }).collect();
         RecordedCluster {
             index,
             styles: &[],
@@ -87,7 +87,6 @@ impl RecordedCluster {
             explanations: Rc::default(),
             sites: None,
             first_spare: None,
-            split: None,
         }
     }
 
@@ -100,12 +99,8 @@ impl RecordedCluster {
 
     /// Returns the general layout for this cluster.
     pub fn layout(&self, format: Format) -> ClusterLayout {
-        let census = Census {
-            n_servers: self.index.recording().n_replicas(),
-            n_clients: self.n_clients(),
-            sites: self.sites,
-            split: self.split,
-        };
+        let census =
+            Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients(), sites: self.sites };
         let is_linked = |a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b));
         let server_names = Names::of(self.index.recording()).0;
         ClusterLayout { server_names, ..layout::general_layout(census, format, &is_linked) }
@@ -114,44 +109,47 @@ impl RecordedCluster {
     /// Returns a panel that draws this run.
     pub fn panel(&self, title: &'static str) -> Panel {
         let (cluster, cache) = (self.clone(), RefCell::new(None::<(usize, Rc<Holdings>)>));
-        let replay = move |panel: &Panel, layout: &Rc<ClusterLayout>, at: Tick| {
+        let replay = move |panel: &Panel, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, at: Tick| {
             // Stored values change only on events.
             let n_events = cluster.index.recording().events().partition_point(|event| event.at <= at);
             let cached = cache.take().filter(|(key, _)| *key == n_events);
             let holdings = cached.map_or_else(|| Rc::new((cluster.holdings_at)(at)), |(_, holdings)| holdings);
             cache.replace(Some((n_events, holdings.clone())));
-            cluster.frame(panel, layout, &holdings, at)
+            cluster.frame(panel, layout, snapshot, &holdings, at)
         };
         let requests = Requests::from_operations(self.index.recording().operations());
         let server_names = Names::of(self.index.recording()).0;
         Panel { title, requests, server_names, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
     }
 
-    fn frame(&self, panel: &Panel, layout: &Rc<ClusterLayout>, holdings: &Holdings, at: Tick) -> ReplayFrame {
+    fn frame(
+        &self,
+        panel: &Panel,
+        layout: &Rc<ClusterLayout>,
+        snapshot: &ClusterSnapshot,
+        holdings: &Holdings,
+        at: Tick,
+    ) -> ReplayFrame {
         let state = ClusterState::from_index(&self.index, at);
-        let server = |replica: &ReplicaState| ServerView {
-            is_down: !replica.is_up,
-            is_leader: replica.term.is_some(),
-            ..ServerView::default()
-        };
-        let is_cut = |link: &LinkCurve| {
-            let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
-            state.is_cut(a, b) || state.is_cut(b, a)
-        };
-        let described =
+        let mut servers =
             if panel.servers.is_empty() { annotations::servers(self, holdings, &state, at) } else { Vec::new() };
+        // The general layout's boxes are too small for notes, so the annotations draw what they hold.
+        let mut annotated = Vec::new();
+        if !layout.is_in_pixels() {
+            annotated.clone_from(&servers);
+            servers.iter_mut().for_each(|server| server.notes.clear());
+        }
         let utterance = |client: u8| speech::utterance(self, client, holdings, &state, at);
         ReplayFrame {
-            servers: state.replicas.iter().map(server).collect(),
-            is_link_down: layout.links.iter().map(is_cut).collect(),
+            servers,
             utterances: (0..self.n_clients()).map(utterance).collect(),
-            annotations: annotations::render(layout, described, &state),
-            messages: messages::render(self, layout, &state, at),
+            annotations: annotations::render(layout, annotated, snapshot, &state),
+            messages: messages::render(self, panel, layout, &state, at),
         }
     }
 
     /// Drops the key from `x=7` if the run uses only one key.
-    fn without_only_key<'a>(&self, assignment: &'a str) -> &'a str {
+    pub fn without_only_key<'a>(&self, assignment: &'a str) -> &'a str {
         let operations = self.index.recording().operations();
         let has_one_key = || operations.iter().take(KEYS_SAMPLED).all(|operation| operation.key == operations[0].key);
         let is_only_key =

@@ -1,14 +1,19 @@
 //! What the clients of a finished run say: their request, and then its result.
 
-use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::history::{Command, Operation, Outcome, ReadValue};
+use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
 
-use super::{Holdings, RecordedCluster};
-use crate::viz::cluster::draw::Utterance;
+use super::{Anomaly, Holdings, RecordedCluster};
+use crate::viz::cluster::draw::{Utterance, participant_name};
 use crate::viz::cluster::labels;
-use crate::viz::cluster::view_model::{Expression, Speech, ValueStyle};
+use crate::viz::cluster::view_model::{Expression, Participant, Speech, TextCard, ValueStyle};
 use crate::viz::fault_state::ClusterState;
+use crate::viz::names::Names;
 use crate::viz::narrated::is_timed_out_read;
+
+/// The most characters that fit a bubble's second line.
+const NOTE_MAX: usize = 15;
 
 /// Returns a client's speech bubble at `at`.
 pub fn utterance(
@@ -27,14 +32,15 @@ pub fn utterance(
     // A read that follows a loss shows what is left instead.
     let has_read = is_answered && operation.action == Command::Read && operation.outcome.is_answer();
     if let Some(lost) = lost.as_ref().filter(|_| !has_read) {
-        let speech = Speech::loss();
-        return Utterance { speech, value: Some((cluster.without_only_key(lost).to_owned(), ValueStyle::Anomalous)) };
+        let values = vec![TextCard::new(cluster.without_only_key(lost), ValueStyle::Anomalous)];
+        return Utterance { values, ..Speech::loss().into() };
     }
     let (text, value) = if is_answered { response(cluster, operation) } else { request(cluster, operation) };
     let can_be_wrong =
         matches!(operation.action, Command::Read | Command::Withdraw(_)) && operation.outcome.is_answer();
     let anomaly =
         cluster.anomalies.iter().find(|anomaly| can_be_wrong && anomaly.op == operation.id && anomaly.at <= at);
+    let siblings = if has_read { siblings(cluster, operation) } else { Vec::new() };
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
         (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
@@ -42,13 +48,56 @@ pub fn utterance(
             (Expression::Failed, Some(&labels::LOST_WRITE))
         }
         _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
-        (outcome, _) if outcome.is_answer() => (Expression::Good, None),
+        (outcome, _) if outcome.is_answer() => (Expression::Good, (!siblings.is_empty()).then_some(&labels::SIBLINGS)),
         _ => (Expression::Failed, None),
     };
     let style = if expression == Expression::Bad { ValueStyle::Anomalous } else { ValueStyle::Latest };
+    let values = if siblings.is_empty() { Vec::from_iter(value) } else { siblings };
+    let note =
+        is_answered.then(|| note(cluster, operation, anomaly).or_else(|| forwarding(cluster, operation))).flatten();
     Utterance {
         speech: Speech { term, ..Speech::from_text(text, expression) },
-        value: value.map(|value| (value, style)),
+        values: values.into_iter().map(|value| TextCard::new(value, style)).collect(),
+        note: note.filter(|note| note.chars().count() <= NOTE_MAX).unwrap_or_default(),
+    }
+}
+
+/// Returns the values that a read returned, if there are several.
+fn siblings(cluster: &RecordedCluster, read: &Operation) -> Vec<String> {
+    let text = |seen: &ReadValue| cluster.without_only_key(&format!("{}={}", read.key, seen.value)).to_owned();
+    let mut values: Vec<String> = read.outcome.seen().iter().map(text).collect();
+    values.dedup();
+    if values.len() > 1 { values } else { Vec::new() }
+}
+
+/// Names the server that answered a request, if the client had asked another.
+fn forwarding(cluster: &RecordedCluster, operation: &Operation) -> Option<String> {
+    let recording = cluster.index.recording();
+    let records = recording.journeys();
+    let sent = &records[..records.partition_point(|record| Some(record.sent) <= operation.returned)];
+    let response = sent.iter().rfind(|record| record.to == Endpoint::Client(operation.client))?;
+    let is_forwarded = response.ended == operation.returned && response.from != Endpoint::Replica(operation.replica);
+    is_forwarded.then(|| format!("answered by {}", Names::of(recording).name(response.from)))
+}
+
+/// Says in a few words what is wrong with a result.
+fn note(cluster: &RecordedCluster, operation: &Operation, anomaly: Option<&Anomaly>) -> Option<String> {
+    if let Outcome::Refused { n_answers, n_needed: n_needed @ 1.. } | Outcome::Failed { n_answers, n_needed } =
+        operation.outcome
+    {
+        return Some(format!("got {n_answers}, needs {n_needed}"));
+    }
+    let witness = cluster.index.recording().operations().get(anomaly?.witness?.0 as usize)?;
+    match &witness.action {
+        Command::Read if witness.key != operation.key => Some(format!("after {}={}", witness.key, witness.outcome)),
+        _ if witness.key != operation.key || operation.action != Command::Read => None,
+        Command::Write(value) => Some(format!("should be {value}")),
+        Command::Add(item) => Some(format!("no {item}")),
+        Command::Read if witness.client == operation.client => Some(format!("after seeing {}", witness.outcome)),
+        Command::Read => {
+            Some(format!("after {}’s {}", participant_name(Participant::Client(witness.client)), witness.outcome))
+        }
+        _ => None,
     }
 }
 

@@ -38,12 +38,8 @@ pub fn RecordedView(RecordedViewProps { cluster, playhead, label, on_press }: &R
     let viewport = use_viewport();
     let drawn = use_memo((cluster.index.id(), viewport.is_narrow), |(_, is_narrow)| {
         let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Vec::new());
-        let run = ClusterRun {
-            model: Rc::new(model),
-            actions: Rc::default(),
-            stale_from: NEVER,
-            kind: RunKind::Illustration,
-        };
+        let run =
+            ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
         (run, Rc::new(cluster.layout(Format::for_stage(1, *is_narrow))))
     });
     let stable = use_stable_callback(on_press.clone().unwrap_or_default());

@@ -139,6 +139,16 @@ impl Leaderless {
 }
 
 impl Replica {
+    /// Returns each key with its stored versions, of which there are several only if they are siblings.
+    pub fn stored(&self) -> impl Iterator<Item = (ShortStr, &[Version])> {
+        self.data.iter().map(|(key, versions)| (*key, &**versions))
+    }
+
+    /// Returns the hints, oldest first, each as the replica that it is meant for and its versions.
+    pub fn hints(&self) -> impl DoubleEndedIterator<Item = (u8, &[Version])> {
+        self.hints.iter().map(|hint| (hint.owner, &*hint.versions))
+    }
+
     /// Returns the stored version with the latest timestamp.
     pub fn newest(&self, key: ShortStr) -> Option<&Version> {
         let (_, versions) = self.data.iter().find(|(known, _)| *known == key)?;

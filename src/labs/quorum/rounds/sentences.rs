@@ -5,11 +5,9 @@ use faultline_model::ids::Endpoint;
 use faultline_model::trace::DeliveryStatus;
 
 use super::{MissedWrite, Round, replies};
+use crate::lab_kit::sim::strings::REPLIED_FIRST;
 use crate::ui::format::pluralise;
 use crate::viz::strings::display_name;
-
-/// What follows the name of the server whose reply alone decided a read.
-pub const REPLIED_FIRST: &str = "replied first";
 
 impl Round {
     /// Explains the result of a read or a write, or returns `None` if its replies do not explain it.

@@ -1,7 +1,6 @@
 //! The quorums of a leaderless run, live or finite: who replied to each request, the W and R badges, and the sentence
 //! that explains each result.
 
-mod finite;
 mod marks;
 mod replies;
 mod sentences;
@@ -13,11 +12,9 @@ use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
-pub use self::finite::finite_run;
 pub use self::marks::marks;
 use self::replies::{Reply, owners, senders};
-pub use self::sentences::REPLIED_FIRST;
-use super::narration::violations::all_of;
+use crate::lab_kit::sim::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
 use crate::viz::time_order::sort_by_time;
 
@@ -43,7 +40,7 @@ pub struct QuorumTrace<'a> {
 
 /// A request and the replies that decided it.
 pub struct Round {
-    operation: Operation,
+    pub operation: Operation,
     /// The coordinating server, unless the client coordinates.
     coordinator: Option<u8>,
     /// The number of replies that make the quorum. With votes or sets, that depends on who replies.
@@ -210,7 +207,10 @@ impl QuorumTrace<'_> {
 
     fn text<'v>(&self, values: impl Iterator<Item = &'v Value>) -> String {
         match self.coordinator {
-            Coordinator::Client => values.map(|value| Value::number(Some(value))).max().unwrap_or_default().to_string(),
+            Coordinator::Client => {
+                let values: Vec<&Value> = values.collect();
+                if values.is_empty() { "0".to_owned() } else { all_of(values) }
+            }
             Coordinator::Server { .. } => all_of(values),
         }
     }
@@ -224,7 +224,7 @@ impl Round {
     }
 
     /// Returns whether this is a read whose coordinator asked the replicas, and gave up waiting for them.
-    fn is_timed_out_read(&self) -> bool {
+    pub fn is_timed_out_read(&self) -> bool {
         self.is_read() && !self.is_refused && matches!(self.operation.outcome, Outcome::Refused { .. })
     }
 

@@ -1,4 +1,4 @@
-//! A finite leaderless run with the badges, labels and sentences of a live one.
+//! A finite leaderless run in the picture of a live one, with its badges, labels and sentences.
 
 use std::rc::Rc;
 
@@ -11,21 +11,32 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Setup, World};
 
-use super::{Coordinator, QuorumTrace, Round, marks};
+use super::catch_up::CatchUp;
+use super::layout::cluster_layout;
+use super::rounds::{Coordinator, QuorumTrace, Round, marks};
+use super::settings::QuorumConfig;
+use super::stored::replay;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::system::System;
 use crate::lab_kit::sim::{Experiment, stored_at};
 use crate::viz::captions::result_sentence;
+use crate::viz::cluster::view_model::LabData;
 use crate::viz::narrated::Narrated;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
-pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_narrow: bool) -> FiniteRun {
-    let experiment = Experiment::simulate(protocol, setup, protocol.inner.n);
+pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
+    let protocol = &config.protocol();
+    let setup = &config.setup();
+    let experiment = super::run::experiment(config);
     let recording = &*experiment.recording;
+    let trace = Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run");
+    let mut catch_up = CatchUp::default();
+    catch_up.add_transfers(trace);
+    let servers = replay(config, &experiment, &mut catch_up);
     let rounds = QuorumTrace {
-        trace: Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run"),
+        trace,
         coordinator: Coordinator::Server {
             n: protocol.inner.n,
             own: &own_values(protocol, setup, recording.operations()),
@@ -38,10 +49,19 @@ pub fn finite_run(name: &'static str, protocol: &WithOptions, setup: &Setup, is_
     let timed_out = rounds.iter().filter(|round| round.is_timed_out_read()).map(|round| round.operation.id).collect();
     let (protocol, setup) = (protocol.clone(), setup.clone());
     let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let system = System::new(name, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
-    let mut finite = FiniteRun::new(vec![System { explanations, ..system }], is_narrow);
+    let system = System::new(super::LAB.title, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
+    let mut finite = FiniteRun::with_picture(vec![System { explanations, ..system }], *is_narrow, &|cast| {
+        cluster_layout(cast, config.n, &catch_up, *is_narrow)
+    });
+    let has_column = finite.layouts[0].is_in_pixels();
     let panel = finite.panel_mut(0);
-    (panel.quorums, panel.labels) = marks(&rounds);
+    let (quorums, overlaps) = marks(&rounds);
+    panel.quorums = quorums;
+    panel.labels = catch_up.labels(&overlaps);
+    if has_column {
+        panel.servers = servers;
+        panel.lab_data = LabData::new(catch_up);
+    }
     finite
 }
 
@@ -90,28 +110,29 @@ fn missed_writes(experiment: &Experiment) -> Vec<Option<OpId>> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::protocols::leaderless::Leaderless;
-    use faultline_model::scenario::parse_steps;
 
     use super::*;
+    use crate::lab_kit::page_state::scene;
     use crate::viz::cluster::labels::Anchor;
+    use crate::viz::cluster::snapshot::ClusterSnapshot;
 
     /// Runs a read at C, which has missed the second write.
     fn run(r: u8) -> FiniteRun {
-        let steps = parse_steps("0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x").0;
-        finite_run("", &Leaderless::new(3, r, 2).into(), &Setup { n_clients: 2, steps, ..Setup::default() }, false)
+        let steps = "0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x";
+        finite_run(&(scene::parse(&format!("r={r}&do={steps}")), false))
     }
 
     #[test]
-    fn the_coordinator_is_labelled_and_counts_towards_its_quorum() {
+    fn the_coordinator_has_an_arm_and_counts_towards_its_quorum() {
         let finite = run(2);
         let (panel, end) = (&finite.run.model.panels[0], finite.timeline.end());
         let labels =
             |at| panel.labels.at(at).into_iter().flatten().map(|it| (it.term.text, it.anchor)).collect::<Vec<_>>();
-        assert_eq!(labels(Tick(100_000)), [("coordinator", Anchor::Server(2))]);
+        let layout = panel.layouts.at(Tick(100_000)).expect("a layout");
+        assert!(layout.arms[0].overlaps(layout.servers[2], (0.0, 0.0)));
         assert_eq!(labels(end), [("quorum overlap", Anchor::Server(1))]);
         let quorums = panel.quorums.at(end).expect("quorums");
-        assert_eq!((&quorums.write[..], &quorums.read[..]), (&[0, 1][..], &[1, 2][..]));
+        assert_eq!((&quorums.write[..], &quorums.read[..]), (&[0, 1][..], &[2, 1][..]));
         let expected = "Ben’s read of x returned 2. C returned 1 and B returned 2. Ben keeps the newer value, 2.";
         assert_eq!(finite.run.model.explain_at(2, end), expected);
     }
@@ -127,15 +148,15 @@ mod tests {
 
     #[test]
     fn a_read_is_refused_only_if_its_coordinator_does_not_try() {
-        for (detects_failures, said, unsaid) in [(false, "timed out", "refused"), (true, "refused", "timed out")] {
-            let mut protocol = WithOptions::from(Leaderless::new(3, 2, 2));
-            protocol.options.detects_failures = detects_failures;
-            let steps = parse_steps("0 partition r0 | r1 r2;1 read c0 r0 x").0;
-            let finite = finite_run("", &protocol, &Setup { steps, ..Setup::default() }, false);
+        for (detect, said, unsaid) in [("off", "timed out", "refused"), ("on", "refused", "timed out")] {
+            let query = format!("detect={detect}&do=0 partition r0 | r1 r2;1 read c0 r0 x");
+            let finite = finite_run(&(scene::parse(&query), false));
             let (model, end) = (&finite.run.model, finite.timeline.end());
             let recording = finite.systems[0].index.recording();
             let replay = model.panels[0].replay.as_ref().expect("a finite run");
-            let bubble = replay.0(&model.panels[0], &finite.layouts[0], end).utterances[0].speech.text.to_lowercase();
+            let snapshot = ClusterSnapshot::at(&model.panels[0], &finite.layouts[0], &finite.run.actions, end, end);
+            let bubble =
+                replay.0(&model.panels[0], &finite.layouts[0], &snapshot, end).utterances[0].speech.text.to_lowercase();
             let events = recording.events().iter().map(|event| crate::viz::captions::event_caption(recording, event));
             let labels =
                 (0..recording.journeys().len() as u32).map(|id| recording.label(faultline_model::ids::MessageId(id)));

@@ -1,0 +1,92 @@
+//! A finite single-leader scenario in the picture of a live run, with each server's role and log.
+
+use std::rc::Rc;
+
+use faultline_model::leadership::leadership_intervals;
+use faultline_model::protocols::single_leader::{Entry, Replica};
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+use faultline_model::world::World;
+
+use super::layout::cluster_layout;
+use super::run;
+use super::settings::LeaderConfig;
+use crate::lab_kit::live::{Panel, ServerView, TimeSeries, ValueStyle};
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
+use crate::lab_kit::sim::stored_at;
+use crate::lab_kit::sim::system::System;
+use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+use crate::viz::cluster::view_model::TextCard;
+
+const SPLIT_BRAIN: Term = Term { text: "split brain", id: "split-brain", tone: Tone::Anomaly };
+/// How many of the newest log positions are kept for display.
+const POSITIONS_MAX: usize = 6;
+
+/// Runs a finite scenario.
+pub fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
+    let experiment = run::experiment(config);
+    let recording = experiment.recording.clone();
+    let leaders: Vec<u8> = leadership_intervals(&*recording).iter().map(|interval| interval.replica).collect();
+    let protocol = config.protocol();
+    let setup = config.setup();
+    let mut system =
+        System::new(super::LAB.title, experiment, SINGLE_LEADER, Rc::new(move |at| stored_at(&protocol, &setup, at)));
+    system.names_session_anomalies = true;
+    let mut finite =
+        FiniteRun::with_picture(vec![system], *is_narrow, &|cast| cluster_layout(cast, &leaders, *is_narrow));
+    if finite.layouts[0].is_in_pixels() {
+        add_logs(finite.panel_mut(0), config, &*recording);
+    }
+    finite
+}
+
+/// Replays the run, because a trace does not record the logs.
+fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording) {
+    let protocol = config.protocol();
+    let setup = config.setup();
+    let operations = recording.operations();
+    let has_several_keys = operations.iter().any(|operation| operation.key != operations[0].key);
+    let mut world = World::new(&protocol, &setup);
+    panel.servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
+    let instants = recording.events().chunk_by(|one, other| one.at == other.at).map(|events| events[0].at);
+    for at in std::iter::once(Tick::ZERO).chain(instants) {
+        world.advance(at);
+        let longest = world.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
+        let has_failed_over = world.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));
+        let mut leaders = Vec::new();
+        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+            let role = match replica.leads() {
+                Some(term) if has_failed_over => format!("leader, term {}", term.number),
+                Some(_) => "leader".to_owned(),
+                None if replica.entries().any(|(_, is_applied)| !is_applied) => "not applied yet".to_owned(),
+                None => "follower".to_owned(),
+            };
+            let is_leader = is_up && replica.leads().is_some();
+            if is_leader {
+                leaders.push(Label { term: &SPLIT_BRAIN, anchor: Anchor::Server(server) });
+            }
+            let values = log_cards(replica, longest, has_several_keys);
+            panel.servers[usize::from(server)]
+                .push(at, ServerView { is_down: !is_up, is_leader, notes: vec![role], values, cards: Vec::new() });
+        }
+        panel.labels.push(at, if leaders.len() > 1 { leaders } else { Vec::new() });
+    }
+}
+
+/// Returns the end of a log, with gaps up to the length of the `longest`. An entry is an outline until reads can see it.
+fn log_cards(replica: &Replica, longest: usize, has_several_keys: bool) -> Vec<TextCard> {
+    let card = |(entry, is_applied): (&Entry, bool)| {
+        let text = match &entry.value {
+            Some(value) if has_several_keys => format!("{}={value}", entry.key),
+            Some(value) => value.to_string(),
+            None => "–".to_owned(),
+        };
+        TextCard::new(text, if is_applied { ValueStyle::Committed } else { ValueStyle::Uncommitted })
+    };
+    // A server that is far behind still shows its newest entry.
+    let first = longest.saturating_sub(POSITIONS_MAX).min(replica.entries().count().saturating_sub(1));
+    let mut cards: Vec<TextCard> = replica.entries().skip(first).map(card).collect();
+    cards.resize(longest.min(POSITIONS_MAX), TextCard::gap());
+    cards
+}

@@ -1,0 +1,118 @@
+//! What is inside a server's box in a picture that is laid out in pixels: its name, its notes, and its values or log.
+
+use yew::prelude::*;
+
+use super::cards::{card_grid, fitted_card, pitch};
+use super::{LEGIBLE_FONT_SIZE, centred, crack, rectangle, text_width};
+use crate::viz::cluster::layout::{ClusterLayout, PictureStyle, Rect};
+use crate::viz::cluster::view_model::{ServerView, TextCard};
+
+/// A lower box of a column has its note inside, because there is no room above it.
+const NOTE_ABOVE_FROM: f64 = 30.0;
+/// The height of the line with a log's name and role.
+const HEADER_HEIGHT: f64 = 26.0;
+
+pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+    let counted = server.cards.iter().map(|card| card.map_or_else(TextCard::gap, TextCard::from));
+    let mut cards: Vec<TextCard> = counted.chain(server.values.iter().cloned()).collect();
+    if cards.is_empty() {
+        cards.push(TextCard::gap());
+    }
+    match layout.style {
+        PictureStyle::Logs => name_above_log(name, server, &cards, rect),
+        _ => name_beside_values(name, server, &cards, rect, layout.style == PictureStyle::Column),
+    }
+}
+
+fn name_beside_values(
+    name: &'static str,
+    server: &ServerView,
+    cards: &[TextCard],
+    rect: Rect,
+    has_badges: bool,
+) -> Html {
+    let (width, height) = rect.size;
+    let y = rect.centre.1;
+    let inset = if has_badges { width * 0.12 } else { width * 0.05 };
+    let font_size = (height * 0.56).min(width * 0.19).clamp(13.0, 26.0);
+    let name_end = rect.left() + inset + text_width(name, font_size) * 1.15;
+    let note = server.notes.join(" · ");
+    let is_note_inside = has_badges && height < NOTE_ABOVE_FROM && !note.is_empty();
+    // A spare has no value to miss.
+    let cards = if is_note_inside && cards[0].is_gap() { &[] } else { cards };
+    let left = name_end + 3.0;
+    let right = if is_note_inside { left + 22.0 } else { rect.right() - inset };
+    let area = Rect::new((left.midpoint(right), y), (right - left, height - 6.0));
+    let note = match is_note_inside {
+        true => centred("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note),
+        false => note_pill(note, rect),
+    };
+    html! {
+        <>
+            <g>{ for server.is_down.then(|| crack((rect.right() - inset, y + 3.0), height / 70.0, 0.0)) }</g>
+            { centred("name start", (rect.left() + inset, y), font_size, name) }
+            <g class="held">{ card_grid(cards, area, (height * 0.62).clamp(17.0, 40.0).min(width * 0.34)) }</g>
+            { note }
+        </>
+    }
+}
+
+/// Renders a note on the upper edge of a box.
+fn note_pill(note: String, server: Rect) -> Html {
+    if note.is_empty() {
+        return html! { <g></g> };
+    }
+    let pill = Rect::new((server.centre.0, server.top() - 5.0), (text_width(&note, LEGIBLE_FONT_SIZE) + 12.0, 16.0));
+    html! { <g class="note-pill">{ rectangle("", pill, 8.0) }{ centred("", pill.centre, LEGIBLE_FONT_SIZE, note) }</g> }
+}
+
+/// Renders the newest entries of a log. The first note is the server's role, which stands beside its name if it fits.
+fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rect: Rect) -> Html {
+    let header_y = rect.top() + 16.0;
+    let mut notes = if server.is_down { Vec::new() } else { server.notes.clone() };
+    let has_room = notes.first().is_some_and(|role| text_width(role, LEGIBLE_FONT_SIZE) <= rect.size.0 - 24.0);
+    let role = if has_room { notes.remove(0) } else { String::new() };
+    let height = rect.size.1 - HEADER_HEIGHT - 10.0;
+    let side = height.min(rect.size.0 / 3.0);
+    let room = rect.size.0 - 10.0;
+    let pitch = (pitch(log, height, side) + 2.0).min(room);
+    let entry = |(nth, card): (usize, &TextCard)| {
+        let centre = (rect.left() + 5.0 + pitch * (nth as f64 + 0.5), rect.top() + HEADER_HEIGHT + 1.0 + height / 2.0);
+        fitted_card(card, Rect::new(centre, (pitch - 5.0, height)), side)
+    };
+    let role_class = if server.is_leader { "note leads" } else { "note" };
+    html! {
+        <>
+            { centred("name start", (rect.left() + 6.0, header_y - 1.5), 18.0, name) }
+            { centred(role_class, (rect.left() + 21.0, header_y), LEGIBLE_FONT_SIZE, role) }
+            <g class="held">{ for last_slots(log, (room / pitch) as usize).iter().enumerate().map(entry) }</g>
+            <g>{ for server.is_down.then(|| crack((rect.right() - 2.0, rect.centre.1), 0.8, 0.0)) }</g>
+            { note_pill(notes.join(" · "), rect) }
+        </>
+    }
+}
+
+/// Returns the last `n` slots of a log. If they are all gaps, the first shows the server's newest entry.
+fn last_slots(slots: &[TextCard], n: usize) -> Vec<TextCard> {
+    let mut last = slots[slots.len().saturating_sub(n.max(1))..].to_vec();
+    if last.iter().all(TextCard::is_gap)
+        && let Some(newest) = slots.iter().rfind(|slot| !slot.is_gap())
+    {
+        last[0] = newest.clone();
+    }
+    last
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::cluster::view_model::ValueStyle;
+
+    #[test]
+    fn a_shortened_log_keeps_its_newest_entry() {
+        let log =
+            |texts: &[&str]| texts.iter().map(|text| TextCard::new(text, ValueStyle::Committed)).collect::<Vec<_>>();
+        assert_eq!(last_slots(&log(&["1", "2", "3", ""]), 2), log(&["3", ""]));
+        assert_eq!(last_slots(&log(&["1", "2", "", ""]), 2), log(&["2", ""]));
+    }
+}

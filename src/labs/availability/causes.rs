@@ -47,6 +47,13 @@ pub fn causes(config: &AvailabilityConfig) -> Vec<Cause> {
     if n_explained == config.diagram.structure().groups.len() { causes } else { Vec::new() }
 }
 
+/// Returns whether a common cause links components whose availabilities differ.
+pub fn has_unequal_members(config: &AvailabilityConfig) -> bool {
+    let structure = config.diagram.structure();
+    let down = |instance: usize| rated(config, &structure.instances[instance].name).down;
+    structure.groups.iter().any(|group| group.iter().any(|member| down(*member) != down(group[0])))
+}
+
 /// Returns a component's availability, whatever the cause of its failures.
 pub fn rated(config: &AvailabilityConfig, name: &Name) -> Probability {
     derivation::component(&config.diagram, name, None)

@@ -115,8 +115,10 @@ fn labelled_box((x, y): (i32, i32), vm: &ViewModel, name: String, (class, value)
 
 /// Renders the blocks of the common causes.
 pub fn cause_boxes(vm: &ViewModel) -> Html {
+    let has_room = vm.metrics.component[0] > Metrics::TIGHT.component[0];
+    let name = if has_room { "common cause" } else { "cause" };
     let boxes = vm.cause_boxes.iter().map(|(corner, availability)| {
-        labelled_box(*corner, vm, "common cause".to_owned(), ("value", format::probability(*availability)))
+        labelled_box(*corner, vm, name.to_owned(), ("value", format::probability(*availability)))
     });
     html! { <g class="common-cause">{ for boxes }</g> }
 }

@@ -9,7 +9,7 @@ use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::causes::Cause;
+use super::causes::{Cause, has_unequal_members};
 use super::crashes::{instance_ids, is_single_point_of_failure, survives};
 use super::digits::{in_hours, precise_percent};
 use super::input_mode::InputMode;
@@ -71,7 +71,7 @@ pub fn symbol(config: &AvailabilityConfig) -> &'static str {
 }
 
 pub const BETA_LABEL: &str = "Common cause β, in percent";
-pub const BETA_HINT: &str = "Some failures hit all redundant components at once, such as a power cut, a bad release or an expired certificate. β is their share of each component’s unavailability (Fleming 1975, used in IEC 61508-6).";
+pub const BETA_HINT: &str = "Some failures hit all redundant components at once, such as a power cut, a bad release or an expired certificate. β is their share of each component’s unavailability (Fleming 1975, used in IEC 61508-6). For unequal components it uses their geometric mean, which overstates the harm if they differ greatly.";
 pub const MTTR_LABEL: &str = "Mean time to repair (MTTR)";
 pub const SEED_LABEL: &str = "Seed";
 
@@ -367,12 +367,7 @@ pub fn dependence(dependence: &Dependence, config: &AvailabilityConfig, by_formu
         Dependence::Shared(name) => {
             format!("“{}” is shared", name.replace('_', " "))
         }
-        Dependence::CommonCause => {
-            format!(
-                "A [common cause](term:common-cause) accounts for {}\u{a0}% of each redundant component’s downtime",
-                config.beta
-            )
-        }
+        Dependence::CommonCause => beta_share(config),
     };
     let wrong =
         by_formula.map(|value| format!(" It would give {}.", working::digits(config)(value))).unwrap_or_default();
@@ -391,10 +386,16 @@ pub fn cause_share(config: &AvailabilityConfig, causes: &[Cause], system: Option
         }
         _ => String::new(),
     };
-    format!(
-        "A [common cause](term:common-cause) accounts for {}\u{a0}% of each redundant component’s downtime{share}.",
-        config.beta
-    )
+    format!("{}{share}.", beta_share(config))
+}
+
+/// Says what β is a share of.
+fn beta_share(config: &AvailabilityConfig) -> String {
+    let whole = match has_unequal_members(config) {
+        true => "the geometric mean of its components’ downtimes (an approximation)",
+        false => "each redundant component’s downtime",
+    };
+    format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of {whole}", config.beta)
 }
 
 /// Turns an error from the model into a sentence.
@@ -778,7 +779,10 @@ pub fn gain(component: &ComponentResult, calendar: Calendar) -> String {
 /// Explains β, and says how many groups it applies to.
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
-        0 => format!("{BETA_HINT} This diagram has no redundant group, so β changes nothing."),
+        0 => format!(
+            "{BETA_HINT} Here it changes nothing, because it links only replicas of one component, and single \
+             components in parallel. For two copies of a whole branch, write “1 of 2 (app 99.9% > db 99.5%)”."
+        ),
         n => format!("{BETA_HINT} It applies to {} here.", pluralise(n, "redundant group")),
     }
 }

@@ -47,6 +47,13 @@ pub fn situation(epoch: &Epoch) -> String {
     }
 }
 
+/// Announces the run of a changed design. It names the sizes that follow when there are fewer nodes.
+pub fn restart(epoch: &Epoch) -> String {
+    let replicas = pluralise(epoch.cluster.replication().n.into(), "replica");
+    let zones = pluralise(epoch.cluster.topology().n_zones().into(), "zone");
+    format!("A new run starts, with {replicas} and {zones} per region. {}", situation(epoch))
+}
+
 fn joining(epoch: &Epoch) -> Option<String> {
     let (cluster, topology) = (&epoch.cluster, epoch.cluster.topology());
     let name = node_name(topology.joiner()?.id);

@@ -16,6 +16,7 @@ mod caption;
 mod controls;
 mod exhibit;
 mod frame;
+mod history;
 mod picture;
 mod playable;
 mod playback;

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::brief::condition;
 use super::brief_view::open_brief;
 use super::exhibit::Testing;
+use super::history::history;
 use super::playable::Playable;
 use super::ring_form::{self, RingForm};
 use super::settings::StoreConfig;
@@ -22,7 +23,8 @@ use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::format::time_in_ms;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel};
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
+use crate::viz::playback::Playhead;
 
 pub const LOG: &str = "Log";
 pub const RATES: &str = "Failure rates";
@@ -38,24 +40,24 @@ pub struct StoreTabProps {
     pub layout: LabLayout,
     /// The run in the picture, which may be a drill.
     pub playable: Rc<Playable>,
-    pub at: Tick,
+    pub playhead: Playhead,
     pub testing: Testing,
 }
 
 impl StoreTabProps {
     pub fn epoch(&self) -> &Epoch {
-        self.playable.epoch(self.at)
+        self.playable.epoch(self.playhead.at)
     }
 
     /// Returns the configuration that shows this moment.
     fn moment(&self) -> StoreConfig {
-        let at = Some(self.at).filter(|_| self.testing.exhibit().is_none());
+        let at = Some(self.playhead.at).filter(|_| self.testing.exhibit().is_none());
         StoreConfig { at: at.filter(|at| *at > Tick::ZERO), ..self.session.config.clone() }
     }
 
     /// Returns the latest state in which a node was joining, or else the current one.
     fn latest_join(&self) -> &Epoch {
-        let mut epochs = self.playable.epochs_until(self.at).iter();
+        let mut epochs = self.playable.epochs_until(self.playhead.at).iter();
         epochs.rfind(|epoch| epoch.cluster.topology().joiner().is_some()).unwrap_or(self.epoch())
     }
 }
@@ -76,7 +78,7 @@ static TABS: TabSet<StoreTabProps> = TabSet {
 
 pub fn render_tabs(props: &StoreTabProps) -> Html {
     let layout = props.layout.with_own_goal(open_brief(&props.session, &props.layout, &props.testing));
-    let n_epochs = props.playable.epochs_until(props.at).len();
+    let n_epochs = props.playable.epochs_until(props.playhead.at).len();
     layout.render_tabs(
         props,
         &TABS,
@@ -86,7 +88,7 @@ pub fn render_tabs(props: &StoreTabProps) -> Html {
 }
 
 fn log(props: &StoreTabProps) -> Html {
-    let lines = report::log(&props.playable, props.at);
+    let lines = report::log(&props.playable, props.playhead.at);
     let line = |(at, text): &(Tick, String)| {
         html! { <li><span class="time">{ dynamic_text(time_in_ms(*at)) }</span>{ dynamic_text(text.clone()) }</li> }
     };
@@ -97,10 +99,16 @@ fn log(props: &StoreTabProps) -> Html {
         }
     };
     let omitted = html! { <p class="hint" hidden={lines.len() <= LOG_LINES}>{ "Earlier events are left out." }</p> };
+    let chart = props.layout.is_open(Tab::Run).then(|| history(&props.playable, &props.playhead));
     panel(
         "log-panel",
         LOG,
-        vec![omitted, list, history_link::links(LAB.id, &[("", props.playable.run.operations())], props.at)],
+        vec![
+            chart.unwrap_or_else(placeholder),
+            omitted,
+            list,
+            history_link::links(LAB.id, &[("", props.playable.run.operations())], props.playhead.at),
+        ],
     )
 }
 

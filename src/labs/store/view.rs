@@ -6,7 +6,7 @@ use faultline_model::store::{Change, Client};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::caption::{caption, situation, tally};
+use super::caption::{caption, restart, situation, tally};
 use super::controls::controls;
 use super::exhibit::{Exhibit, use_testing};
 use super::frame::Frame;
@@ -31,9 +31,6 @@ use crate::viz::playback::{Playhead, animated};
 pub const CONTROLS: &str = "Guide and controls";
 /// The keys of the settings whose controls start a new run from the state at the playhead.
 const DESIGN_KEYS: &[&str] = &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region"];
-
-/// Precedes the caption after one of those has changed, until the first read.
-const RESTARTED: &str = "The new design starts again from 0. ";
 
 lazy_view! { static TABS: StoreTabProps = store_tabs::load_tabs(tabs::render_tabs); }
 
@@ -84,7 +81,7 @@ pub fn StoreLab() -> Html {
         current: current.clone(),
         layout: layout.clone(),
         playable: playable.clone(),
-        at: playhead.at,
+        playhead: playhead.clone(),
         testing,
     };
     let slots = PageSlots {
@@ -177,9 +174,7 @@ impl Page {
                 }
                 (None, Some(text)) => text.clone(),
                 (None, None) if is_asking => situation(&frame.epoch),
-                (None, None) if has_restarted && at < first_read => {
-                    RESTARTED.to_owned() + &caption(&playable, &frame, at, tells_all)
-                }
+                (None, None) if has_restarted && at < first_read => restart(&frame.epoch),
                 (None, None) => caption(&playable, &frame, at, tells_all),
             };
             caption_of(dynamic_text(text), true)

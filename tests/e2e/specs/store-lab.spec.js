@@ -113,6 +113,18 @@ test("the availability opens as a block diagram, and the run as a history", asyn
   await expect(page.locator("main")).toContainText(/not linearizable/i);
 });
 
+test("This run charts the results and the presses, and a new design keeps a crash", async ({ page }) => {
+  const lab = await openStore(page, "regions=1&zones=1&nodes=3&n=3&w=all&r=one&do=30 crash B&at=120ms");
+  await lab.tabs.open("This run");
+  const history = page.getByRole("group", { name: /^History of requests/ });
+  await expect(history).toContainText("Crash B");
+  await expect(history.getByRole("button", { name: /write is saved/ })).toHaveCount(1);
+  await expect(history.getByRole("button", { name: /write is refused/ }).first()).toBeVisible();
+  await lab.tabs.open("Settings");
+  await lab.button(/^More.*nodes/i).click();
+  await expect(lab.caption).toContainText("A new run starts, with 3 replicas and 1 zone per region. Node B is down");
+});
+
 test("a lesson's figure takes presses, as the lab does", async ({ page }) => {
   await page.goto("topics/store/");
   const figure = page.locator("#figure-1");

@@ -51,7 +51,7 @@ impl Route {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
             Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
             Route::Course => "Every topic in order: play the story, read the lesson, then answer the cards.".to_owned(),
-            Route::Quiz => "Revise the topics you choose with cards, problems or an exam. Your settings and backups are here too.".to_owned(),
+            Route::Quiz => "Revise the topics you choose with flashcards, problems or an exam. Your settings and backups are here too.".to_owned(),
             Route::Topic(topic) => content::outline(topic).summary.to_owned(),
             Route::Lab(lab) => lab.question.to_owned(),
             Route::Study => {

@@ -163,7 +163,10 @@ impl Index {
             let weight = if entry.kind == Kind::Lab { 0 } else { n_mentions };
             // The heading of the section that teaches a term starts with it.
             let teaches = entry.kind == Kind::Lesson && stems.title.starts_with(&words);
-            ranked.push(((Reverse(rank), entry.kind, Reverse(teaches), Reverse(weight)), entry));
+            // Stemming would not tell “partitioning” from a network partition.
+            let is_verbatim = |text: &&String| text.to_lowercase().contains(&typed.trim().to_lowercase());
+            let is_named = entry.kind == Kind::Lab && [&entry.title, &entry.keywords].iter().any(is_verbatim);
+            ranked.push(((Reverse(rank), entry.kind, Reverse(teaches || is_named), Reverse(weight)), entry));
         }
         ranked.sort_by_key(|(key, _)| *key);
         let entries = ranked.into_iter().map(|(_, entry)| entry).collect();

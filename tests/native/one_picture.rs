@@ -122,17 +122,42 @@ fn the_pictures_show_what_decided_the_outcome() {
     let cap = |query: &str| Page::at::<cap::Spec>(&encode_query(query)).visible_text("canvas");
     let leader = |query: &str| Page::at::<single_leader::Spec>(&encode_query(query)).visible_text("canvas");
     let live = "lat=6ms..7ms&timeout=24ms";
+    let fenced =
+        "0 write c0 r0 x=7;5 partition r0 c0 | r1 r2 c1;60 write c0 r0 x=8;62 write c1 r1 x=9;70 heal;110 read c0 r0 x";
     let cases = [
         (quorum(&format!("live=75ms&hints=on&sloppy=on&{live}&do=33.1 crash r0;33.1 crash r1")), "hint for A 2"),
         (quorum(&format!("live=26ms&ben=writes&conflicts=siblings&{live}&do=")), "1 Ana 2 Ben"),
         (quorum("lat=2ms&do=0 skew r0 50;1 write c0 r0 x=1;20 write c0 r1 x=2;40 read c1 r2 x"), "1 t=52"),
         (quorum("repair=async&lat=2ms&do=0 crash r2;1 write c0 r0 x=2;40 restart r2;41 read c1 r1 x"), "read repair"),
+        (quorum(&format!("live=36ms&{live}&do=0 partition c0 | r2;0 partition c1 | r0 r1")), "C 0"),
+        (cap("live=48ms&side=ap&workload=value&lat=3ms&timeout=14ms&do=0 partition r0 r1 | r2"), "S3 0"),
         (cap("lat=50ms&timeout=500ms&do=0 write c0 r0 x=1;300 read c1 r1 x&at=502ms"), "Ben waited 202 ms"),
         (cap("story=cart&at=492ms"), "Ana Got eggs milk no bread"),
         (leader("failover=off&reads=own&do=0 write c1 x=1;8 read c1 x"), "Got 1 answered by A"),
+        (leader(&format!("lag=0ms&at=113ms&do={fenced}")), "Ana Got 9 8 is gone"),
         (cap("story=bank&at=140ms"), "160 of 100 paid out"),
         (cap("side=cp&do=0 write c0 r0 x=1;30 partition r0 > r1 r2&at=31ms"), "one-way partition"),
     ];
     let failures: Vec<_> = cases.iter().filter(|(picture, evidence)| !picture.contains(evidence)).collect();
     assert!(failures.is_empty(), "{failures:#?}");
+}
+
+#[test]
+fn an_outdated_balance_or_cart_is_marked_like_any_old_value() {
+    let n_old = |steps: &str| {
+        let query = encode_query(&format!("side=ap&merge=merge&at=60ms&do={steps}"));
+        Page::at::<cap::Spec>(&query).texts_of_each("old").len()
+    };
+    assert_eq!(n_old("0 write c0 r0 b=100;30 partition r0 | r1 r2;40 withdraw c0 r0 b=80;90 heal"), 2);
+    assert_eq!(n_old("0 add c0 r0 cart=milk;30 partition r0 r1 | r2;40 add c0 r0 cart=eggs;90 heal"), 1);
+    assert_eq!(n_old("0 add c0 r0 cart=milk;0 add c1 r2 cart=eggs;90 read c0 r0 cart"), 0);
+}
+
+#[test]
+fn an_example_of_strict_quorums_is_not_claimed_for_sloppy_ones() {
+    let has_claim = |more: &str| {
+        let page = Page::at::<quorum::Spec>(&format!("live=on&n=4&w=4&r=1{more}"));
+        page.shows(&["more-controls"], "a single crash stops every write")
+    };
+    assert_eq!(["", "&hints=on&sloppy=on"].map(has_claim), [true, false]);
 }

@@ -9,7 +9,7 @@ use crate::viz::cluster::view_model::{ServerView, ValueCard, ValueStyle};
 /// Returns the view of a server that stores a single value, drawn in `style`.
 pub fn single_value_server<P: Protocol>(protocol: &P, snapshot: &ReplicaSnapshot<P>, style: ValueStyle) -> ServerView {
     let stored = protocol.holdings(snapshot.state);
-    let number = stored.iter().find(|entry| !entry.is_hint).map(|entry| Value::number(Some(&entry.value)));
-    let cards = number.map(|value| Some(ValueCard { value, style })).into_iter().collect();
-    ServerView { is_down: !snapshot.is_up, cards, ..ServerView::default() }
+    // A server without a value shows the 0 that a read returns.
+    let value = Value::number(stored.iter().find(|entry| !entry.is_hint).map(|entry| &entry.value));
+    ServerView { is_down: !snapshot.is_up, cards: vec![Some(ValueCard { value, style })], ..ServerView::default() }
 }

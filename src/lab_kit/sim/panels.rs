@@ -75,7 +75,7 @@ pub fn holdings(replicas: &[(Vec<StoredValue>, bool)], names: Names) -> Holdings
             true => format!("{}={} {}", entry.key, entry.value, names.replace_ids(&entry.about)),
             false => strings::stored_value(entry),
         };
-        Holding { line, is_hint: entry.is_hint }
+        Holding { line, is_hint: entry.is_hint, write: Some(entry.write) }
     };
     replicas.iter().map(|(stored, _)| stored.iter().map(holding).collect()).collect()
 }

@@ -72,7 +72,7 @@ impl LiveLab for QuorumConfig {
         let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
         let mut catch_up = CatchUp::default();
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); SERVERS_MAX.into()];
-        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, ServerView::default()));
+        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(&[], true, coordinators)));
         let mut timing = Timing::default();
         timing.stream_id = coordinators.stream_ids(config.n);
         timing.work_max = config.work_max();
@@ -141,7 +141,7 @@ impl LiveLab for QuorumConfig {
     }
 }
 
-/// Returns the view of a replica. Siblings name their writers.
+/// Returns the view of a replica. Before its first write, it has the 0 that a read returns. Siblings name their writers.
 fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators) -> ServerView {
     let mut view = ServerView { is_down: !is_up, ..ServerView::default() };
     let sibling = |version: &Version| TextCard {
@@ -149,7 +149,7 @@ fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators) ->
         ..TextCard::new(&version.value, ValueStyle::Latest)
     };
     match versions {
-        [_] => view.cards.push(Some(ValueCard { value: number(versions), style: ValueStyle::Latest })),
+        [] | [_] => view.cards.push(Some(ValueCard { value: number(versions), style: ValueStyle::Latest })),
         _ => view.values = versions.iter().map(sibling).collect(),
     }
     view
@@ -373,7 +373,8 @@ mod tests {
         let (model, end) = (QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(50_000)), Tick(50_000));
         assert!(model.explain_at(0, end).contains("Ana’s write was [refused]"));
         assert_eq!(model.panels[0].speech[0].at(end).map(|speech| speech.text), Some("Refused"));
-        assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards.is_empty()));
+        let initial = [Some(ValueCard { value: 0, style: ValueStyle::Latest })];
+        assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards == initial));
         let counters: String = refusals::summarise(&model.results, end).into_iter().map(|(text, _)| text).collect();
         assert_eq!(counters, "4 requests · [4 refusals](term:refused-request)");
     }

@@ -4,11 +4,10 @@ use faultline_model::quorum_system::letters;
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
-use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::draw::coord;
 
-/// The top of the rows for N, W and R, each level with its slider.
-const ROWS: [f64; 3] = [12.0, 62.0, 112.0];
+/// The top of the rows for N, W and R.
+const ROWS: [f64; 3] = [10.0, 43.0, 76.0];
 
 /// Renders a row of N replicas, the first W of them, and the last R, with the shared ones highlighted.
 pub fn overlap(config: &QuorumConfig) -> Html {
@@ -40,10 +39,10 @@ pub fn overlap(config: &QuorumConfig) -> Html {
         false => ("Worst case", label),
     };
     html! {
-        <svg class="overlap" viewBox="0 -13 140 163" role="img" aria-label={label}>
-            <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="142" rx="4" />
+        <svg class="overlap" viewBox="0 -13 140 124" role="img" aria-label={label}>
+            <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="104" rx="4" />
             <g>{ for (0..n).map(column) }</g>
-            <text class="heading" x="70" y="-1">{ dynamic_text(heading) }</text>
+            <text class="heading" x="70" y="-1">{ heading }</text>
         </svg>
     }
 }

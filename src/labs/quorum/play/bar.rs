@@ -56,10 +56,13 @@ impl Example {
     }
 }
 
-/// Returns the example that has these quorums.
+/// Returns the example that has these quorums. Stand-ins would falsify its text.
 pub fn current_example(config: &QuorumConfig) -> Option<&'static Example> {
     thread_local! {
         static CONFIGS: Vec<QuorumConfig> = EXAMPLES.iter().map(Example::config).collect();
+    }
+    if config.is_sloppy() {
+        return None;
     }
     CONFIGS.with(|configs| EXAMPLES.get(configs.iter().position(|other| other.quorums() == config.quorums())?))
 }

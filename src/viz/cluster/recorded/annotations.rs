@@ -25,9 +25,8 @@ const NOTES_MAX: usize = 4;
 /// Describes every server at `at`.
 pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterState, at: Tick) -> Vec<ServerView> {
     let recording = cluster.index.recording();
-    let aged = |line| Some((key_of(line), written_at(recording, line, at)?));
     let ages: Vec<Vec<_>> =
-        holdings.iter().map(|lines| lines.iter().map(|held| aged(held.line.as_str())).collect()).collect();
+        holdings.iter().map(|lines| lines.iter().map(|held| age(recording, holdings, held, at)).collect()).collect();
     let newest = |among: &[Vec<Option<(&str, Tick)>>], key: &str| {
         among.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
     };
@@ -35,7 +34,7 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
     let has_elections = cluster.index.leaderships().iter().any(|it| it.term > 1 && it.from <= at);
     let describe = |(server, replica): (usize, &ReplicaState)| {
         // A server that holds the newest value is up to date, even if it also holds an older sibling.
-        let value = |(Holding { line, is_hint }, age): (&Holding, &Option<(&str, Tick)>)| {
+        let value = |(Holding { line, is_hint, .. }, age): (&Holding, &Option<(&str, Tick)>)| {
             let style = match age {
                 _ if *is_hint => ValueStyle::Uncommitted,
                 Some((key, _)) if newest(&ages[server..=server], key) < newest(&ages, key) => ValueStyle::Stale,
@@ -59,6 +58,14 @@ pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterSt
         }
     };
     state.replicas.iter().enumerate().map(describe).collect()
+}
+
+/// Returns a value's key, and when it was written. Equal values have the same age, however they came about.
+fn age<'a>(recording: &dyn Recording, holdings: &Holdings, held: &'a Holding, at: Tick) -> Option<(&'a str, Tick)> {
+    let equal = holdings.iter().flatten().filter(|other| other.line == held.line && !other.is_hint);
+    let writes = equal.filter_map(|other| recording.operations().get(other.write?.0 as usize));
+    let invoked = written_at(recording, &held.line, at).or_else(|| writes.map(|write| write.invoked).max())?;
+    Some((key_of(&held.line), invoked))
 }
 
 fn key_of(line: &str) -> &str {

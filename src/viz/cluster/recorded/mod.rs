@@ -40,11 +40,13 @@ pub struct Holding {
     pub line: String,
     /// Whether the server keeps it for another one, and does not serve it.
     pub is_hint: bool,
+    /// The operation that stored it, if the protocol records that.
+    pub write: Option<OpId>,
 }
 
 impl From<String> for Holding {
     fn from(line: String) -> Holding {
-        Holding { line, is_hint: false }
+        Holding { line, is_hint: false, write: None }
     }
 }
 

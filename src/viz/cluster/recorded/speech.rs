@@ -41,20 +41,20 @@ pub fn utterance(
     let anomaly =
         cluster.anomalies.iter().find(|anomaly| can_be_wrong && anomaly.op == operation.id && anomaly.at <= at);
     let siblings = if has_read { siblings(cluster, operation) } else { Vec::new() };
+    let lost = lost.filter(|line| line.split('=').next() == Some(operation.key.as_str()));
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
         (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
-        _ if lost.is_some_and(|line| line.split('=').next() == Some(operation.key.as_str())) => {
-            (Expression::Failed, Some(&labels::LOST_WRITE))
-        }
+        _ if lost.is_some() => (Expression::Failed, Some(&labels::LOST_WRITE)),
         _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
         (outcome, _) if outcome.is_answer() => (Expression::Good, (!siblings.is_empty()).then_some(&labels::SIBLINGS)),
         _ => (Expression::Failed, None),
     };
     let style = if expression == Expression::Bad { ValueStyle::Anomalous } else { ValueStyle::Latest };
     let values = if siblings.is_empty() { Vec::from_iter(value) } else { siblings };
-    let note =
-        is_answered.then(|| note(cluster, operation, anomaly).or_else(|| forwarding(cluster, operation))).flatten();
+    let loss = lost.map(|line| format!("{} is gone", cluster.without_only_key(&line)));
+    let explanation = || note(cluster, operation, anomaly).or(loss).or_else(|| forwarding(cluster, operation));
+    let note = is_answered.then(explanation).flatten();
     Utterance {
         speech: Speech { term, ..Speech::from_text(text, expression) },
         values: values.into_iter().map(|value| TextCard::new(value, style)).collect(),
@@ -85,7 +85,7 @@ fn note(cluster: &RecordedCluster, operation: &Operation, anomaly: Option<&Anoma
     if let Outcome::Refused { n_answers, n_needed: n_needed @ 1.. } | Outcome::Failed { n_answers, n_needed } =
         operation.outcome
     {
-        return Some(format!("got {n_answers}, needs {n_needed}"));
+        return Some(format!("{n_answers} of {n_needed} replies"));
     }
     let witness = cluster.index.recording().operations().get(anomaly?.witness?.0 as usize)?;
     match &witness.action {

@@ -363,15 +363,35 @@ pub fn rule(config: &AvailabilityConfig, block: &Block) -> String {
 
 /// Explains why the formulas do not apply. `by_formula` is the result that they would give, unless it is hidden.
 pub fn dependence(dependence: &Dependence, config: &AvailabilityConfig, by_formula: Option<Probability>) -> String {
-    let cause = match dependence {
-        Dependence::Shared(name) => {
-            format!("“{}” is shared", name.replace('_', " "))
-        }
-        Dependence::CommonCause => beta_share(config),
+    let (cause, instead) = match dependence {
+        Dependence::Shared(name) => (
+            format!(
+                "“{}” is shared, so failures are not independent and the simple product does not apply.",
+                name.replace('_', " ")
+            ),
+            "It would give",
+        ),
+        Dependence::CommonCause => (
+            format!("{}. It links {}.", beta_share(config), linked_groups(config).join("; another links ")),
+            "Independent failures would give",
+        ),
     };
-    let wrong =
-        by_formula.map(|value| format!(" It would give {}.", working::digits(config)(value))).unwrap_or_default();
-    format!("{cause}, so failures are not independent and the simple product does not apply.{wrong}")
+    let wrong = by_formula.map(|value| format!(" {instead} {}.", working::digits(config)(value))).unwrap_or_default();
+    cause + &wrong
+}
+
+/// Names the members of each group that has a common cause.
+fn linked_groups(config: &AvailabilityConfig) -> Vec<String> {
+    let structure = config.diagram.structure();
+    let members = |group: &Vec<usize>| {
+        let mut names: Vec<String> = group.iter().map(|it| component_label(&structure.instances[*it].name)).collect();
+        names.dedup();
+        match &names[..] {
+            [only] => format!("the replicas of {only}"),
+            _ => join_words(&names, "and"),
+        }
+    };
+    structure.groups.iter().map(members).collect()
 }
 
 /// Says how much of the downtime is due to the causes that are drawn. `system` is `None` while it is hidden.
@@ -393,7 +413,7 @@ pub fn cause_share(config: &AvailabilityConfig, causes: &[Cause], system: Option
 fn beta_share(config: &AvailabilityConfig) -> String {
     let whole = match has_unequal_members(config) {
         true => "the geometric mean of its components’ downtimes (an approximation)",
-        false => "each redundant component’s downtime",
+        false => "each linked component’s downtime",
     };
     format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of {whole}", config.beta)
 }
@@ -780,8 +800,8 @@ pub fn gain(component: &ComponentResult, calendar: Calendar) -> String {
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
         0 => format!(
-            "{BETA_HINT} Here it changes nothing, because it links only replicas of one component, and single \
-             components in parallel. For two copies of a whole branch, write “1 of 2 (app 99.9% > db 99.5%)”."
+            "β changes nothing here. It links only replicas, and single components in parallel. For two copies of a \
+             whole branch, write “1 of 2 (app 99.9% > db 99.5%)”. {BETA_HINT}"
         ),
         n => format!("{BETA_HINT} It applies to {} here.", pluralise(n, "redundant group")),
     }

@@ -24,9 +24,10 @@ fn the_working_covers_k_of_n_and_nested_groups_and_says_when_it_does_not_apply()
     check("d=a 99% > b 99% | c 90%", &["a and b, in series: 0.99 × 0.99 = 0.9801", "1 − 0.0199 × 0.1 = 0.99801"]);
     check("d=a 99% > db 99% | b 99% > db", &["A = 0.9899", "“db” is shared", "simple product does not apply"]);
     check("d=a 99.9% | b 99.9%&beta=5", &["(1 − 0.00095²) × 0.99995 = 0.9999491", "about 98 % of the system’s"]);
-    check("d=a 99.9% | b 99.9%&beta=5", &["5 % of each redundant component’s downtime"]);
+    check("d=a 99.9% | b 99.9%&beta=5", &["5 % of each linked component’s downtime"]);
     check("d=app 99.95% > (db 99.99% | queue 99.9%)&beta=10", &["10 % of the geometric mean"]);
-    check("d=a 90% | b 90% | c 90% > d 90%&beta=5", &["common cause", "It would give 0.9981."]);
+    check("d=a 90% | b 90% | c 90% > d 90%&beta=5", &["It links a and b.", "Independent failures would give 0.9981."]);
+    check("d=bridge (a 90% | b 90% | c 90% | d 90% | e 90%)&beta=10", &["It links a and b; another links c and d."]);
 }
 
 #[test]

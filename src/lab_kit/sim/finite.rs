@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
-use faultline_model::history::Value;
+use faultline_model::history::{Command, Value};
+use faultline_model::ids::OpId;
 use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
@@ -204,6 +205,16 @@ fn merge_sets(values: &mut Vec<StoredValue>) {
     });
 }
 
+/// Returns whether `write` added an item to a set, and no server has that item at `at`.
+fn is_item_lost(system: &System, write: OpId, at: Tick) -> bool {
+    let operation = &system.experiment.recording.operations()[write.0 as usize];
+    let Command::Add(item) = &operation.action else { return false };
+    let has_item = |stored: &StoredValue| {
+        stored.key == operation.key && matches!(&stored.value, Value::Set(items) if items.contains(item))
+    };
+    !(system.stored_at)(at).iter().any(|(values, _)| values.iter().any(has_item))
+}
+
 fn recorded_cluster(system: &System) -> RecordedCluster {
     let System { experiment, index, styles, sites, stored_at, explanations, .. } = system.clone();
     let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
@@ -230,7 +241,8 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
         };
         let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
         if let Some((term, witness)) = preferred.iter().chain(&ANOMALY_TERMS).find_map(violation) {
-            anomaly.term = Some(term);
+            let is_lost = witness.is_some_and(|write| is_item_lost(system, write, anomaly.at));
+            anomaly.term = Some(if is_lost { &labels::LOST_WRITE } else { term });
             anomaly.witness = witness;
         }
     }

@@ -237,9 +237,9 @@ impl MonthsBuilder {
             let (invoked, returned) = (from + offset, Some(from + outcome.at()));
             panel.requests.push(RequestSpan { client, kind: RequestKind::Update, key, invoked, returned });
             let who = ["Ana", "Ben"][usize::from(client)];
-            let got = |style, expression| Speech::with_value("Got", each, style, expression);
+            let withdrew = |expression| Speech::with_value("Withdrew", each, ValueStyle::Latest, expression);
             let reply = match outcome {
-                Withdrawal::Paid(_) if paid + each > BALANCE => Reply::Stale,
+                Withdrawal::Paid(_) if paid + each > BALANCE => Reply::SpentTwice,
                 Withdrawal::Paid(_) | Withdrawal::Declined(..) => Reply::Correct,
                 Withdrawal::Refused(_) => Reply::Refused,
                 Withdrawal::TimedOut(_) => Reply::TimedOut,
@@ -247,12 +247,12 @@ impl MonthsBuilder {
             let (server, returned) = (HOMES[usize::from(client)], from + outcome.at());
             self.responses[bank].push(Response { client, server, is_read: true, invoked, returned, reply });
             let (speech, term, clause) = match outcome {
-                Withdrawal::Paid(_) if reply == Reply::Stale => (
-                    got(ValueStyle::Anomalous, Expression::Bad),
-                    Some(&labels::STALE_READ),
+                Withdrawal::Paid(_) if reply == Reply::SpentTwice => (
+                    withdrew(Expression::Bad),
+                    Some(&labels::STALE_BALANCE),
                     format!("paid {who} {each} from a stale balance"),
                 ),
-                Withdrawal::Paid(_) => (got(ValueStyle::Latest, Expression::Good), None, format!("paid {who} {each}")),
+                Withdrawal::Paid(_) => (withdrew(Expression::Good), None, format!("paid {who} {each}")),
                 Withdrawal::Declined(_, left) => (
                     Speech::from_text("Declined", Expression::Calm),
                     None,

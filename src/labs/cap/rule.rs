@@ -30,6 +30,10 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system was unavailable and wrong too."),
         (Some(_), Some(_), _) => ("C or A", "One system was unavailable, and another answered wrongly."),
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
+        (None, _, Network::Healed) if verdicts.iter().any(|it| it.answers_alone && keeps_both(it)) => (
+            "C or A",
+            "AP kept C only in this run: a read during the partition could have been stale. CP refuses instead.",
+        ),
         (None, Some(_), Network::Healed) => ("A lost", "The failed request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {
             ("A lost", "Crashes are not a partition, but a server cannot tell them apart.")

@@ -1,4 +1,4 @@
-//! The C/A/P diagram : a triangle beside a single system, or three corners in a lane's title band.
+//! The C/A/P diagram: a triangle beside a single system, or three corners in a lane's title band.
 
 use yew::prelude::*;
 
@@ -57,12 +57,19 @@ fn corners(verdict: Verdict) -> [CornerText; 3] {
         Network::Connected => ("off", "No partition", "all servers connected", "none"),
     };
     let guarantee = |letter, name, corner: Corner, was_lost: bool, always| {
-        let (state, lines) =
-            corner_text(corner, verdict, if was_lost { ["holds now, but", "was lost earlier"] } else { always });
+        // A system that answered alone during a partition guaranteed nothing about consistency.
+        let was_lucky = letter == 'C' && verdict.answers_alone && verdict.network == Network::Healed;
+        let kept = match (was_lost, was_lucky) {
+            (true, _) => ["holds now, but", "was lost earlier"],
+            (false, true) => ["only because no", "read was stale"],
+            (false, false) => always,
+        };
+        let (state, lines) = corner_text(corner, verdict, kept);
         let word = match corner {
             Corner::Untested => "untested",
             Corner::AtRisk => "at risk",
             Corner::Kept if was_lost => "holds now",
+            Corner::Kept if was_lucky => "by luck",
             Corner::Kept => "kept",
             Corner::Lost(..) if verdict.network == Network::Healed => "was lost",
             Corner::Lost(..) => "lost",

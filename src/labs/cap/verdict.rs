@@ -141,9 +141,10 @@ impl Verdict {
                     && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
             })
         };
-        let inconsistent = judged.iter().find(|it| matches!(it.reply, Reply::Stale | Reply::LostWrite));
-        let inconsistent = inconsistent
-            .or_else(|| judged.iter().find(|it| matches!(it.reply, Reply::Conflicting | Reply::SpentTwice)));
+        // The gravest harm comes first.
+        let inconsistent = [Reply::LostWrite, Reply::SpentTwice, Reply::Stale, Reply::Conflicting]
+            .into_iter()
+            .find_map(|harm| judged.iter().find(|it| it.reply == harm));
         let refused = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed));
         let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
         // A further fault does not excuse a request that the partition had already held up.
@@ -199,7 +200,10 @@ impl Verdict {
         };
         let so_far = || responses.all.iter().take_while(|it| it.returned <= at).map(|it| it.reply);
         Some(Verdict {
-            was_lost: [so_far().any(|it| it == Reply::Stale), so_far().any(|it| it == Reply::Refused)],
+            was_lost: [
+                so_far().any(|it| matches!(it, Reply::Stale | Reply::SpentTwice)),
+                so_far().any(|it| it == Reply::Refused),
+            ],
             answers_alone,
             has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
             is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),

@@ -8,6 +8,7 @@ use super::snapshot::ClusterSnapshot;
 use super::view_model::{Participant, Speech};
 
 pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
+pub const STALE_BALANCE: Term = Term { text: "stale balance", ..STALE_READ };
 pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };
 pub const TIMEOUT: Term = Term { text: "timeout", id: "time-out", tone: Tone::Failure };
 pub const PARTITION: Term = Term { text: "network partition", id: "network-partition", tone: Tone::Plain };

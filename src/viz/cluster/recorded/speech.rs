@@ -44,13 +44,15 @@ pub fn utterance(
     let lost = lost.filter(|line| line.split('=').next() == Some(operation.key.as_str()));
     let (expression, term) = match (&operation.outcome, anomaly) {
         _ if !is_answered => (Expression::Calm, None),
-        (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
+        (_, Some(anomaly)) if has_read => (Expression::Bad, anomaly.term),
+        (_, Some(anomaly)) => (Expression::Bad, anomaly.term.and(Some(&labels::STALE_BALANCE))),
         _ if lost.is_some() => (Expression::Failed, Some(&labels::LOST_WRITE)),
         _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
         (outcome, _) if outcome.is_answer() => (Expression::Good, (!siblings.is_empty()).then_some(&labels::SIBLINGS)),
         _ => (Expression::Failed, None),
     };
-    let style = if expression == Expression::Bad { ValueStyle::Anomalous } else { ValueStyle::Latest };
+    // A withdrawal's card is the cash, which is not out of date.
+    let style = if expression == Expression::Bad && has_read { ValueStyle::Anomalous } else { ValueStyle::Latest };
     let values = if siblings.is_empty() { Vec::from_iter(value) } else { siblings };
     let loss = lost.map(|line| format!("{} is gone", cluster.without_only_key(&line)));
     let explanation = || note(cluster, operation, anomaly).or(loss).or_else(|| forwarding(cluster, operation));

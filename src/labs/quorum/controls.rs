@@ -99,7 +99,8 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
 pub fn replication(session: &QuorumSession) -> Html {
     let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout", "ben"];
     // In a finite scenario, the steps say what Ben does.
-    let keys = if session.config.scenario.live.until.is_some() { &keys[..] } else { &keys[..keys.len() - 1] };
+    let offers_ben = session.config.scenario.live.until.is_some() || session.access.locks("ben");
+    let keys = if offers_ben { &keys[..] } else { &keys[..keys.len() - 1] };
     let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
     let stand_ins = strings::stand_in_rule(&session.config).map_or_else(placeholder, hint);
     panel("replication", strings::REPLICATION, vec![fields(session, "", keys), stand_ins, limit])

@@ -46,6 +46,7 @@ test("the table of pairs is used by keyboard, and disjoint quorums can be played
   const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play that case" }).click();
   await play("Read-write overlap");
   await expect(lab.live.tally).toContainText(/\d stale reads/);
+  await expect(lab.caption).toContainText("stale read");
   await play("Write-write overlap");
   await expect(lab.stage).toContainText("Ben saved");
 });

@@ -9,7 +9,8 @@ use yew::prelude::*;
 use super::super::settings::QuorumConfig;
 use super::QuorumSession;
 use crate::lab_kit::frame::layout::reveal_picture;
-use crate::lab_kit::sim::live_params::initial_config;
+use crate::lab_kit::live::{LiveLab, OpStatus};
+use crate::lab_kit::sim::live_params::{initial_config, phases};
 use crate::lab_kit::sim::scenario::Scenario;
 use crate::platform::browser;
 
@@ -40,6 +41,14 @@ pub fn with_disjoint(config: &QuorumConfig, quorums: (u32, u32), ben_writes: boo
     scene
 }
 
+/// Returns when the latest stale read of a live scene returned, if it has had one.
+fn last_anomaly(scene: &QuorumConfig) -> Option<Tick> {
+    let until = scene.scenario.live.until?;
+    let model = QuorumConfig::simulate(&phases(scene), until);
+    let so_far = &model.results[..model.n_results(until)];
+    so_far.iter().rfind(|result| result.status == OpStatus::Anomaly).map(|result| result.returned)
+}
+
 /// Renders a button that plays a scene, and highlights the replicas in `lit` while it is pointed at.
 pub fn play_button(
     session: &QuorumSession,
@@ -53,9 +62,8 @@ pub fn play_button(
     let onclick = Callback::from(move |_| {
         let mut scene = scene(&session.config);
         // Without motion, the run stays paused, so it opens after its first rounds.
-        if !browser::prefers_reduced_motion() {
-            scene.scenario.live.until = Some(Tick::ZERO);
-        }
+        let until = if browser::prefers_reduced_motion() { last_anomaly(&scene) } else { Some(Tick::ZERO) };
+        scene.scenario.live.until = until.or(scene.scenario.live.until);
         session.restart(scene);
         reveal_picture();
     });

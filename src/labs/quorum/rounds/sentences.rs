@@ -42,6 +42,9 @@ impl Round {
         // A coordinator that stands in sends no message, and nor does a replica whose reply to a read counts again.
         let is_sloppy = self.operation.outcome.is_done() && !self.has_quorum();
         let note = match (is_sloppy, self.coordinator) {
+            (true, Some(server)) if self.replies.iter().all(|reply| reply.server == server) => {
+                " (also standing in for the rest)".to_owned()
+            }
             (true, Some(server)) => {
                 format!(" (with {} standing in for the rest)", display_name(Endpoint::Replica(server)))
             }

@@ -493,8 +493,9 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
 
   await test.step("a long series runs from left to right", async () => {
     await lab.reopen("d=a 99% > b 99% > c 99% > d 99%");
-    const [a, b] = [await lab.block("a, 99 %").boundingBox(), await lab.block("b, 99 %").boundingBox()];
-    expect(b.x).toBeGreaterThan(a.x + a.width - 1);
+    const [a, b] = await Promise.all(["a, 99 %", "b, 99 %"].map((name) => lab.block(name).locator(".box").boundingBox()));
+    expect(b.x).toBeGreaterThan(a.x + a.width);
+    expect(b.y).toBe(a.y);
   });
 
   await test.step("the labels of the simulated year are legible", async () => {

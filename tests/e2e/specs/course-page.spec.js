@@ -64,7 +64,8 @@ test.describe("without motion", () => {
     const lab = await openLab(page, "cap", "step=6");
     for (const part of [lab.story.caption, lab.story.next, lab.tabs.tab("Theory")]) await expect(part).toBeInViewport();
     const [cp, ap] = await Promise.all([0, 1].map((nth) => lab.stage.locator(".people-picture").nth(nth).boundingBox()));
-    expect(ap.y).toBe(cp.y);
+    expect(ap.x).toBe(cp.x);
+    expect(ap.y).toBeGreaterThanOrEqual(cp.y + cp.height);
     expect(ap.height).toBeGreaterThan(250);
   });
 

@@ -314,6 +314,8 @@ async function embeddedStepProblems({ all, shown, outOfView, unsettled }, name) 
   const controls = shown(".beside .controls .marked :is(input, select, button)");
   const parts = ["#picture svg", ".story .say", ...all(".story .moves > *"), ...controls.slice(0, 1)];
   const problems = await outOfView(parts.map((part) => [part, 0.99]));
-  const height = all("#picture svg")[0]?.getBoundingClientRect().height;
+  // Compared systems are stacked, and form one picture.
+  const [picture] = [...all("#picture .pictures.stacked"), ...all("#picture svg")];
+  const height = picture?.getBoundingClientRect().height;
   return height > 170 ? problems : [...problems, `the picture is only ${height} px high`];
 }

@@ -110,13 +110,13 @@ test("a host that forbids all frames is named as the reason for a worksheet with
 });
 
 test("a saved picture has its dashes in real lengths", async ({ page }) => {
-  await open(page, "labs/quorum/?step=4");
-  const cut = page.locator(".stage path.cable[pathLength]").first();
-  const length = await cut.evaluate((/** @type {SVGPathElement} */ path) => path.getTotalLength());
-  const { share } = labPage(page, "quorum");
+  await open(page, "labs/raft/?step=2");
+  const timer = page.locator(".stage circle[pathLength='100']").first();
+  const length = await timer.evaluate((/** @type {SVGCircleElement} */ circle) => circle.getTotalLength());
+  const { share } = labPage(page, "raft");
   await share.open("Picture");
   const svg = decodeURIComponent((await page.getByRole("dialog").locator("img").first().getAttribute("src")) ?? "");
   expect(svg).not.toContain("pathLength");
-  const gaps = [...svg.matchAll(/stroke-dasharray="[\d.]+ ([\d.]+) [\d.]+"/g)].map(([, gap]) => Number(gap));
-  expect(gaps).toContainEqual(expect.closeTo(0.12 * length, 0));
+  const gaps = [...svg.matchAll(/stroke-dasharray="[\d.]+ ([\d.]+)"/g)].map(([, gap]) => Number(gap));
+  expect(gaps).toContainEqual(expect.closeTo(1.01 * length, 0));
 });

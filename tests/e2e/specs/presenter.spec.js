@@ -80,7 +80,7 @@ test.describe("with reduced motion", () => {
     await press("PageUp");
     await expect(story.caption).toHaveText(slides[1]);
     await press("PageUp");
-    await expect(story.currentStep).toHaveText("7");
+    await expect(story.currentStep).toHaveText("8");
   });
 
   test("the remote works inside a vote count, and the counts survive a reload", async ({ page }) => {

@@ -117,7 +117,7 @@ test("This run charts the results and the presses, and a new design keeps a cras
   const lab = await openStore(page, "regions=1&zones=1&nodes=3&n=3&w=all&r=one&do=30 crash B&at=120ms");
   await lab.tabs.open("This run");
   const history = page.getByRole("group", { name: /^History of requests/ });
-  await expect(history).toContainText("Crash B");
+  await expect(history).toContainText("Crash node B");
   await expect(history.getByRole("button", { name: /write is saved/ })).toHaveCount(1);
   await expect(history.getByRole("button", { name: /write is refused/ }).first()).toBeVisible();
   await lab.tabs.open("Settings");
@@ -131,5 +131,5 @@ test("a lesson's figure takes presses, as the lab does", async ({ page }) => {
   await figure.getByRole("button", { name: /likes/ }).click();
   await expect(figure.locator(".key.taken")).toHaveText("likes");
   await figure.getByRole("button", { name: /^Crash.*zone 2/i }).press("Enter");
-  await expect(figure.getByRole("button", { name: /^Restart.*zone 2/i })).toBeVisible();
+  await expect(figure.getByRole("button", { name: "Restart zone 2", exact: true })).toBeVisible();
 });

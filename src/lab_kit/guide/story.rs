@@ -1,7 +1,7 @@
 //! The story beside the picture: step numbers, the step's text and its buttons, and the summary at the end.
 //!
 //! Authors write each step as a sentence and a query string in `content/<topic>/stories.toml`. A step may ask for a
-//! prediction, a decision or a change. [`crate::lab_kit::guide::step_text`] has the text and the buttons of each kind.
+//! prediction, a decision or a change. `step_text.rs` has the text and the buttons of each kind.
 
 use yew::prelude::*;
 

@@ -128,7 +128,8 @@ test("a lesson underlines its glossary terms and fits a phone", async ({ site, e
 });
 
 for (const [path, parts] of [
-  ["labs/cap/?embed=1&step=6", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
+  // Compared systems are stacked, and form one picture.
+  ["labs/cap/?embed=1&step=6", [".stage .pictures.stacked", SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
   ["labs/quorum/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
   ["labs/healing/?embed=1&mode=play", [SELECTORS.picture, SELECTORS.slider]],
   ["labs/quorum/?embed=1&lock=n", [SELECTORS.picture, `${SELECTORS.slider}:disabled`]],

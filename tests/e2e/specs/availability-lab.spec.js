@@ -508,7 +508,7 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
 
   await test.step("the diagram is edited by touch", async () => {
     await lab.reopen("d=a 99% > b 99%");
-    const { block, tool, text, editor, result } = lab;
+    const { block, tool, text, editor } = lab;
     await block("b, 99 %").tap();
     await tool("Add in parallel").tap();
     await expect(text).toHaveValue("a 99% > (b 99% | b_2 99%)");
@@ -516,7 +516,9 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
     await editor.getByLabel("Enter as").selectOption("Number of nines");
     await expect(text).toHaveValue("a 99% > (b 99% | b_2 2 nines)");
     await tool("Remove").tap();
-    await expect(result).toContainText("98.01 %");
+    // On a phone, the tools take the place of the result.
+    await expect(lab.caption).toContainText("98.01 %");
+    await expect(lab.caption).toBeInViewport({ ratio: 1 });
   });
 });
 

@@ -46,7 +46,8 @@ test("the table of pairs is used by keyboard, and disjoint quorums can be played
   const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play that case" }).click();
   await play("Read-write overlap");
   await expect(lab.live.tally).toContainText(/\d stale reads/);
-  await expect(lab.caption).toContainText("stale read");
+  await expect(lab.cluster).toContainText("stale read");
+  await expect(lab.caption).toContainText("had missed");
   await play("Write-write overlap");
   await expect(lab.stage).toContainText("Ben saved");
 });

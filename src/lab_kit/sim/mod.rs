@@ -12,6 +12,7 @@ pub mod message_styles;
 pub mod narration;
 pub mod page;
 pub mod panels;
+pub mod replay;
 pub mod scenario;
 pub mod step_editor;
 pub mod strings;

@@ -6,13 +6,13 @@ use faultline_model::ids::ShortStr;
 use faultline_model::protocols::leaderless::{Conflicts, Replica, Version};
 use faultline_model::protocols::versions::merged;
 use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
 use faultline_model::world::World;
 
 use super::catch_up::CatchUp;
 use super::settings::QuorumConfig;
 use crate::lab_kit::live::{Participant, ServerView, TimeSeries, ValueStyle, participant_name};
 use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::replay::{change_times, has_several_keys};
 use crate::viz::cluster::view_model::TextCard;
 
 /// Returns each server's view over time, and records its hints.
@@ -23,14 +23,13 @@ pub fn replay(config: &QuorumConfig, experiment: &Experiment, catch_up: &mut Cat
     let cards = Cards {
         operations,
         conflicts: config.conflicts,
-        has_several_keys: operations.iter().any(|operation| operation.key != operations[0].key),
+        has_several_keys: has_several_keys(operations),
         shows_timestamps: config.conflicts == Conflicts::LastWriteWins
             && experiment.violates(Property::NoAckedWriteLost),
     };
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
     let mut world = World::new(&protocol, &setup);
-    let instants = experiment.recording.events().chunk_by(|one, other| one.at == other.at).map(|events| events[0].at);
-    for at in std::iter::once(Tick::ZERO).chain(instants) {
+    for at in change_times(&*experiment.recording) {
         world.advance(at);
         let replicas: Vec<&Replica> = world.replicas().take(config.n.into()).map(|(replica, _)| replica).collect();
         for (server, (replica, is_up)) in (0..).zip(world.replicas()) {

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use faultline_model::leadership::leadership_intervals;
 use faultline_model::protocols::single_leader::{Entry, Replica};
-use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::World;
 
@@ -14,6 +13,7 @@ use super::settings::LeaderConfig;
 use crate::lab_kit::live::{Panel, ServerView, TimeSeries, ValueStyle};
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
+use crate::lab_kit::sim::replay::{change_times, has_several_keys};
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
@@ -45,12 +45,10 @@ pub fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
 fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording) {
     let protocol = config.protocol();
     let setup = config.setup();
-    let operations = recording.operations();
-    let has_several_keys = operations.iter().any(|operation| operation.key != operations[0].key);
+    let has_several_keys = has_several_keys(recording.operations());
     let mut world = World::new(&protocol, &setup);
     panel.servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
-    let instants = recording.events().chunk_by(|one, other| one.at == other.at).map(|events| events[0].at);
-    for at in std::iter::once(Tick::ZERO).chain(instants) {
+    for at in change_times(recording) {
         world.advance(at);
         let longest = world.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
         let has_failed_over = world.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));

@@ -107,7 +107,7 @@ pub trait LiveLab: SimConfig {
         Staging::default()
     }
 
-    /// Returns each system's name with its row of the history chart, if several are side by side.
+    /// Returns each system's name with its row of the history chart, if several are compared.
     fn rows_of_systems(&self) -> &'static [(&'static str, u8)] {
         &[]
     }

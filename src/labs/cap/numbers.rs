@@ -29,7 +29,7 @@ fn counts(config: &CapConfig, side: Side) -> Vec<(&'static str, usize)> {
         let own = vec![("conflicts", run.stats.conflicts.len()), ("paid_out", run.paid_out() as usize)];
         return [finite_counts(&run.stats), own].concat();
     };
-    // Side by side, the systems share one row of writes, so each is run alone.
+    // Compared systems share one row of writes, so each is run alone.
     let model = CapConfig::simulate(&phases(&CapConfig { show: Show::Only(side), ..config.clone() }), until);
     if config.workload == Workload::Value {
         return live_counts(&model, until);

@@ -51,7 +51,7 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let mut marks: Vec<(ClientResult, CompletedOp, String, usize)> = Vec::new();
     for (nth, system) in systems.iter().enumerate() {
         for (index, (op, result)) in system.ops.iter().enumerate() {
-            // Ana's row shows each write once. Side by side, a failure belongs to the system in which it happened.
+            // Ana's row shows each write once. In a comparison, a failure belongs to the system in which it happened.
             let row = match op.is_read || op.status == OpStatus::Failed && n_systems > 1 {
                 true => nth as u8 + 1,
                 false if nth + 1 == n_systems => 0,

@@ -61,7 +61,7 @@ pub enum Side {
     Strong,
 }
 
-/// The systems shown side by side.
+/// The systems that are compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Show {
     /// CP and AP.

@@ -1,4 +1,4 @@
-//! The picture of a run: one cluster view per system, side by side. Static elements are memoised and re-render only when
+//! The picture of a run: one cluster view per system. Static elements are memoised and re-render only when
 //! the state changes; messages re-render on every animation frame.
 
 use std::rc::Rc;

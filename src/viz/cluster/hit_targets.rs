@@ -157,7 +157,7 @@ pub fn roving_keys(positions: Vec<Point>, on_press: Callback<usize>) -> Callback
             _ => return,
         };
         event.prevent_default();
-        // Search the same picture, because systems side by side have the same indices.
+        // Search the same picture, because compared systems have the same indices.
         let sibling = |next| element.parent_element()?.query_selector(&format!("[data-hand='{next}']")).ok()?;
         nearest_in_direction(&positions, pressed, direction).and_then(sibling).iter().for_each(browser::focus_element);
     })

@@ -244,7 +244,7 @@ impl<T> TimeSeries<T> {
     }
 }
 
-/// The view model of one system. Comparison labs show several side by side.
+/// The view model of one system. Comparison labs show several.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Panel {
     /// Empty if there is only one panel.

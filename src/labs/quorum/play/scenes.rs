@@ -61,7 +61,7 @@ pub fn play_button(
     let (session, key) = (session.clone(), name.clone());
     let onclick = Callback::from(move |_| {
         let mut scene = scene(&session.config);
-        // Without motion, the run stays paused, so it opens after its first rounds.
+        // Without motion, the run stays paused, so it opens after its first rounds, on a stale read if it has one.
         let until = if browser::prefers_reduced_motion() { last_anomaly(&scene) } else { Some(Tick::ZERO) };
         scene.scenario.live.until = until.or(scene.scenario.live.until);
         session.restart(scene);

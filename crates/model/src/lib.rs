@@ -23,6 +23,7 @@ mod deprecated;
 pub mod error_codes;
 mod event_queue;
 pub mod explore;
+pub mod fault_state;
 pub mod history;
 pub mod ids;
 pub mod job;

@@ -104,7 +104,12 @@ impl FaultState {
 
     /// Returns whether two of the first `n_servers` replicas are up and have no path between them.
     pub fn is_partitioned(&self, n_servers: u8) -> bool {
-        self.groups(((1 << n_servers) - 1) & !self.down).len() > 1
+        self.separates((1 << n_servers) - 1)
+    }
+
+    /// Like [`Self::is_partitioned`], for any set of replicas.
+    pub fn separates(&self, servers: u32) -> bool {
+        self.groups(servers & !self.down).len() > 1
     }
 }
 

@@ -22,6 +22,7 @@ pub mod delivery_semantics;
 mod deprecated;
 pub mod error_codes;
 mod event_queue;
+pub mod explain;
 pub mod explore;
 pub mod fault_state;
 pub mod history;

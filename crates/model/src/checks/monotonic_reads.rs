@@ -11,18 +11,27 @@ use super::write_order::{has_read, is_before};
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
 pub use crate::deprecated::in_checks_monotonic_reads::*;
 use crate::history::{Operation, ReadValue};
+use crate::ids::OpId;
 
 /// Checks every read by a client that has read the key before. The witness is the earlier read with the newest value.
 pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
     let reads: Vec<&Operation> = write_order.operations.iter().filter(|operation| has_read(operation)).collect();
     let mut n_checked = 0;
     let mut found = Vec::new();
+    // The newest write that any read had seen, after each read.
+    let mut newest_seen: Vec<Option<OpId>> = Vec::new();
     for (i, read) in reads.iter().enumerate() {
         let is_earlier =
             |other: &&Operation| other.client == read.client && other.key == read.key && is_before(other, read);
-        let earlier: Vec<&Operation> = reads[..i].iter().copied().filter(is_earlier).collect();
-        n_checked += usize::from(!earlier.is_empty());
-        if let Some(witness) = newer_read(write_order, read, &earlier).or_else(|| intervening_read(read, &earlier)) {
+        n_checked += usize::from(reads[..i].iter().rev().any(is_earlier));
+        // A read that saw only writes invoked before these is no witness. Skipping those keeps long runs fast.
+        let writes = || read.outcome.seen().iter().map(|seen| seen.write);
+        let first = newest_seen.partition_point(|newest| *newest < writes().min());
+        newest_seen.push(writes().max().max(newest_seen.last().copied().flatten()));
+        let earlier: Vec<&Operation> = reads[first..i].iter().copied().filter(is_earlier).collect();
+        if let Some(witness) =
+            newer_read(write_order, read, &earlier).or_else(|| intervening_read(write_order, read, &earlier))
+        {
             let at = read.returned.unwrap_or(read.invoked);
             found.push(Violation { at, operations: vec![read.id, witness.id], kind: ViolationKind::MonotonicReads });
         }
@@ -47,11 +56,18 @@ pub(super) fn newer_read<'a>(
 }
 
 /// Detects an A, B, A pattern: returns the last earlier read that had moved on from the value `read` returns.
-fn intervening_read<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
+fn intervening_read<'a>(
+    write_order: &WriteOrder<'_>,
+    read: &Operation,
+    earlier: &[&'a Operation],
+) -> Option<&'a Operation> {
     let [seen] = read.outcome.seen() else { return None };
     let has = |other: &Operation| other.outcome.seen().contains(seen);
     let first = earlier.iter().position(|other| has(other))?;
-    let is_other = |other: &ReadValue| other.write != seen.write && other.value != seen.value;
+    // If B is known to be older, the read of B has gone back, and this one has not.
+    let is_other = |other: &ReadValue| {
+        other.write != seen.write && other.value != seen.value && !write_order.is_newer(seen.write, other.write)
+    };
     earlier[first..].iter().rev().copied().find(|other| {
         let seen = other.outcome.seen();
         !seen.is_empty() && seen.iter().all(is_other)

@@ -11,7 +11,7 @@ use super::{Property, Verdict, Violation, ViolationKind};
 pub use crate::deprecated::in_checks_one_leader::*;
 use crate::history::Operation;
 use crate::ids::Endpoint;
-use crate::leadership::{LeadershipInterval, leadership_intervals};
+use crate::leadership::{LeadershipInterval, leadership_intervals_in};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
@@ -26,7 +26,13 @@ struct Ack<'a> {
 /// Checks every write that a leader acknowledged. The witnesses for two overlapping leaders are the first write of each
 /// during the overlap.
 pub fn check(recording: &dyn Recording) -> Verdict {
-    let (intervals, acks) = (leadership_intervals(recording), acks(recording));
+    check_in(recording)
+}
+
+/// Like [`check`], without a trait object, which links every method of [`Recording`].
+pub(crate) fn check_in(recording: &(impl Recording + ?Sized)) -> Verdict {
+    let intervals = leadership_intervals_in(recording);
+    let acks = acks(recording);
     let is_during =
         |ack: &Ack<'_>, interval: &LeadershipInterval| ack.replica == interval.replica && interval.is_at(ack.at);
     let mut found = Vec::new();
@@ -48,7 +54,7 @@ pub fn check(recording: &dyn Recording) -> Verdict {
 
 /// Returns the acknowledged writes in response order. The delivery that completes an operation immediately precedes its
 /// `Returned` event in the trace.
-fn acks(recording: &dyn Recording) -> Vec<Ack<'_>> {
+fn acks(recording: &(impl Recording + ?Sized)) -> Vec<Ack<'_>> {
     let mut acks = Vec::new();
     for pair in recording.events().windows(2) {
         let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else { continue };

@@ -7,10 +7,13 @@
 use std::fmt;
 use std::rc::Rc;
 
+use super::Faults;
 use super::cluster::Cluster;
 use super::level::{Client, Plan};
 use super::scenario::Key;
 use super::topology::{capacity, set_of};
+use crate::explain::{Explainable, Needs, Role, Rules};
+use crate::history::Operation;
 use crate::history::{Command, Outcome, ReadValue};
 use crate::ids::{OpId, ShortStr};
 use crate::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
@@ -61,6 +64,7 @@ pub(super) struct Batch {
 }
 
 /// The protocol for one membership.
+#[derive(Clone)]
 pub(super) struct Store {
     pub cluster: Rc<Cluster>,
     pub keys: Rc<[Key]>,
@@ -243,6 +247,43 @@ impl Protocol for Store {
             is_hint: false,
         };
         replica.values.iter().map(stored).collect()
+    }
+}
+
+impl Explainable for Store {
+    fn rules(&self, operation: &Operation) -> Rules {
+        let client = if operation.action.is_write() { Client::Writer } else { Client::Reader };
+        let position = self.keys.iter().find(|key| key.name == operation.key).map_or(0, |key| key.position);
+        let plan = self.cluster.plan(client, position, &Faults::default());
+        let replicas = |nodes: u32| set_of(members(nodes).map(|node| self.addresses().of_node(node)));
+        let mut rules = Rules::new(Needs::Level(self.cluster.level(client)), 0);
+        rules.homes = replicas(plan.quotas.iter().fold(0, |set, quota| set | quota.among));
+        rules.servers = replicas(set_of(self.cluster.topology().all_nodes().map(|node| node.id)));
+        rules
+    }
+
+    fn role(message: &Message, operation: &Operation) -> Option<Role> {
+        let (op, role) = match message {
+            Message::Write(_, ReadValue { write: op, .. }) | Message::Read(op, _) => {
+                (op, Role::Request { position: 0 })
+            }
+            Message::Ack(op) | Message::Reply(op, _) => (op, Role::Reply { position: 0, owner: None }),
+            Message::Stream(_) => return None,
+        };
+        (*op == operation.id).then_some(role)
+    }
+
+    fn carries(message: &Message, write: OpId) -> bool {
+        match message {
+            Message::Write(_, value) => value.write == write,
+            Message::Stream(values) => values.iter().any(|(_, value)| value.write == write),
+            _ => false,
+        }
+    }
+
+    fn server(&self, replica: u8) -> Option<u8> {
+        let addresses = self.addresses();
+        (!replica.is_multiple_of(addresses.site_size())).then(|| addresses.node_at(replica))
     }
 }
 

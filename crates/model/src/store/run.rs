@@ -7,8 +7,8 @@ use std::rc::Rc;
 use super::level::{Client, LOCAL_ROUND_TRIP, Plan, REMOTE_ROUND_TRIP};
 use super::protocol::{Addresses, Batch, Message, Note, Store, TIMEOUT};
 use super::scenario::{Epoch, Key, LOCAL_DELAY, READ_PAUSE, Scenario, WRITE_PAUSE};
-use crate::checks::{WriteOrder, stale_read};
 use crate::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use crate::explain::{AnomalyKind, Elections, RunFacts};
 use crate::history::{Command, Operation, Outcome, ReadValue, Value};
 use crate::ids::{Endpoint, ShortStr};
 use crate::maths::latency::Latency;
@@ -84,7 +84,8 @@ pub struct StoreRun {
     requests: Vec<RequestRecord>,
     hops: Vec<Hop>,
     stored: Vec<StoredWrite>,
-    trace: Trace<Store>,
+    trace: Rc<Trace<Store>>,
+    facts: Rc<RunFacts>,
 }
 
 fn number(value: Option<&ReadValue>) -> i64 {
@@ -112,9 +113,11 @@ impl StoreRun {
             steps: steps(&epochs, addresses),
             ..Setup::default()
         };
-        let trace = play(&setup, &phases(scenario, &epochs), until, &mut |_| {}).trace;
-        let mut run =
-            StoreRun { epochs, requests: Vec::new(), hops: hops(&trace, addresses), stored: Vec::new(), trace };
+        let phases = phases(scenario, &epochs);
+        let trace = Rc::new(play(&setup, &phases, until, &mut |_| {}).trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+        let hops = hops(&trace, addresses);
+        let mut run = StoreRun { epochs, requests: Vec::new(), hops, stored: Vec::new(), trace, facts };
         run.read_notes(addresses);
         run
     }
@@ -132,8 +135,8 @@ impl StoreRun {
                 }
             }
         }
-        for violation in stale_read::check(&WriteOrder::new(operations)).violations {
-            self.requests[violation.operations[0].0 as usize].result = Some((violation.at, Status::Stale));
+        for anomaly in self.facts.anomalies().iter().filter(|anomaly| anomaly.kind == AnomalyKind::StaleRead) {
+            self.requests[anomaly.op.0 as usize].result = Some((anomaly.at, Status::Stale));
         }
     }
 
@@ -160,9 +163,13 @@ impl StoreRun {
         &self.trace.operations
     }
 
+    pub fn facts(&self) -> &Rc<RunFacts> {
+        &self.facts
+    }
+
     /// Returns a short hash of the whole trace.
     pub fn fingerprint(&self) -> String {
-        trace::fingerprint(&self.trace)
+        trace::fingerprint(&*self.trace)
     }
 }
 

@@ -1,0 +1,246 @@
+//! The messages of one request: who coordinated it, who was asked, and whose replies counted.
+
+use super::{Needs, Role, Rules, RunFacts};
+use crate::history::{Operation, Outcome};
+use crate::ids::{Endpoint, MessageId};
+use crate::tick::Tick;
+use crate::trace::{Event, EventKind, MessageRecord};
+
+/// The servers that decided a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Replies {
+    /// The coordinating server. `None` if the request reached none, or if its client has its own coordinator.
+    pub coordinator: Option<u8>,
+    /// The set of servers whose replies counted. A coordinating replica is one of them.
+    pub servers: u32,
+    /// Each stand-in, with the replica for which it replied.
+    pub stand_ins: Vec<(u8, u8)>,
+    pub needs: Needs,
+    /// The votes of the replies, if the quorums count votes.
+    pub n_votes: Option<u32>,
+    /// Whether a request succeeded with too few replies, because a server stood in for the silent replicas.
+    pub is_padded: bool,
+}
+
+/// The reason that a request got no answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Shortfall {
+    /// The request, or its forwarded copy, did not arrive.
+    NotReceived,
+    /// Its server crashed before it answered.
+    Crashed,
+    /// Its server asked nobody and did not answer: it knew no leader, or was still waiting for an entry.
+    NotServed,
+    /// Too few replicas were reachable, so none was asked.
+    Unreachable,
+    TooFewReplies,
+    /// Enough replied, but a further round trip did not finish in time.
+    FurtherRound,
+    /// It was carried out, but the answer did not arrive in time.
+    AnswerMissed,
+}
+
+/// A reply that counted. Both ids are the simulator's.
+#[derive(Clone, Copy)]
+pub(super) struct Reply {
+    pub replica: u8,
+    pub owner: u8,
+    /// When the replica read or stored the value.
+    pub sent: Tick,
+}
+
+/// The messages of one request, up to its answer.
+pub(super) struct Exchange {
+    pub rules: Rules,
+    /// The replica that last received the request, and when.
+    pub coordinator: Option<(u8, Tick)>,
+    /// The request or its forwarded copy, while that has not arrived.
+    pub undelivered: Option<MessageRecord>,
+    /// The first message of the latest round to each replica.
+    pub asked: Vec<MessageRecord>,
+    /// The replies of the latest round, whether they arrived or not.
+    pub sent_replies: Vec<MessageRecord>,
+    pub replies: Vec<Reply>,
+    pub answer: Option<MessageRecord>,
+    /// Whether any replica was asked to carry out the request.
+    pub was_attempted: bool,
+    /// The position of the latest round.
+    position: u32,
+    /// The set of replicas that the latest round has reached.
+    reached: u32,
+}
+
+impl RunFacts {
+    /// Returns the events from `from` to `until`, inclusive.
+    pub(super) fn events_between(&self, from: Tick, until: Tick) -> impl Iterator<Item = &Event> {
+        let events = self.source.events();
+        events[events.partition_point(|event| event.at < from)..].iter().take_while(move |event| event.at <= until)
+    }
+
+    pub(super) fn record(&self, message: MessageId) -> MessageRecord {
+        self.source.records()[message.0 as usize]
+    }
+
+    /// Follows a request's messages until it is answered, or until its client gives up.
+    pub(super) fn exchange(&self, operation: &Operation) -> Exchange {
+        let mut exchange = Exchange::new(self.source.rules(operation));
+        for event in self.events_between(operation.invoked, operation.returned.unwrap_or(Tick(u64::MAX))) {
+            if event.what == EventKind::Returned(operation.id) || exchange.answer.is_some() {
+                break;
+            }
+            let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
+            let Some(role) = self.source.role(message, operation) else { continue };
+            match event.what {
+                EventKind::Sent(_) => exchange.on_sent(role, self.record(message)),
+                _ => exchange.on_delivered(role, self.record(message), event.at),
+            }
+        }
+        exchange
+    }
+
+    /// Returns whether a request was refused. This is the one definition of a refusal: a server has rejected the request,
+    /// and no replica was asked to carry it out. Any other request without an answer has timed out.
+    pub fn is_refused(&self, operation: &Operation) -> bool {
+        matches!(operation.outcome, Outcome::Refused { .. }) && !self.exchange(operation).was_attempted
+    }
+
+    /// Converts a set of the simulator's replicas to a set of servers.
+    pub(super) fn servers_of(&self, replicas: impl IntoIterator<Item = u8>) -> u32 {
+        replicas.into_iter().filter_map(|replica| self.source.server(replica)).fold(0, |set, server| set | 1 << server)
+    }
+
+    /// Returns the replies that counted, with a coordinating replica's own in first place.
+    pub(super) fn counted(&self, exchange: &Exchange) -> Vec<Reply> {
+        let is_home = |(replica, _): &(u8, Tick)| exchange.rules.homes >> replica & 1 == 1;
+        let own = exchange.coordinator.filter(is_home).map(|(replica, received)| {
+            // A server that answers alone may first wait for an entry.
+            let alone = exchange.answer.filter(|_| exchange.asked.is_empty());
+            Reply { replica, owner: replica, sent: alone.map_or(received, |answer| answer.sent) }
+        });
+        let mut counted: Vec<Reply> = Vec::new();
+        for reply in own.into_iter().chain(exchange.replies.iter().copied()) {
+            let is_new = counted.iter().all(|other| other.owner != reply.owner);
+            if is_new && !exchange.is_met_by(&counted) {
+                counted.push(reply);
+            }
+        }
+        counted
+    }
+
+    pub(super) fn replies(&self, operation: &Operation, exchange: &Exchange) -> Replies {
+        let counted = self.counted(exchange);
+        let stand_ins = counted.iter().filter(|reply| reply.owner != reply.replica);
+        let quorum = exchange.rules.quorum.as_ref();
+        Replies {
+            coordinator: exchange.coordinator.and_then(|(replica, _)| self.source.server(replica)),
+            servers: self.servers_of(counted.iter().map(|reply| reply.replica)),
+            stand_ins: stand_ins.map(|reply| (reply.replica, reply.owner)).collect(),
+            needs: exchange.rules.needs,
+            n_votes: quorum.and_then(|quorum| quorum.votes_of(owners(&counted))),
+            is_padded: operation.outcome.is_done() && quorum.is_some() && !exchange.is_met_by(&counted),
+        }
+    }
+
+    pub(super) fn shortfall(&self, operation: &Operation, exchange: &Exchange) -> Shortfall {
+        let Some((coordinator, received)) = exchange.coordinator.filter(|_| exchange.undelivered.is_none()) else {
+            return Shortfall::NotReceived;
+        };
+        let gave_up = operation.returned.unwrap_or(received);
+        let has_crashed = self.crash_between(coordinator, received, gave_up).is_some();
+        match (exchange.answer.is_some(), &operation.outcome) {
+            (true, Outcome::TimedOut) => Shortfall::AnswerMissed,
+            (false, _) if has_crashed => Shortfall::Crashed,
+            (true, _) if exchange.asked.is_empty() => Shortfall::Unreachable,
+            (false, _) if exchange.asked.is_empty() => Shortfall::NotServed,
+            _ if exchange.is_met_by(&self.counted(exchange)) => Shortfall::FurtherRound,
+            _ => Shortfall::TooFewReplies,
+        }
+    }
+}
+
+fn owners(replies: &[Reply]) -> u32 {
+    replies.iter().fold(0, |set, reply| set | 1 << reply.owner)
+}
+
+impl Exchange {
+    fn new(rules: Rules) -> Exchange {
+        Exchange {
+            rules,
+            coordinator: None,
+            undelivered: None,
+            asked: Vec::new(),
+            sent_replies: Vec::new(),
+            replies: Vec::new(),
+            answer: None,
+            was_attempted: false,
+            position: 0,
+            reached: 0,
+        }
+    }
+
+    /// Returns whether these replies are known to be enough.
+    fn is_met_by(&self, replies: &[Reply]) -> bool {
+        self.rules.quorum.as_ref().is_some_and(|quorum| quorum.is_met(owners(replies)))
+    }
+
+    fn is_coordinator(&self, endpoint: Endpoint) -> bool {
+        self.coordinator.is_some_and(|(replica, _)| endpoint == Endpoint::Replica(replica))
+    }
+
+    /// Returns whether a message replies to the latest round.
+    fn is_reply(&self, position: u32, record: &MessageRecord) -> bool {
+        let was_reached = record.from.replica().is_some_and(|replica| self.reached >> replica & 1 == 1);
+        was_reached && position >= self.position && self.is_coordinator(record.to)
+    }
+
+    fn on_sent(&mut self, role: Role, record: MessageRecord) {
+        match role {
+            Role::Forward if self.undelivered.is_none() => self.undelivered = Some(record),
+            Role::Prepare { position } | Role::Request { position } if self.is_coordinator(record.from) => {
+                if position > self.position {
+                    self.begin_round(position);
+                }
+                if self.asked.iter().all(|other| other.to != record.to) {
+                    self.asked.push(record);
+                }
+                self.was_attempted |= matches!(role, Role::Request { .. });
+            }
+            Role::Reply { position, .. } if self.is_reply(position, &record) => self.sent_replies.push(record),
+            Role::Answer => {
+                self.answer = Some(record);
+                self.undelivered = None;
+            }
+            _ => {}
+        }
+    }
+
+    fn begin_round(&mut self, position: u32) {
+        self.position = position;
+        self.reached = 0;
+        self.asked.clear();
+        self.sent_replies.clear();
+        self.replies.clear();
+    }
+
+    fn on_delivered(&mut self, role: Role, record: MessageRecord, at: Tick) {
+        let Endpoint::Replica(receiver) = record.to else { return };
+        match role {
+            Role::Forward if self.undelivered.is_some_and(|sent| sent.to == record.to) => {
+                self.coordinator = Some((receiver, at));
+                self.undelivered = None;
+            }
+            Role::Prepare { position } | Role::Request { position }
+                if position == self.position && self.is_coordinator(record.from) =>
+            {
+                self.reached |= 1 << receiver;
+            }
+            Role::Reply { position, owner } if self.is_reply(position, &record) => {
+                let reply = |replica| Reply { replica, owner: owner.unwrap_or(replica), sent: record.sent };
+                self.replies.extend(record.from.replica().map(reply));
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! When and how acknowledged writes were lost.
+
+use super::{Explainable, RunFacts};
+use crate::checks::write_order::has_effect_of;
+use crate::checks::{CausalPast, WriteOrder, acked_write_lost};
+use crate::closed_loop::ReplicaSnapshot;
+use crate::history::Operation;
+use crate::ids::OpId;
+use crate::protocol::StoredValue;
+use crate::protocols::multi_leader;
+use crate::tick::Tick;
+use crate::world::{Run, Setup, TIME_MAX, World};
+
+/// The loss of an acknowledged write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Loss {
+    pub write: OpId,
+    /// When the write was both acknowledged and lost.
+    pub at: Tick,
+    /// The leader that was elected without the write, and when.
+    pub election: Option<(u8, Tick)>,
+    pub last_copy: Option<LastCopy>,
+}
+
+/// The end of the last copy that a running server had of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LastCopy {
+    pub server: u8,
+    pub at: Tick,
+    pub has_crashed: bool,
+    /// The write that the server kept instead.
+    pub replaced_by: Option<OpId>,
+}
+
+impl Loss {
+    /// Adds the election that one of `others` blames for the same write.
+    pub(super) fn with_election_among(mut self, others: &[Loss]) -> Loss {
+        if let Some(other) = others.iter().find(|other| other.write == self.write) {
+            self.election = other.election;
+            self.at = self.at.max(other.at);
+        }
+        self
+    }
+}
+
+/// The start of a leadership.
+struct Election {
+    at: Tick,
+    leader: u8,
+    rank: u32,
+    /// The operations in the leader's log, in ascending order.
+    logged: Vec<OpId>,
+}
+
+/// The leaders of a run with their logs, which a trace does not record.
+#[derive(Default)]
+pub struct Elections(Vec<Election>);
+
+impl Elections {
+    /// Records a replica's state, if it has just become a leader. Call this after every event.
+    pub fn observe<P: Explainable>(&mut self, snapshot: &ReplicaSnapshot<P>) {
+        let Some(rank) = P::leadership(snapshot.state).filter(|_| snapshot.is_up) else { return };
+        let own = self.0.iter().rfind(|election| election.leader == snapshot.replica);
+        if own.is_some_and(|election| election.rank == rank) {
+            return;
+        }
+        let mut logged: Vec<OpId> = Vec::new();
+        for op in P::logged(snapshot.state) {
+            logged.insert(logged.partition_point(|other| *other < op), op);
+        }
+        self.0.push(Election { at: snapshot.at, leader: snapshot.replica, rank, logged });
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the index of the latest election that `leader` had won by `at`.
+    fn latest_of(&self, leader: u8, at: Tick) -> Option<usize> {
+        self.0.iter().rposition(|election| election.leader == leader && election.at <= at)
+    }
+
+    /// Returns the later of the elections by which two servers led at `at`.
+    pub(super) fn later_of(&self, leaders: [u8; 2], at: Tick) -> Option<(u8, Tick)> {
+        let election = &self.0[leaders.into_iter().filter_map(|leader| self.latest_of(leader, at)).max()?];
+        Some((election.leader, election.at))
+    }
+}
+
+impl RunFacts {
+    /// Returns the writes that no leader has had since some election.
+    pub(super) fn lost_in_elections(&self) -> Vec<Loss> {
+        let Some(last) = self.elections.0.last().filter(|_| self.elections.0.len() > 1) else { return Vec::new() };
+        let is_acknowledged = |write: &&Operation| write.action.is_write() && write.outcome.is_done();
+        let lacked =
+            self.operations().iter().filter(is_acknowledged).filter(|it| last.logged.binary_search(&it.id).is_err());
+        lacked.filter_map(|write| self.lost_in_election(write)).collect()
+    }
+
+    fn lost_in_election(&self, write: &Operation) -> Option<Loss> {
+        let exchange = self.exchange(write);
+        let (server, accepted) = exchange.coordinator?;
+        let elections = &self.elections.0;
+        let own = self.elections.latest_of(server, exchange.answer?.sent)?;
+        // A leader that has been deposed may not know it yet, so the election can precede the write.
+        let deposes = |election: &Election| exchange.rules.has_fencing && election.rank > elections[own].rank;
+        let is_later =
+            |(nth, election): &(usize, &Election)| *nth > own && election.at >= accepted || deposes(election);
+        let later = elections.iter().enumerate().filter(is_later).map(|(_, election)| election);
+        let first = later.rev().take_while(|election| election.logged.binary_search(&write.id).is_err()).last()?;
+        let at = first.at.max(write.returned?);
+        Some(Loss { write: write.id, at, election: Some((first.leader, first.at)), last_copy: None })
+    }
+
+    /// Converts a write that last write wins has dropped.
+    pub(super) fn lost_to_timestamp(&self, loss: &multi_leader::Loss) -> Option<Loss> {
+        let write = self.operation(loss.lost);
+        let acknowledged = write.returned.filter(|_| write.outcome.is_done())?;
+        let (server, _) = self.exchange(write).coordinator?;
+        let last_copy = LastCopy { server, at: loss.at, has_crashed: false, replaced_by: Some(loss.kept) };
+        Some(Loss { write: write.id, at: loss.at.max(acknowledged), election: None, last_copy: Some(last_copy) })
+    }
+}
+
+/// Returns the writes that the checker finds lost, each from when no running server served it. Replays the run to find out.
+pub(super) fn vanished<P: Explainable>(protocol: &P, setup: &Setup, run: &Run<P>) -> Vec<Loss> {
+    let write_order = WriteOrder::new(&run.trace.operations);
+    let origins = run.origins(protocol);
+    let stored = run.stored_values(protocol);
+    let awaited = protocol.awaited(&run.replicas);
+    let verdict = acked_write_lost::check_with_awaited(&write_order, &origins, &stored, &awaited, run.trace.end);
+    if verdict.violations.is_empty() {
+        return Vec::new();
+    }
+    let past = CausalPast::new(&write_order, &origins);
+    let seen_by = |operation: &Operation| if operation.action.is_write() { past.seen(operation) } else { Vec::new() };
+    let seen: Vec<Vec<OpId>> = run.trace.operations.iter().map(seen_by).collect();
+    let lost = verdict.violations.iter().map(|violation| &run.trace.operations[violation.operations[0].0 as usize]);
+    let mut copies: Vec<Copies> = lost.map(|write| Copies::new(write, &seen)).collect();
+    World::new(protocol, setup).advance_watched(TIME_MAX, &mut |snapshot| {
+        let mut served = protocol.holdings(snapshot.state);
+        served.retain(|value| !value.is_hint);
+        copies.iter_mut().for_each(|copies| copies.observe(snapshot.at, snapshot.replica, snapshot.is_up, &served));
+    });
+    copies.iter().filter_map(Copies::loss).collect()
+}
+
+/// The running servers that serve one write.
+struct Copies<'a> {
+    write: &'a Operation,
+    /// Whether each operation is the write, or one that had seen it.
+    is_heir: Vec<bool>,
+    holders: u32,
+    last: Option<LastCopy>,
+}
+
+impl<'a> Copies<'a> {
+    fn new(write: &'a Operation, seen: &[Vec<OpId>]) -> Copies<'a> {
+        let mut is_heir = vec![false; seen.len()];
+        is_heir[write.id.0 as usize] = true;
+        for later in write.id.0 as usize + 1..seen.len() {
+            is_heir[later] = seen[later].iter().any(|op| is_heir[op.0 as usize]);
+        }
+        Copies { write, is_heir, holders: 0, last: None }
+    }
+
+    fn observe(&mut self, at: Tick, server: u8, is_up: bool, served: &[StoredValue]) {
+        let mut values = served.iter().filter(|value| value.key == self.write.key);
+        let has_write = |value: &StoredValue| {
+            self.is_heir.get(value.write.0 as usize) == Some(&true) || has_effect_of(&value.value, self.write)
+        };
+        if is_up && values.clone().any(has_write) {
+            self.holders |= 1 << server;
+        } else if self.holders >> server & 1 == 1 {
+            self.holders &= !(1 << server);
+            let replaced_by = values.next().filter(|_| is_up).map(|value| value.write);
+            self.last = Some(LastCopy { server, at, has_crashed: !is_up, replaced_by });
+        }
+    }
+
+    fn loss(&self) -> Option<Loss> {
+        let acknowledged = self.write.returned?;
+        let at = self.last.map_or(acknowledged, |last| last.at.max(acknowledged));
+        Some(Loss { write: self.write.id, at, election: None, last_copy: self.last })
+    }
+}

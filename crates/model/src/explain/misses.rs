@@ -1,0 +1,228 @@
+//! Why a server lacked a write, or did not reply to a request.
+
+use super::RunFacts;
+use super::exchange::{Exchange, Shortfall};
+use crate::fault_state::FaultState;
+use crate::history::{Command, Operation};
+use crate::ids::{Endpoint, MessageId};
+use crate::quorum_system::members;
+use crate::scenario::Action;
+use crate::tick::Tick;
+use crate::trace::{DeliveryStatus, EventKind, MessageRecord};
+
+/// What kept a message from a server. An endpoint here is a server or a client, as the picture shows them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Reason {
+    /// The server's link to this endpoint was cut, without a [partition](crate::fault_state).
+    Cut(Endpoint),
+    Partition,
+    /// The server was down.
+    Down,
+    /// This server crashed before it had passed the write on.
+    Unsent(u8),
+    /// This server had not passed the write on yet.
+    Pending(u8),
+    /// The message was still on its way.
+    Late,
+    /// The network lost the message.
+    Lost,
+    /// The server had received the write, but a crash erased its log.
+    Erased,
+    /// The server had received the write, but not applied it.
+    Unapplied,
+    /// The server had received the write, but kept one with a later timestamp.
+    Outranked,
+    /// The server was not one of the write's replicas.
+    NotAReplica,
+    /// The server had received the request, but had not agreed to it.
+    Unconfirmed,
+}
+
+/// Servers that missed something for the same reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Miss {
+    /// The set of servers.
+    pub servers: u32,
+    pub reason: Reason,
+    /// Whether the servers got the request, and it was their reply that did not arrive.
+    pub is_reply: bool,
+    /// The other end of the link that the message took, or would have taken.
+    pub peer: Option<Endpoint>,
+}
+
+/// One server's miss, with its time and the time at which a picture shows it best.
+#[derive(Clone, Copy)]
+pub(super) struct TimedMiss {
+    pub miss: Miss,
+    pub at: Tick,
+    pub shown_at: Tick,
+}
+
+impl RunFacts {
+    /// Returns the first time from `from` to `until` at which a replica crashed.
+    pub(super) fn crash_between(&self, replica: u8, from: Tick, until: Tick) -> Option<Tick> {
+        let is_crash = |step: u16| self.source.steps()[usize::from(step)].deed == Action::Crash(replica);
+        let mut events = self.events_between(from, until);
+        events.find(|event| matches!(event.what, EventKind::Step(step) if is_crash(step))).map(|event| event.at)
+    }
+
+    /// Returns the messages that carry a write and were sent by `until`.
+    pub(super) fn carriers(&self, write: &Operation, until: Tick) -> impl Iterator<Item = MessageRecord> {
+        let records = self.source.records();
+        let first = records.partition_point(|record| record.sent < write.invoked);
+        let sent = (first as u32..).zip(&records[first..]).take_while(move |(_, record)| record.sent <= until);
+        sent.filter(move |(message, _)| self.source.carries(MessageId(*message), write.id)).map(|(_, record)| *record)
+    }
+
+    /// Returns when a replica first received a write, if that was before `at`.
+    pub(super) fn received(&self, replica: u8, write: &Operation, exchange: &Exchange, at: Tick) -> Option<Tick> {
+        let own = exchange.coordinator.filter(|(coordinator, _)| *coordinator == replica).map(|(_, received)| received);
+        let copies = self.carriers(write, at).filter(|record| record.to == Endpoint::Replica(replica));
+        let arrivals =
+            copies.filter(|record| record.fate == DeliveryStatus::Delivered).filter_map(|record| record.ended);
+        own.into_iter().chain(arrivals).filter(|received| *received < at).min()
+    }
+
+    /// Explains why a replica lacked a write at `at`. `exchange` is the write's.
+    pub(super) fn missed_write(
+        &self,
+        replica: u8,
+        write: &Operation,
+        exchange: &Exchange,
+        at: Tick,
+    ) -> Option<TimedMiss> {
+        let on = Context { facts: self, operation: write, exchange };
+        if let Some(received) = self.received(replica, write, exchange, at) {
+            let erased = self.crash_between(replica, received, at).filter(|_| exchange.rules.erases_logs);
+            return Some(match erased {
+                Some(crashed) => on.miss(replica, Reason::Erased, None, crashed),
+                None if self.may_be_outranked(write) => on.miss(replica, Reason::Outranked, None, received),
+                None => on.miss(replica, Reason::Unapplied, None, at),
+            });
+        }
+        if let Some(first) = self.carriers(write, at).find(|record| record.to == Endpoint::Replica(replica)) {
+            return Some(on.undelivered(replica, &first, at));
+        }
+        let (origin, accepted) = exchange.coordinator.filter(|(_, accepted)| *accepted <= at)?;
+        let peer = Some(on.endpoint(Endpoint::Replica(origin)));
+        let is_ever_sent = self.carriers(write, Tick(u64::MAX)).any(|record| record.from == Endpoint::Replica(origin));
+        let server = self.source.server(origin);
+        Some(match (self.crash_between(origin, accepted, at), server) {
+            _ if exchange.rules.servers >> replica & 1 == 0 => on.miss(replica, Reason::NotAReplica, None, accepted),
+            (Some(crashed), Some(server)) if !is_ever_sent || exchange.asked.is_empty() => {
+                on.miss(replica, Reason::Unsent(server), peer, crashed)
+            }
+            _ => match (on.unreachable(replica, origin, accepted), server) {
+                (Some(miss), _) => miss,
+                _ if exchange.rules.quorum.is_some() => on.miss(replica, Reason::NotAReplica, None, accepted),
+                (None, Some(server)) => on.miss(replica, Reason::Pending(server), peer, at),
+                (None, None) => on.miss(replica, Reason::Late, peer, at),
+            },
+        })
+    }
+
+    /// Returns whether a server that has received a write may prefer one that is not newer.
+    fn may_be_outranked(&self, write: &Operation) -> bool {
+        let has_skew = self.source.steps().iter().any(|step| matches!(step.deed, Action::Skew(..)));
+        self.elections.is_empty() && (has_skew || !matches!(write.action, Command::Write(_)))
+    }
+
+    /// Explains the silence of the servers that a failed request needed.
+    pub(super) fn silences(&self, operation: &Operation, exchange: &Exchange, shortfall: Shortfall) -> Vec<TimedMiss> {
+        let on = Context { facts: self, operation, exchange };
+        let gave_up = exchange.answer.map(|answer| answer.sent).or(operation.returned).unwrap_or(operation.invoked);
+        let of_request = |record: &MessageRecord| Some(on.undelivered(record.to.replica()?, record, gave_up));
+        let of_reply = |record: &MessageRecord, at: Tick| {
+            let mut timed = on.undelivered(record.from.replica()?, record, at);
+            timed.miss.is_reply = true;
+            Some(timed)
+        };
+        let silent = |asked: &MessageRecord| {
+            let replica = asked.to.replica()?;
+            if exchange.replies.iter().any(|reply| reply.replica == replica) {
+                return None;
+            }
+            let has_arrived = asked.fate == DeliveryStatus::Delivered && asked.ended <= Some(gave_up);
+            match exchange.sent_replies.iter().find(|reply| reply.from == asked.to) {
+                Some(reply) => of_reply(reply, gave_up),
+                None if has_arrived => Some(on.miss(replica, Reason::Unconfirmed, None, asked.ended?)),
+                None => of_request(asked),
+            }
+        };
+        match (shortfall, exchange.coordinator) {
+            (Shortfall::NotReceived, _) => exchange.undelivered.iter().filter_map(of_request).collect(),
+            (Shortfall::AnswerMissed, _) => {
+                exchange.answer.iter().filter_map(|answer| of_reply(answer, operation.returned?)).collect()
+            }
+            (Shortfall::Unreachable, Some((coordinator, at))) => {
+                members(exchange.rules.homes).filter_map(|replica| on.unreachable(replica, coordinator, at)).collect()
+            }
+            (Shortfall::TooFewReplies, _) => exchange.asked.iter().filter_map(silent).collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// The operation whose messages are explained.
+struct Context<'a> {
+    facts: &'a RunFacts,
+    operation: &'a Operation,
+    exchange: &'a Exchange,
+}
+
+impl Context<'_> {
+    /// Converts one of the simulator's endpoints to a server, or to the client for which it coordinates.
+    fn endpoint(&self, endpoint: Endpoint) -> Endpoint {
+        match endpoint.replica().map(|replica| self.facts.source.server(replica)) {
+            Some(Some(server)) => Endpoint::Replica(server),
+            Some(None) => Endpoint::Client(self.operation.client),
+            None => endpoint,
+        }
+    }
+
+    fn miss(&self, replica: u8, reason: Reason, peer: Option<Endpoint>, at: Tick) -> TimedMiss {
+        let miss = Miss { servers: self.facts.servers_of([replica]), reason, is_reply: false, peer };
+        TimedMiss { miss, at, shown_at: at }
+    }
+
+    /// Returns the reason for a link that is cut at `at`.
+    fn cut(&self, peer: Endpoint, at: Tick) -> Reason {
+        let faults = FaultState::at(self.facts.source.steps(), at);
+        let is_partition = peer.replica().is_some() && faults.separates(self.exchange.rules.servers);
+        if is_partition { Reason::Partition } else { Reason::Cut(self.endpoint(peer)) }
+    }
+
+    /// Explains a message to or from `replica` that had not arrived by `at`.
+    fn undelivered(&self, replica: u8, record: &MessageRecord, at: Tick) -> TimedMiss {
+        let other = if record.to == Endpoint::Replica(replica) { record.from } else { record.to };
+        let peer = Some(self.endpoint(other));
+        let Some(ended) = record.ended.filter(|ended| *ended <= at) else {
+            return self.miss(replica, Reason::Late, peer, at);
+        };
+        let reason = match record.fate {
+            DeliveryStatus::Cut => self.cut(other, ended),
+            DeliveryStatus::Down => Reason::Down,
+            DeliveryStatus::Lost | DeliveryStatus::Dropped => Reason::Lost,
+            DeliveryStatus::Underway | DeliveryStatus::Delivered => Reason::Late,
+        };
+        // The simulator drops a message as it is sent, whereas a picture lets it travel to the middle of its link.
+        let middle = Tick(record.sent.0.midpoint(record.due.0));
+        TimedMiss { shown_at: ended.max(middle).min(at), ..self.miss(replica, reason, peer, ended) }
+    }
+
+    /// Explains why `coordinator` could not reach `replica` at `at`, if it could not.
+    fn unreachable(&self, replica: u8, coordinator: u8, at: Tick) -> Option<TimedMiss> {
+        let faults = FaultState::at(self.facts.source.steps(), at);
+        let sender = Endpoint::Replica(coordinator);
+        let reason = if !faults.is_up(replica) {
+            Reason::Down
+        } else if faults.is_link_down(sender, Endpoint::Replica(replica)) {
+            self.cut(sender, at)
+        } else {
+            return None;
+        };
+        Some(self.miss(replica, reason, Some(self.endpoint(sender)), at))
+    }
+}

@@ -1,0 +1,239 @@
+//! What the messages of each replication protocol do for a request.
+
+use super::{Explainable, Needs, Role, Rules};
+use crate::history::{Command, Operation};
+use crate::ids::{OpId, REPLICAS_MAX};
+use crate::protocol::Protocol;
+use crate::protocols::caspaxos::{self, Ballot, CasPaxos};
+use crate::protocols::leaderless::{self, Leaderless};
+use crate::protocols::multi_leader::{self, MultiLeader};
+use crate::protocols::raft::{self, AppendResult, RaftWithLogs, SafetyRule};
+use crate::protocols::single_leader::{self, Batched, SingleLeader};
+use crate::quorum_system::Quorum;
+use crate::trace::Trace;
+
+impl Explainable for Leaderless {
+    fn rules(&self, operation: &Operation) -> Rules {
+        let mut rules = counted_rules(self, operation);
+        // Every coordinator is then a replica, and its own reply comes first.
+        if rules.needs == Needs::Replicas(1) && self.spares == 0 {
+            rules.needs = Needs::OwnCopy;
+        }
+        rules
+    }
+
+    fn role(message: &leaderless::Message, operation: &Operation) -> Option<Role> {
+        use leaderless::Message;
+        let (task, role) = match *message {
+            Message::Fetch { task, .. } => (task, Role::Request { position: 0 }),
+            Message::Fetched { task, .. } => (task, Role::Reply { position: 0, owner: None }),
+            // A read's write-back does not decide its value.
+            _ if operation.action == Command::Read => return None,
+            Message::Store { task, .. } | Message::Keep { task, .. } => (task, Role::Request { position: 1 }),
+            Message::Stored { task, .. } => (task, Role::Reply { position: 1, owner: None }),
+            Message::Kept { task, owner, .. } => (task, Role::Reply { position: 1, owner: Some(owner) }),
+            _ => return None,
+        };
+        (task == operation.id).then_some(role)
+    }
+
+    fn carries(message: &leaderless::Message, write: OpId) -> bool {
+        use leaderless::Message;
+        match message {
+            Message::Store { versions, .. }
+            | Message::Repair { versions, .. }
+            | Message::HandOff { versions, .. }
+            | Message::Sync { versions, .. } => versions.iter().any(|version| version.op == write),
+            _ => false,
+        }
+    }
+}
+
+fn counted_rules(protocol: &Leaderless, operation: &Operation) -> Rules {
+    let size = if operation.action.is_write() { protocol.w } else { protocol.r };
+    let mut rules = Rules::new(Needs::Replicas(size), protocol.n);
+    rules.servers = (1 << (protocol.n + protocol.spares)) - 1;
+    rules.quorum = Some(Quorum::from_count(size.into(), rules.servers));
+    rules
+}
+
+impl Explainable for leaderless::WithOptions {
+    fn rules(&self, operation: &Operation) -> Rules {
+        let mut rules = counted_rules(&self.inner, operation);
+        if let (Some(quorums), Needs::Replicas(size)) = (&self.options.quorums, rules.needs) {
+            let quorum = if operation.action.is_write() { &quorums.write } else { &quorums.read };
+            rules.needs = if quorum.votes_of(0).is_some() { Needs::Votes(size) } else { Needs::Sets };
+            rules.quorum = Some(quorum.clone());
+        }
+        rules
+    }
+
+    fn role(message: &leaderless::Message, operation: &Operation) -> Option<Role> {
+        Leaderless::role(message, operation)
+    }
+
+    fn carries(message: &leaderless::Message, write: OpId) -> bool {
+        Leaderless::carries(message, write)
+    }
+
+    fn server(&self, replica: u8) -> Option<u8> {
+        self.options.first_client.is_none_or(|first| replica < first).then_some(replica)
+    }
+}
+
+impl Explainable for CasPaxos {
+    fn rules(&self, _: &Operation) -> Rules {
+        // The protocol uses however many replicas the run has.
+        Rules::new(Needs::Majority, REPLICAS_MAX)
+    }
+
+    fn role(message: &caspaxos::Message, operation: &Operation) -> Option<Role> {
+        use caspaxos::Message;
+        let position = |ballot: Ballot, phase: u32| 2 * ballot.round + phase;
+        let (key, role) = match *message {
+            Message::Prepare { key, ballot } => (key, Role::Prepare { position: position(ballot, 0) }),
+            Message::Promise { key, ballot, .. } => (key, Role::Reply { position: position(ballot, 0), owner: None }),
+            Message::Accept { key, ballot, .. } => (key, Role::Request { position: position(ballot, 1) }),
+            Message::Accepted { key, ballot } => (key, Role::Reply { position: position(ballot, 1), owner: None }),
+            Message::Nack { .. } => return None,
+        };
+        (key == operation.key).then_some(role)
+    }
+
+    fn carries(message: &caspaxos::Message, write: OpId) -> bool {
+        let caspaxos::Message::Accept { register, .. } = message else { return false };
+        register.seen.as_ref().is_some_and(|seen| seen.write == write)
+    }
+}
+
+/// The protocols that [`single_leader::WithOptions`] wraps.
+pub trait SingleLeaderVariant {
+    type State;
+
+    fn settings(&self) -> &SingleLeader;
+    fn state(replica: &Self::State) -> &single_leader::Replica;
+}
+
+impl SingleLeaderVariant for SingleLeader {
+    type State = single_leader::Replica;
+
+    fn settings(&self) -> &SingleLeader {
+        self
+    }
+
+    fn state(replica: &Self::State) -> &single_leader::Replica {
+        replica
+    }
+}
+
+impl SingleLeaderVariant for Batched {
+    type State = <Batched as Protocol>::Replica;
+
+    fn settings(&self) -> &SingleLeader {
+        &self.inner
+    }
+
+    fn state(replica: &Self::State) -> &single_leader::Replica {
+        &replica.inner
+    }
+}
+
+impl<P: SingleLeaderVariant + Clone + 'static> Explainable for single_leader::WithOptions<P>
+where
+    Self: Protocol<Message = single_leader::Message, Replica = P::State>,
+{
+    const ELECTS: bool = true;
+
+    fn rules(&self, operation: &Operation) -> Rules {
+        let settings = self.inner.settings();
+        let is_waiting = operation.action.is_write() && settings.acks > 0;
+        let mut rules =
+            Rules::new(if is_waiting { Needs::Followers(settings.acks) } else { Needs::OwnCopy }, settings.n);
+        rules.has_fencing = settings.failover.is_none_or(|failover| failover.fencing);
+        rules
+    }
+
+    fn role(message: &single_leader::Message, operation: &Operation) -> Option<Role> {
+        use single_leader::Message;
+        match message {
+            Message::Forward { request, .. } => (request.op == operation.id).then_some(Role::Forward),
+            Message::Append { first, entries, .. } => {
+                let nth = entries.iter().position(|entry| entry.op == operation.id)?;
+                Some(Role::Request { position: first + nth as u32 })
+            }
+            Message::Appended { upto, .. } => Some(Role::Reply { position: *upto, owner: None }),
+            _ => None,
+        }
+    }
+
+    fn carries(message: &single_leader::Message, write: OpId) -> bool {
+        matches!(message, single_leader::Message::Append { entries, .. } if entries.iter().any(|entry| entry.op == write))
+    }
+
+    fn leadership(replica: &P::State) -> Option<u32> {
+        // Of two leaders with the same term number, the one with the higher id prevails.
+        P::state(replica).leads().map(|term| u32::from(term.number) << 8 | u32::from(term.leader))
+    }
+
+    fn logged(replica: &P::State) -> Vec<OpId> {
+        P::state(replica).entries().map(|(entry, _)| entry.op).collect()
+    }
+}
+
+impl Explainable for MultiLeader {
+    fn rules(&self, _: &Operation) -> Rules {
+        Rules::new(Needs::OwnCopy, self.n_replicas())
+    }
+
+    fn role(message: &multi_leader::Message, operation: &Operation) -> Option<Role> {
+        matches!(message, multi_leader::Message::Forward(request) if request.op == operation.id)
+            .then_some(Role::Forward)
+    }
+
+    fn carries(message: &multi_leader::Message, write: OpId) -> bool {
+        matches!(message, multi_leader::Message::Update { entry, .. } if entry.version.op == write)
+    }
+
+    fn overwritten(trace: &Trace<Self>) -> Vec<multi_leader::Loss> {
+        multi_leader::losses(trace)
+    }
+}
+
+impl Explainable for RaftWithLogs {
+    const ELECTS: bool = true;
+
+    fn rules(&self, operation: &Operation) -> Rules {
+        let has_rule = |rule| self.raft.rules.has(rule);
+        let is_early = operation.action.is_write() && !has_rule(SafetyRule::CommitFirst);
+        let is_alone = is_early || self.raft.quorum_size() == 1;
+        let mut rules = Rules::new(if is_alone { Needs::OwnCopy } else { Needs::Majority }, self.raft.n);
+        rules.erases_logs = !has_rule(SafetyRule::KeepLog);
+        rules
+    }
+
+    fn role(message: &raft::Message, operation: &Operation) -> Option<Role> {
+        use raft::Message;
+        match message {
+            Message::Forward(request) => (request.op == operation.id).then_some(Role::Forward),
+            Message::Append { before, entries, .. } => {
+                let nth = entries.iter().position(|entry| entry.op == operation.id)?;
+                Some(Role::Request { position: before.index + 1 + nth as u32 })
+            }
+            Message::Appended { reply: AppendResult::Refused, .. } => None,
+            Message::Appended { upto, .. } => Some(Role::Reply { position: *upto, owner: None }),
+            _ => None,
+        }
+    }
+
+    fn carries(message: &raft::Message, write: OpId) -> bool {
+        matches!(message, raft::Message::Append { entries, .. } if entries.iter().any(|entry| entry.op == write))
+    }
+
+    fn leadership(replica: &raft::Replica) -> Option<u32> {
+        matches!(replica.role(), raft::Role::Leader { .. }).then(|| replica.term().into())
+    }
+
+    fn logged(replica: &raft::Replica) -> Vec<OpId> {
+        replica.entries().iter().map(|entry| entry.op).collect()
+    }
+}

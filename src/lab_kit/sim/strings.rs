@@ -12,6 +12,7 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::viz::captions::request_name;
 use crate::viz::names::Names;
 
@@ -353,18 +354,18 @@ pub fn request(operation: &Operation) -> String {
 }
 
 /// Words a condition that is a statement, which a goal wants to be true or false.
-pub fn claim(statement: &str, value: &str, now: &str) -> String {
-    if value == "yes" { statement.to_owned() } else { goal(statement, "", value, now) }
+pub fn claim(statement: &str, value: &str, now: &str) -> ConditionText {
+    if value == "yes" { statement.into() } else { goal(statement, "", value, now) }
 }
 
 /// Formats a challenge condition with its current value, unless that is the one asked for:
 /// `Replicas: at most 3 (this run: 5)`. The playhead may be at an earlier moment.
-pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
+pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> ConditionText {
     match relation {
-        "" if value == now => format!("{name}: {value}"),
-        "" => format!("{name}: {value} (this run: {now})"),
-        AT_MOST if value == "0" => format!("{name}: none (this run: {now})"),
-        _ => format!("{name}: {relation} {value} (this run: {now})"),
+        "" if value == now => format!("{name}: {value}").into(),
+        "" => ConditionText::this_run(format!("{name}: {value}"), now),
+        AT_MOST if value == "0" => ConditionText::this_run(format!("{name}: none"), now),
+        _ => ConditionText::this_run(format!("{name}: {relation} {value}"), now),
     }
 }
 

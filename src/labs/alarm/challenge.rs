@@ -33,18 +33,18 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
         }
         "calls_max" => (strings::goal_pages(value, metrics.pages.len()), metrics.pages.len() as u64 <= number()?),
         "used_min" => (strings::goal_used(value, metrics.used_permille), metrics.used_permille >= 10 * number()?),
-        "load_max" => (strings::goal_load(value), u64::from(settings.per_hour) <= number()?),
+        "load_max" => (strings::goal_load(value).into(), u64::from(settings.per_hour) <= number()?),
         "objective_min" => {
             let allowed_ppm = 1_000_000 - millionths(parse_percent(value).ok()?);
-            (strings::goal_objective(value), settings.allowed_ppm <= allowed_ppm)
+            (strings::goal_objective(value).into(), settings.allowed_ppm <= allowed_ppm)
         }
         "outage_min" => {
             let min = minutes()?;
-            (strings::goal_outage(value), metrics.incident.is_some_and(|[from, until]| until - from >= min))
+            (strings::goal_outage(value).into(), metrics.incident.is_some_and(|[from, until]| until - from >= min))
         }
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::windows::{HeldBack, RuleStatus};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::sections::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
@@ -382,39 +383,41 @@ const NO_RULE: &str = "Enable a paging rule under Settings.";
 
 // --- Challenge conditions
 
-pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> String {
+pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> ConditionText {
     let now = now.map_or_else(
         || "no page".to_owned(),
         |after| format!("after {}", duration_against(after, limit, short_duration)),
     );
-    format!("Ana is paged within {max} minutes (now: {now})")
+    ConditionText::now_state(format!("Ana is paged within {max} minutes"), now)
 }
 
-pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
+pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> ConditionText {
     let now = match now.reset_time {
         Some(_) if now.is_reset_pending => "still firing".to_owned(),
         Some(after) => duration_against(after, limit, short_duration),
         None => reset_time(now),
     };
-    format!("The alert keeps firing for at most {max} minutes after the errors stop (now: {now})")
+    let wanted = format!("The alert keeps firing for at most {max} minutes after the errors stop");
+    ConditionText::now_state(wanted, now)
 }
 
-pub fn goal_false_alerts(max: &str, now: usize) -> String {
+pub fn goal_false_alerts(max: &str, now: usize) -> ConditionText {
     match max {
-        "0" => format!("There is no false alarm (now {now})"),
-        _ => format!("There are at most {max} false alarms (now {now})"),
+        "0" => ConditionText::now("There is no false alarm".to_owned(), now),
+        _ => ConditionText::now(format!("There are at most {max} false alarms"), now),
     }
 }
 
-pub fn goal_pages(max: &str, now: usize) -> String {
+pub fn goal_pages(max: &str, now: usize) -> ConditionText {
     match max {
-        "0" => format!("Ana is never paged (now {})", pluralise(now, "page")),
-        _ => format!("Ana is paged at most {max} times (now {now})"),
+        "0" => ConditionText::now("Ana is never paged".to_owned(), pluralise(now, "page")),
+        _ => ConditionText::now(format!("Ana is paged at most {max} times"), now),
     }
 }
 
-pub fn goal_used(min: &str, now: u64) -> String {
-    format!("The errors spend at least {min} % of the error budget (now {})", percent_from_permille(now, 1))
+pub fn goal_used(min: &str, now: u64) -> ConditionText {
+    let wanted = format!("The errors spend at least {min} % of the error budget");
+    ConditionText::now(wanted, percent_from_permille(now, 1))
 }
 
 pub fn goal_load(max: &str) -> String {

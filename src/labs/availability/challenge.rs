@@ -18,7 +18,7 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         "availability_min" => {
             let goal = probability()?;
             let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
-            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)), system.reaches(goal))
+            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)).into(), system.reaches(goal))
         }
         "components_max" => {
             let max: usize = value.parse().ok()?;
@@ -33,21 +33,24 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
                 .values()
                 .map(Probability::from_spec)
                 .all(|component| component.down >= best.down);
-            (strings::goal_component(value), is_met)
+            (strings::goal_component(value).into(), is_met)
         }
         "needs" => {
             let needed: Vec<&str> = value.split(',').map(str::trim).collect();
             let is_met = needed.iter().all(|stem| is_needed(stem, config)) || has_stages(needed.len(), config);
-            (strings::goal_needs(&needed), is_met)
+            (strings::goal_needs(&needed).into(), is_met)
         }
         "crashes_survived_min" => {
             let min: usize = value.parse().ok()?;
-            (strings::goal_crashes(min), config.crashed.len() >= min && survives(&config.diagram, &config.crashed))
+            (
+                strings::goal_crashes(min).into(),
+                config.crashed.len() >= min && survives(&config.diagram, &config.crashed),
+            )
         }
-        "beta_min" => (strings::goal_beta(value), is_at_least(config.beta, limit()?)),
+        "beta_min" => (strings::goal_beta(value).into(), is_at_least(config.beta, limit()?)),
         _ => return None,
     };
-    Some(Condition { text, is_met })
+    Some(Condition::new(text, is_met))
 }
 
 /// Returns whether the system is a series of at least `n` separate stages, whatever their components are called. A

@@ -16,6 +16,7 @@ use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, MissionRun, reference_component};
 use super::settings::{AvailabilityConfig, Panel};
 use super::working::{self, Dependence};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
@@ -911,8 +912,8 @@ pub fn goal_crashes(min: usize) -> String {
 }
 
 /// Describes the `components_max` condition, with the current count.
-pub fn goal_components(max: usize, n: usize) -> String {
-    format!("At most {max} components (now {n})")
+pub fn goal_components(max: usize, n: usize) -> ConditionText {
+    ConditionText::now(format!("At most {max} components"), n)
 }
 
 /// Describes the `component_availability_max` condition.

@@ -12,15 +12,15 @@ pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &Balanc
     let result = run.result(config.rule);
     if name == "trouble" {
         let wanted = if value == "slow" { ServerFault::Slow } else { ServerFault::Fails };
-        return Some(Condition { text: strings::goal_fault(value), is_met: config.fault == wanted });
+        return Some(Condition::new(strings::goal_fault(value), config.fault == wanted));
     }
     let number: u16 = value.parse().ok()?;
     let time = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let (label, is_met) = match name {
         "busy_min" => {
-            (strings::goal_busy(number), config.workload(config.rule).busy_permille() >= u64::from(number) * 10)
+            (strings::goal_busy(number).into(), config.workload(config.rule).busy_permille() >= u64::from(number) * 10)
         }
-        "news_min" => (strings::goal_staleness(time), config.staleness >= time),
+        "news_min" => (strings::goal_staleness(time).into(), config.staleness >= time),
         "mean_max" => (
             strings::goal_mean(time, result),
             result.is_stable() && result.has_successes() && result.mean.value <= time.0 as f64,
@@ -28,7 +28,7 @@ pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &Balanc
         "failed_max" => (strings::goal_failed(number, result), result.failed_share() * 100.0 <= f64::from(number)),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
 use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
@@ -283,18 +284,18 @@ pub fn goal_fault(word: &str) -> String {
     }
 }
 
-pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
+pub fn goal_mean(limit: Tick, result: &PolicyResult) -> ConditionText {
     let now = match result.is_stable() && result.has_successes() {
         true => {
             duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| format::response_time(mean.0 as f64))
         }
         false => ana(result).0.to_ascii_lowercase(),
     };
-    format!("The mean response time is at most {} (now {now})", exact_duration(limit))
+    ConditionText::now(format!("The mean response time is at most {}", exact_duration(limit)), now)
 }
 
-pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
+pub fn goal_failed(limit: u16, result: &PolicyResult) -> ConditionText {
     let goal =
         if limit == 0 { "No request fails".to_owned() } else { format!("At most {limit} % of the requests fail") };
-    format!("{goal} (now {} %)", percent_number_against(result.failed_share(), limit.into(), 1))
+    ConditionText::now(goal, format!("{} %", percent_number_against(result.failed_share(), limit.into(), 1)))
 }

@@ -32,7 +32,7 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
             let has_recovered = |run| outage(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));
             (strings::goal_recovers(value, cold_start), cold_start.is_some_and(has_recovered))
         }
-        "refuses" => (strings::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.mitigations.has_short_queue),
+        "refuses" => (strings::GOAL_NO_REFUSAL.into(), value == "nobody" && !config.mitigations.has_short_queue),
         "beats_lru" => {
             let rule = parse_choice(value, RULES).ok()?;
             let hits = |rule: EvictionPolicy| match run {
@@ -43,5 +43,5 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
         }
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }

@@ -10,6 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
     self, counted, fixed_against, format_thousands, percent_number, percent_rounded_down, pluralise_large,
@@ -530,31 +531,29 @@ fn report_policy_name(rule: EvictionPolicy) -> &'static str {
 
 pub const GOAL_NO_REFUSAL: &str = "Load shedding is off";
 
-pub fn goal_hits(min: u32, now_ppm: u32) -> String {
+pub fn goal_hits(min: u32, now_ppm: u32) -> ConditionText {
     let now = fixed_against(f64::from(now_ppm) / 10_000.0, min.into(), 1);
-    format!("The warm hit ratio is at least {min}\u{a0}% (now {now}\u{a0}%)")
+    ConditionText::now(format!("The warm hit ratio is at least {min}\u{a0}%"), format!("{now}\u{a0}%"))
 }
 
-pub fn goal_traffic(min: u32, now: u32) -> String {
-    format!(
-        "At least {} requests arrive each second (now {})",
-        format_thousands(min.into()),
-        format_thousands(now.into())
-    )
+pub fn goal_traffic(min: u32, now: u32) -> ConditionText {
+    let wanted = format!("At least {} requests arrive each second", format_thousands(min.into()));
+    ConditionText::now(wanted, format_thousands(now.into()))
 }
 
-pub fn goal_recovers(max: &str, run: Option<&ColdStartOutcome>) -> String {
-    let now = match run.map(outage) {
-        None => String::new(),
-        Some(None) => " (now: no outage)".to_owned(),
-        Some(Some((_, None))) => " (now: not within the run)".to_owned(),
-        Some(Some((_, Some(end)))) => format!(" (now {}\u{a0}s)", since_emptied(end)),
-    };
-    format!("The site recovers within {max}\u{a0}s of the restart{now}")
+pub fn goal_recovers(max: &str, run: Option<&ColdStartOutcome>) -> ConditionText {
+    let wanted = format!("The site recovers within {max}\u{a0}s of the restart");
+    match run.map(outage) {
+        None => wanted.into(),
+        Some(None) => ConditionText::now_state(wanted, "no outage"),
+        Some(Some((_, None))) => ConditionText::now_state(wanted, "not within the run"),
+        Some(Some((_, Some(end)))) => ConditionText::now(wanted, format!("{}\u{a0}s", since_emptied(end))),
+    }
 }
 
-pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {
-    format!("{} has more hits than LRU (now {hits} against {lru})", policy_name(rule))
+pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> ConditionText {
+    let wanted = format!("{} has more hits than LRU", policy_name(rule));
+    ConditionText::now(wanted, format!("{hits} against {lru}"))
 }
 
 #[cfg(test)]

@@ -25,7 +25,7 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) ->
     if subject == "ap_converged" {
         let now = labels::converged(&runs.ap.stats);
         let text = labels::claim(strings::GOAL_CONVERGED, value, now);
-        return Some(Condition { text, is_met: now == value });
+        return Some(Condition::new(text, now == value));
     }
     if subject == "cp_slowest" {
         let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
@@ -35,7 +35,7 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) ->
             None => labels::slowest(&runs.cp.stats),
         };
         let text = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &now);
-        return Some(Condition { text, is_met });
+        return Some(Condition::new(text, is_met));
     }
     // A property to violate is AP's, unless it is prefixed: `CP available`.
     let side = if value.starts_with("CP") { &runs.cp } else { &runs.ap };
@@ -44,7 +44,7 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) ->
     }
     let (label, now) = count(subject, config, runs)?;
     let relation = if relation == Relation::Max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition { text: labels::goal(label, relation, value, &now.to_string()), is_met: is_met(now) })
+    Some(Condition::new(labels::goal(label, relation, value, &now.to_string()), is_met(now)))
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

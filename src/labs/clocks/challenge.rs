@@ -69,7 +69,7 @@ pub fn condition(name: &str, value: &str, config: &ClocksConfig) -> Option<Condi
         }
         _ => return None,
     };
-    Some(Condition { text, is_met })
+    Some(Condition::new(text, is_met))
 }
 
 /// Returns whether each process has the same events in both diagrams, at whatever ticks.

@@ -30,7 +30,7 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
         "alone" => (strings::GOAL_ALONE.to_owned(), config.plan.keeper == DecisionStore::Coordinator),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 #[cfg(test)]

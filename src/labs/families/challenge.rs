@@ -14,14 +14,11 @@ use crate::platform::query_values::{parse_choice, parse_duration_in};
 pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
     if name == "between_min" {
         let min = parse_duration_in(value, Tick::ZERO, Tick::MINUTE).ok()?;
-        return Some(Condition {
-            text: strings::goal_wan_latency(&min.to_string()),
-            is_met: config.wan_latency >= min,
-        });
+        return Some(Condition::new(strings::goal_wan_latency(&min.to_string()), config.wan_latency >= min));
     }
     if name == "run" {
         let case = parse_choice(value, RUNS).ok()??;
-        return Some(Condition { text: strings::goal_case(words::case(case)), is_met: Case::of(config) == Some(case) });
+        return Some(Condition::new(strings::goal_case(words::case(case)), Case::of(config) == Some(case)));
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -32,14 +29,14 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
         let is_write = subject == "writes";
         let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
         let text = strings::goal_requests(if is_write { "write" } else { "read" }, limit, n);
-        return Some(Condition { text, is_met: n >= limit });
+        return Some(Condition::new(text, n >= limit));
     }
     let (family, stats) = FAMILIES.into_iter().zip(&run.sides).find(|(family, _)| subject.starts_with(family.key()))?;
     let measure = subject.strip_prefix(family.key())?.strip_prefix('_')?;
     let measure = MEASURES.into_iter().find(|known| known.key() == measure)?;
     let actual = count(stats, measure)?;
     let is_met = if is_max { actual <= limit } else { actual >= limit };
-    Some(Condition { text: strings::goal(family, measure, is_max, limit, actual), is_met })
+    Some(Condition::new(strings::goal(family, measure, is_max, limit, actual), is_met))
 }
 
 #[cfg(test)]
@@ -54,7 +51,7 @@ mod tests {
         let run = FamiliesRun::compute(&config);
         let challenge = exercises(super::super::LAB.id).challenge(id).expect(id);
         let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &run));
-        conditions.flatten().filter(|it| !it.is_met).map(|it| it.text).collect()
+        conditions.flatten().filter(|it| !it.is_met).map(|it| it.text.to_string()).collect()
     }
 
     #[test]
@@ -77,7 +74,7 @@ mod tests {
             ("leaderless_refused_max", "2", "Leaderless fails at most 2 requests (this run: 0)"),
             ("writes_min", "2", "The clients send at least 2 writes (this run: 1)"),
         ] {
-            assert_eq!(condition(name, value, &config, &run).unwrap().text, expected);
+            assert_eq!(condition(name, value, &config, &run).unwrap().text.to_string(), expected);
         }
     }
 }

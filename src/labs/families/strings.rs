@@ -11,6 +11,7 @@ use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::{Clients, FamiliesConfig, SITES};
 use super::view_model::{Client, Status, written};
 use super::words::{client_name, read_value, wait};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::{fixed, pluralise};
@@ -293,14 +294,15 @@ pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
 // --- Challenge conditions
 
 /// `Single-leader loses at least 1 acknowledged write (this run: 0)`.
-pub fn goal(strategy: Family, metric: Measure, is_max: bool, limit: usize, actual: usize) -> String {
+pub fn goal(strategy: Family, metric: Measure, is_max: bool, limit: usize, actual: usize) -> ConditionText {
     let (verb, noun) = match metric {
         Measure::Lost => ("loses", "acknowledged write"),
         Measure::StaleReads => ("serves", "stale read"),
         Measure::Conflicts => ("has", "write conflict"),
         _ => ("fails", "request"),
     };
-    format!("{} {verb} {} (this run: {actual})", family(strategy), bound(is_max, limit, noun))
+    let wanted = format!("{} {verb} {}", family(strategy), bound(is_max, limit, noun));
+    ConditionText::this_run(wanted, actual)
 }
 
 fn bound(is_max: bool, limit: usize, noun: &str) -> String {
@@ -319,6 +321,6 @@ pub fn goal_case(name: &str) -> String {
     format!("The case is “{}”", name.replace('\n', " "))
 }
 
-pub fn goal_requests(noun: &str, min: usize, actual: usize) -> String {
-    format!("The clients send {} (this run: {actual})", bound(false, min, noun))
+pub fn goal_requests(noun: &str, min: usize, actual: usize) -> ConditionText {
+    ConditionText::this_run(format!("The clients send {}", bound(false, min, noun)), actual)
 }

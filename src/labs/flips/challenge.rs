@@ -24,5 +24,5 @@ pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condit
         "flips_max" => value.parse().ok().map(|n| (strings::goal_max_flips(n), n_flips <= n))?,
         _ => return None,
     };
-    Some(Condition { text: label, is_met: is_met && !config.is_long() })
+    Some(Condition::new(label, is_met && !config.is_long()))
 }

@@ -25,11 +25,14 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Kuberne
         }
         "happens" => {
             let incident = parse_choice(value, INCIDENTS).ok()?;
-            (strings::goal_incident(incident), settings.trouble == incident && !fails_empty_node(settings, outcome))
+            (
+                strings::goal_incident(incident).into(),
+                settings.trouble == incident && !fails_empty_node(settings, outcome),
+            )
         }
-        "busy_min" => (strings::goal_busy(value), u32::from(settings.busy_permille) >= 10 * number()?),
-        "times_min" => (strings::goal_load_factor(value), u32::from(settings.load_times) >= number()?),
+        "busy_min" => (strings::goal_busy(value).into(), u32::from(settings.busy_permille) >= 10 * number()?),
+        "times_min" => (strings::goal_load_factor(value).into(), u32::from(settings.load_times) >= number()?),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }

@@ -9,6 +9,7 @@ use faultline_model::placement::ring::node_label;
 use super::run::fails_empty_node;
 use super::settings::seconds;
 use super::view_model::Activity;
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::from_ms;
 use crate::ui::format::{
     counted, duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign,
@@ -368,21 +369,22 @@ pub fn pods(n: usize) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_downtime(max: u32, now_ms: u32) -> String {
+pub fn goal_downtime(max: u32, now_ms: u32) -> ConditionText {
     let now = downtime_against(now_ms, max);
     match max {
-        0 if now_ms == 0 => "No request fails".to_owned(),
-        0 => format!("No request fails (now the failures equal {now} of downtime)"),
-        _ => format!("No more requests fail than in {max} s of downtime (now {now})"),
+        0 if now_ms == 0 => "No request fails".into(),
+        0 => ConditionText::now("No request fails".to_owned(), format!("the failures equal {now} of downtime")),
+        _ => ConditionText::now(format!("No more requests fail than in {max} s of downtime"), now),
     }
 }
 
-pub fn goal_healed(max: &str, now: Option<u32>) -> String {
-    format!("The desired number of pods is restored within {max} s (now: {})", after(now))
+pub fn goal_healed(max: &str, now: Option<u32>) -> ConditionText {
+    let wanted = format!("The desired number of pods is restored within {max} s");
+    ConditionText::now_state(wanted, after(now))
 }
 
-pub fn goal_answered(max: &str, now: Option<u32>) -> String {
-    format!("Requests stop failing within {max} s (now: {})", after(now))
+pub fn goal_answered(max: &str, now: Option<u32>) -> ConditionText {
+    ConditionText::now_state(format!("Requests stop failing within {max} s"), after(now))
 }
 
 pub fn goal_incident(required: Incident) -> String {

@@ -16,10 +16,7 @@ pub fn condition(name: &str, value: &str, config: &HistoryConfig) -> Option<Cond
     if let Some(model) = Model::ALL.into_iter().find(|model| model.id() == name) {
         let nth = ["yes", "no"].iter().position(|word| *word == value)?;
         let is_met = !history.is_long() && assess_short(history, model, QUICK_BUDGET).verdict(model).word() == value;
-        return Some(Condition {
-            text: strings::model_text(model).verdicts[nth].trim_end_matches('.').to_owned(),
-            is_met,
-        });
+        return Some(Condition::new(strings::model_text(model).verdicts[nth].trim_end_matches('.'), is_met));
     }
     let challenge = content::exercises(super::LAB.id).challenge(value)?;
     let start = view_model::drawn(&HistoryConfig::from_query(&encode_query(&challenge.scene.query)).0.history);
@@ -48,7 +45,7 @@ pub fn condition(name: &str, value: &str, config: &HistoryConfig) -> Option<Cond
         ),
         _ => return None,
     };
-    Some(Condition { text: text.to_owned(), is_met })
+    Some(Condition::new(text, is_met))
 }
 
 #[cfg(test)]

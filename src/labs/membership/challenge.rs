@@ -15,7 +15,7 @@ use crate::lab_kit::sim::strings as labels;
 pub fn condition(name: &str, value: &str, config: &MembershipConfig, run: &MembershipRun) -> Option<Condition> {
     if let Some(row) = MembershipConfig::SETTINGS.iter().find(|row| row.key == name) {
         let actual = row.value.write(config);
-        return Some(Condition { text: labels::goal(row.label, "", value, &actual), is_met: actual == value });
+        return Some(Condition::new(labels::goal(row.label, "", value, &actual), actual == value));
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -37,7 +37,7 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, run: &Membe
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = actual.is_some_and(|actual| if is_max { actual <= goal } else { actual >= goal });
     let unit = if subject.ends_with("_ms") { "\u{a0}ms" } else { "" };
-    Some(Condition { text: labels::goal(label, relation, &format!("{value}{unit}"), &text), is_met })
+    Some(Condition::new(labels::goal(label, relation, &format!("{value}{unit}"), &text), is_met))
 }
 
 /// Returns a duration in whole milliseconds, rounded down as in the history chart, as a number and as text.

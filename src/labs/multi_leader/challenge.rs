@@ -16,10 +16,7 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
     let stats = &run.stats;
     if name == "converged" {
         let actual = labels::converged(stats);
-        return Some(Condition {
-            text: labels::claim(strings::GOAL_CONVERGED, value, actual),
-            is_met: actual == value,
-        });
+        return Some(Condition::new(labels::claim(strings::GOAL_CONVERGED, value, actual), actual == value));
     }
     if let Some(violation) = goal::condition(name, value, config, &stats.experiment) {
         return Some(violation);
@@ -31,7 +28,7 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
     let (label, actual) = count(subject, config, run)?;
     let is_met = value.parse().is_ok_and(|value: usize| if is_max { actual <= value } else { actual >= value });
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition { text: labels::goal(label, relation, value, &actual.to_string()), is_met })
+    Some(Condition::new(labels::goal(label, relation, value, &actual.to_string()), is_met))
 }
 
 /// Returns the label and the value of the quantity that `subject` names.

@@ -27,7 +27,7 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
         }
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 #[cfg(test)]

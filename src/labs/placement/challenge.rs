@@ -16,7 +16,7 @@ pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Placem
     };
     Some(match needs_example == config.example.is_shown {
         true => condition,
-        false => Condition { text: strings::goal_in_other_picture(&condition.text, needs_example), is_met: false },
+        false => Condition::new(strings::goal_in_other_picture(&condition.text.wanted, needs_example), false),
     })
 }
 
@@ -32,13 +32,13 @@ fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &
         Some((strings::goal_fan_out(run, fan_out_at_most, limit, n), n <= limit))
     };
     let (label, is_met) = match name {
-        "data" => (strings::goal_source(value), choice_name(config.source, SOURCES) == value),
+        "data" => (strings::goal_source(value).into(), choice_name(config.source, SOURCES) == value),
         "access" => {
             let wanted = parse_choice(value, ACCESSES).ok()?;
-            (strings::goal_access(wanted), config.access == wanted)
+            (strings::goal_access(wanted).into(), config.access == wanted)
         }
-        "percent_min" => (strings::goal_percent(value), u32::from(config.percent) >= number()?),
-        "nodes_min" => (strings::goal_nodes(value), u32::from(config.n_nodes) >= number()?),
+        "percent_min" => (strings::goal_percent(value).into(), u32::from(config.percent) >= number()?),
+        "nodes_min" => (strings::goal_nodes(value).into(), u32::from(config.n_nodes) >= number()?),
         "sub_keys_max" => {
             let n = u32::from(config.n_hot) * u32::from(config.salts);
             (strings::goal_sub_keys(value, n), n <= number()?)
@@ -50,7 +50,7 @@ fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &
         "group_nodes_max" => fan_out_at_most(QueryKind::Group)?,
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, fixed_against, format_thousands, pluralise_large};
 use crate::viz::strings::display_name;
 
@@ -542,7 +542,6 @@ pub fn before_and_after(
 
 /// Describes a challenge goal that is about another picture than the one on screen.
 pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
-    let (goal, _) = Condition::split(goal);
     format!("{goal}, in {} (see Settings)", if needs_example { "the example with twelve keys" } else { "a large run" })
 }
 
@@ -567,24 +566,22 @@ pub fn goal_nodes(n: &str) -> String {
 }
 
 /// Describes the challenge goal for the number of sub-keys, with the current value.
-pub fn goal_sub_keys(max: &str, n: u32) -> String {
-    format!("At most {max} sub-keys in total (now {n})")
+pub fn goal_sub_keys(max: &str, n: u32) -> ConditionText {
+    ConditionText::now(format!("At most {max} sub-keys in total"), n)
 }
 
 /// Describes the challenge goal for the maximum load, with the selected strategy's current value.
-pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
+pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> ConditionText {
     let measure_name = measure(which).to_lowercase();
-    format!(
-        "No server has more than {} its fair share of the {measure_name} (now {}\u{a0}×)",
-        times(limit),
-        fixed_against(f64::from(now) / 1_000.0, f64::from(limit) / 1_000.0, 2)
-    )
+    let wanted = format!("No server has more than {} its fair share of the {measure_name}", times(limit));
+    let share = fixed_against(f64::from(now) / 1_000.0, f64::from(limit) / 1_000.0, 2);
+    ConditionText::now(wanted, format!("{share}\u{a0}×"))
 }
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
-pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> String {
+pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> ConditionText {
     let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise_large(limit.into(), "server"));
-    format!("A query for {request} needs at most {nodes} (now {now})")
+    ConditionText::now(format!("A query for {request} needs at most {nodes}"), now)
 }
 
 /// Summarises an import: its rows, errors and duplicates.

@@ -14,17 +14,17 @@ pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let is_within = |time: Tick| run.is_stable() && time <= limit;
     let (label, is_met) = match name {
-        "busy_min" => (strings::goal_busy(number), run.workload().busy_permille() >= u64::from(number) * 10),
-        "servers_max" => (strings::goal_servers(number), config.n <= number),
-        "service_min" => (strings::goal_service(limit), config.service >= limit),
-        "slowness_min" => (strings::goal_slowness(number), config.slowness >= number),
+        "busy_min" => (strings::goal_busy(number).into(), run.workload().busy_permille() >= u64::from(number) * 10),
+        "servers_max" => (strings::goal_servers(number).into(), config.n <= number),
+        "service_min" => (strings::goal_service(limit).into(), config.service >= limit),
+        "slowness_min" => (strings::goal_slowness(number).into(), config.slowness >= number),
         "slowest_max" => (strings::goal_slowest(limit, run.is_stable().then(|| run.p99())), is_within(run.p99())),
         "page_max" => {
             let page = run.outcome.times.quantile(median_of_slowest_ppm(config.fan_out.into()));
             (strings::goal_page(limit, run.is_stable().then_some(page)), is_within(page))
         }
-        "calls_min" => (strings::goal_calls(number), config.fan_out >= number),
+        "calls_min" => (strings::goal_calls(number).into(), config.fan_out >= number),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }

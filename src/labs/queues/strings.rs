@@ -10,6 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms};
 use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
@@ -374,12 +375,13 @@ fn time_now(now: Option<Tick>, limit: Tick) -> String {
     now.map_or_else(|| "unbounded".to_owned(), |now| time_against(now, limit))
 }
 
-pub fn goal_slowest(limit: Tick, now: Option<Tick>) -> String {
-    format!("The p99 is at most {} (now {})", exact_duration(limit), time_now(now, limit))
+pub fn goal_slowest(limit: Tick, now: Option<Tick>) -> ConditionText {
+    ConditionText::now(format!("The p99 is at most {}", exact_duration(limit)), time_now(now, limit))
 }
 
-pub fn goal_page(limit: Tick, now: Option<Tick>) -> String {
-    format!("Half of the pages load within {} (now {})", exact_duration(limit), time_now(now, limit))
+pub fn goal_page(limit: Tick, now: Option<Tick>) -> ConditionText {
+    let wanted = format!("Half of the pages load within {}", exact_duration(limit));
+    ConditionText::now(wanted, time_now(now, limit))
 }
 
 pub fn goal_calls(n: u16) -> String {

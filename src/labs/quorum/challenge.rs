@@ -26,9 +26,9 @@ pub fn condition(name: &str, value: &str, state: &ChallengeState) -> Option<Cond
     let ChallengeState { config, exact, experiment, sampled } = *state;
     let count = || value.parse::<u8>().ok();
     let (text, is_met) = match name {
-        "n_max" => (strings::goal_n(value), config.n <= count()?),
-        "reads_survive" => (strings::goal_reads_survive(value), exact.crashes.0 >= count()?),
-        "writes_survive" => (strings::goal_writes_survive(value), exact.crashes.1 >= count()?),
+        "n_max" => (strings::goal_n(value).into(), config.n <= count()?),
+        "reads_survive" => (strings::goal_reads_survive(value).into(), exact.crashes.0 >= count()?),
+        "writes_survive" => (strings::goal_writes_survive(value).into(), exact.crashes.1 >= count()?),
         "read_p99_ms_max" => {
             let ms = sampled.map(|sampled| sampled.read_ms(990).value_ms);
             (strings::goal_read_ms(value, ms), ms.is_some_and(|ms| strings::displayed_ms(ms) <= number(value)))
@@ -42,13 +42,13 @@ pub fn condition(name: &str, value: &str, state: &ChallengeState) -> Option<Cond
             let is_met = share.is_some_and(|share| strings::displayed_percent(share) >= number(value));
             (strings::goal_current(value, share), is_met)
         }
-        "latency" => (strings::goal_latency(value), config.latency.to_string() == value),
-        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment?.violates(Property::NoStaleRead)),
-        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment?.violates(Property::NoAckedWriteLost)),
-        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment?.violates(Property::Linearizable)),
+        "latency" => (strings::goal_latency(value).into(), config.latency.to_string() == value),
+        "no_stale_read" => (strings::GOAL_NO_STALE.into(), !experiment?.violates(Property::NoStaleRead)),
+        "no_lost_write" => (strings::GOAL_NO_LOST.into(), !experiment?.violates(Property::NoAckedWriteLost)),
+        "linearizable" => (strings::GOAL_LINEARIZABLE.into(), !experiment?.violates(Property::Linearizable)),
         _ => return goal::condition(name, value, config, experiment?),
     };
-    Some(Condition { text, is_met })
+    Some(Condition::new(text, is_met))
 }
 
 /// Parses a condition's number. Invalid text gives NaN, so the condition is never met.

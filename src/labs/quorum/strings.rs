@@ -10,6 +10,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::analysis;
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere, within_versions};
 use super::settings::{OpenPanel, QuorumConfig};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::ui::format::{self, format_thousands, latency, rounded};
 
@@ -330,20 +331,18 @@ pub fn goal_writes_survive(n: &str) -> String {
     format!("Writes survive {}", n.parse().map(crashes).unwrap_or_default())
 }
 
-pub fn goal_read_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", current_suffix(now.map(latency)))
+pub fn goal_read_ms(max: &str, now: Option<f64>) -> ConditionText {
+    with_sample(format!("99\u{a0}% of reads take at most {max}\u{a0}ms"), now.map(latency))
 }
 
-pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", current_suffix(now.map(latency)))
+pub fn goal_write_ms(max: &str, now: Option<f64>) -> ConditionText {
+    with_sample(format!("99\u{a0}% of writes take at most {max}\u{a0}ms"), now.map(latency))
 }
 
-pub fn goal_current(min: &str, now: Option<Probability>) -> String {
+pub fn goal_current(min: &str, now: Option<Probability>) -> ConditionText {
     let share_of_reads = if min == "100" { "All".to_owned() } else { format!("At least {min}\u{a0}% of") };
-    format!(
-        "{share_of_reads} reads see the last completed write{}",
-        current_suffix(now.map(|now| format::percent_below_all(now, 2)))
-    )
+    let wanted = format!("{share_of_reads} reads see the last completed write");
+    with_sample(wanted, now.map(|now| format::percent_below_all(now, 2)))
 }
 
 pub fn goal_latency(latency: &str) -> String {
@@ -351,6 +350,9 @@ pub fn goal_latency(latency: &str) -> String {
     format!("Message latency: {}", named.map_or(latency, |(_, name)| name))
 }
 
-fn current_suffix(now: Option<String>) -> String {
-    now.map(|now| format!(" (now {now})")).unwrap_or_default()
+fn with_sample(wanted: String, now: Option<String>) -> ConditionText {
+    match now {
+        Some(now) => ConditionText::now(wanted, now),
+        None => wanted.into(),
+    }
 }

@@ -16,7 +16,7 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
     }
     if let Some(row) = RaftConfig::SETTINGS.iter().find(|row| row.key == name) {
         let actual = row.value.write(config);
-        return Some(Condition { text: labels::goal(row.label, "", value, &actual), is_met: actual == value });
+        return Some(Condition::new(labels::goal(row.label, "", value, &actual), actual == value));
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -37,7 +37,7 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
     let goal: u64 = value.parse().ok()?;
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = if is_max { actual <= goal } else { actual >= goal };
-    Some(Condition { text: labels::goal(label, relation, value, &actual.to_string()), is_met })
+    Some(Condition::new(labels::goal(label, relation, value, &actual.to_string()), is_met))
 }
 
 /// Evaluates the condition that exactly this safety rule is disabled.
@@ -45,7 +45,7 @@ fn only_rule_disabled(key: &str, config: &RaftConfig) -> Option<Condition> {
     let row = RaftConfig::SETTINGS.iter().find(|row| row.key == key)?;
     let expected = RaftConfig::from_query(&format!("{key}=off")).0.rules;
     let is_rule = expected != SafetyRules::ALL;
-    is_rule.then(|| Condition { text: strings::goal_missing(row.label), is_met: config.rules == expected })
+    is_rule.then(|| Condition::new(strings::goal_missing(row.label), config.rules == expected))
 }
 
 #[cfg(test)]

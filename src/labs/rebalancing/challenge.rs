@@ -22,7 +22,7 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
     let (label, is_met) = match name {
         "scheme" => {
             let kind = parse_choice(value, KINDS).ok()?;
-            (strings::goal_scheme(kind), config.kind == kind)
+            (strings::goal_scheme(kind).into(), config.kind == kind)
         }
         "keys_max" => {
             let most = end.and_then(|state| state.nodes.iter().map(|(_, n)| *n).max()).unwrap_or_default();
@@ -69,13 +69,13 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
         "gone" => {
             let node = parse_node(value).ok()?;
             let is_gone = |state: &&State| state.nodes.iter().all(|(other, _)| other.id != node);
-            (strings::goal_gone(node), is_done && end.as_ref().is_some_and(is_gone))
+            (strings::goal_gone(node).into(), is_done && end.as_ref().is_some_and(is_gone))
         }
-        "mbs_max" => (strings::goal_mbs(value), config.mbs <= value.parse().ok()?),
-        "gb_min" => (strings::goal_gb(value), config.gb >= value.parse().ok()?),
+        "mbs_max" => (strings::goal_mbs(value).into(), config.mbs <= value.parse().ok()?),
+        "gb_min" => (strings::goal_gb(value).into(), config.gb >= value.parse().ok()?),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 /// Parses a decimal as a whole number of units of 1/`parts`.

@@ -9,6 +9,7 @@ use faultline_model::storage::power_cut::{
 use super::payment::{self, TOTAL};
 use super::settings::{Moment, SavedConfig};
 use super::view_model::{Flush, Snapshot, tally};
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, fixed, format_thousands};
 
 pub const VISUALISATION: &str = "Memory and disk at a power cut";
@@ -289,8 +290,8 @@ pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
 }
 
 /// Describes the challenge condition that limits the number of forced writes.
-pub fn goal_forces(max: u32, now: usize) -> String {
-    format!("At most {max} fsync{} (now {now})", if max == 1 { "" } else { "s" })
+pub fn goal_forces(max: u32, now: usize) -> ConditionText {
+    ConditionText::now(format!("At most {max} fsync{}", if max == 1 { "" } else { "s" }), now)
 }
 
 pub fn goal_has_step(name: &str) -> String {

@@ -20,7 +20,7 @@ use crate::ui::format::duration_against;
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
     if let Some(property) = parse_property(name) {
         let is_met = !experiment.violates(property) && value == "kept";
-        return Some(Condition { text: labels::property(property).to_owned(), is_met });
+        return Some(Condition::new(labels::property(property), is_met));
     }
     if let Some(violation) = goal::condition(name, value, config, experiment) {
         return Some(violation);
@@ -28,10 +28,10 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     if name == "any_crash" {
         let losing = losing_crash(config, experiment);
         let text = strings::goal_any_crash(losing, experiment.violates(Property::NoAckedWriteLost));
-        return Some(Condition { text, is_met: losing.is_none() });
+        return Some(Condition::new(text, losing.is_none()));
     }
     if name == "reads_not" {
-        return Some(Condition { text: strings::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
+        return Some(Condition::new(strings::GOAL_NOT_LEADER, config.reads != Reads::Leader));
     }
     if name == "lag" || name == "lat" || name == "service" {
         let (text, actual) = match name {
@@ -39,7 +39,7 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
             "lat" => (strings::LATENCY_LABEL, config.latency.to_string()),
             _ => (strings::SERVICE_LABEL, config.service.compact()),
         };
-        return Some(Condition { text: labels::goal(text, "", value, &actual), is_met: actual == value });
+        return Some(Condition::new(labels::goal(text, "", value, &actual), actual == value));
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -53,7 +53,7 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     };
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = if is_max { actual <= goal } else { actual >= goal };
-    Some(Condition { text: labels::goal(label, relation, value, &formatted), is_met })
+    Some(Condition::new(labels::goal(label, relation, value, &formatted), is_met))
 }
 
 /// Finds a replica and a time, just after a response to a client, at which one more permanent crash would lose an
@@ -131,7 +131,7 @@ mod tests {
         let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
         let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &experiment));
-        conditions.flatten().filter(|it| !it.is_met).map(|it| it.text).collect()
+        conditions.flatten().filter(|it| !it.is_met).map(|it| it.text.to_string()).collect()
     }
 
     #[test]

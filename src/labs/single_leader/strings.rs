@@ -8,6 +8,7 @@ use faultline_model::world::Routing;
 use super::logs::{EntryStatus, EntryView};
 use super::run::{FailoverCost, Variant, closed_form_write_latency, compare_variants};
 use super::settings::LeaderConfig;
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::viz::strings::display_name;
@@ -177,18 +178,16 @@ fn cost_line(kind: Variant, cost: &FailoverCost) -> String {
 
 /// Describes the condition that one more crash loses no write. `losing` is a counterexample: a replica and a crash
 /// time.
-pub fn goal_any_crash(losing: Option<(u8, Tick)>, is_lost_anyway: bool) -> String {
-    let goal = "No write is lost if one more server crashes permanently, at any time";
+pub fn goal_any_crash(losing: Option<(u8, Tick)>, is_lost_anyway: bool) -> ConditionText {
+    let goal = "No write is lost if one more server crashes permanently, at any time".to_owned();
     match losing {
-        Some(_) if is_lost_anyway => format!("{goal} (now there is a loss even without that)"),
+        Some(_) if is_lost_anyway => ConditionText::now(goal, "there is a loss even without that"),
         Some((replica, at)) => {
-            format!(
-                "{goal} (now there is a loss if {} crashes just after {})",
-                display_name(Endpoint::Replica(replica)),
-                strings::duration(at - Tick(1))
-            )
+            let server = display_name(Endpoint::Replica(replica));
+            let time = strings::duration(at - Tick(1));
+            ConditionText::now(goal, format!("there is a loss if {server} crashes just after {time}"))
         }
-        None => goal.to_owned(),
+        None => goal.into(),
     }
 }
 

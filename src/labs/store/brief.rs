@@ -59,7 +59,7 @@ pub fn requirement(name: &str, value: &str) -> Option<(Requirement, String)> {
 /// Evaluates one condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &StoreConfig) -> Option<Condition> {
     let ((requirement, text), design) = (requirement(name, value)?, config.resumed().scenario.design());
-    Some(Condition { text, is_met: requirement.test(&design, &design.cluster(), config.parts).is_none() })
+    Some(Condition::new(text, requirement.test(&design, &design.cluster(), config.parts).is_none()))
 }
 
 /// Returns the fewest nodes with which a brief can be met, or `None` if it is impossible. A test checks that the

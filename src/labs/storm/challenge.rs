@@ -24,21 +24,21 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
             let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
             (strings::goal_refused(value, n), n <= value.parse().ok()?)
         }
-        "load_min" => (strings::goal_load(value), settings.asked_per_s >= value.parse().ok()?),
-        "tries_min" => (strings::goal_tries(value), settings.n_tries >= value.parse().ok()?),
+        "load_min" => (strings::goal_load(value).into(), settings.asked_per_s >= value.parse().ok()?),
+        "tries_min" => (strings::goal_tries(value).into(), settings.n_tries >= value.parse().ok()?),
         "lasts_max" => {
             (strings::goal_duration(value, seconds()?, settings.trouble_for), settings.trouble_for <= seconds()?)
         }
         "stopped_min" => {
             let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
-            (strings::goal_stopped(value), is_stopped && settings.trouble_for >= seconds()?)
+            (strings::goal_stopped(value).into(), is_stopped && settings.trouble_for >= seconds()?)
         }
-        "capacity_max" => (strings::goal_capacity(value), settings.capacity_per_s <= value.parse().ok()?),
-        "down" => (strings::GOAL_DOWN.to_owned(), outcome.recovery == Recovery::StillDown),
-        "healthy" => (strings::GOAL_HEALTHY.to_owned(), is_healthy_without_incident(settings)),
+        "capacity_max" => (strings::goal_capacity(value).into(), settings.capacity_per_s <= value.parse().ok()?),
+        "down" => (strings::GOAL_DOWN.into(), outcome.recovery == Recovery::StillDown),
+        "healthy" => (strings::GOAL_HEALTHY.into(), is_healthy_without_incident(settings)),
         _ => return None,
     };
-    Some(Condition { text: label, is_met })
+    Some(Condition::new(label, is_met))
 }
 
 fn is_healthy_without_incident(settings: &Settings) -> bool {

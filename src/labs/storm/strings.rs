@@ -12,6 +12,7 @@ use faultline_model::tick::Tick;
 use super::mitigations::TrialResult;
 use super::run::{events, recovers_by_chance, sheds_when_healthy, times_out_when_healthy};
 use super::view_model::ServerState;
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
     counted, duration_against, exact_duration, fixed, format_thousands, percent_rounded_down, pluralise,
@@ -459,7 +460,7 @@ fn report_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
+pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> ConditionText {
     let now = match actual {
         Recovery::After(after) if after > limit => {
             format!("{} after the incident ended", duration_against(after, limit, short_seconds))
@@ -467,12 +468,12 @@ pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
         Recovery::After(Tick::ZERO) => "almost at once".to_owned(),
         _ => recovered(actual),
     };
-    format!("The service recovers within {max} s of the incident (now: {now})")
+    ConditionText::now_state(format!("The service recovers within {max} s of the incident"), now)
 }
 
-pub fn goal_refused(max: &str, actual: u64) -> String {
+pub fn goal_refused(max: &str, actual: u64) -> ConditionText {
     let limit = if max == "0" { "No request is".to_owned() } else { format!("At most {max} requests are") };
-    format!("{limit} rejected (now {})", format_thousands(actual))
+    ConditionText::now(format!("{limit} rejected"), format_thousands(actual))
 }
 
 pub fn goal_load(min: &str) -> String {
@@ -483,8 +484,9 @@ pub fn goal_tries(min: &str) -> String {
     format!("The limit on attempts is at least {min}")
 }
 
-pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> String {
-    format!("The incident lasts at most {max} s (now {})", duration_against(actual, limit, short_seconds))
+pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> ConditionText {
+    let wanted = format!("The incident lasts at most {max} s");
+    ConditionText::now(wanted, duration_against(actual, limit, short_seconds))
 }
 
 pub const GOAL_HEALTHY: &str = "Without the incident, the service would stay up";

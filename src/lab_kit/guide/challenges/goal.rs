@@ -93,13 +93,12 @@ pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
             (false, true) => ("broken", "✗", "Must stay true: "),
             (false, false) => ("open", "○", "To do: "),
         };
-        let (wanted, measured) = Condition::split(&condition.text);
         html! {
             <li key={requirement.name.clone()} {class} hidden={requirement.is_kept && condition.is_met} data-condition={requirement.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
                 <span>
                     <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>
-                    <span class="goal-text">{ dynamic_text(wanted.to_owned()) }</span><span class="measured">{ dynamic_text(measured.to_owned()) }</span>
+                    <span class="goal-text">{ dynamic_text(condition.text.wanted.clone()) }</span><span class="measured">{ dynamic_text(condition.text.suffix()) }</span>
                 </span>
             </li>
         }

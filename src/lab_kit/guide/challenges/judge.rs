@@ -2,20 +2,19 @@
 
 use std::rc::Rc;
 
+use super::condition_text::ConditionText;
 use crate::content::{Answer, Exercise, Requirement};
 
 /// One condition of a goal, evaluated against the current run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Condition {
-    /// What is wanted, and then any measured value in brackets that begin with `now` or `this run`.
-    pub text: String,
+    pub text: ConditionText,
     pub is_met: bool,
 }
 
 impl Condition {
-    /// Splits a condition's text into what is wanted and what was measured.
-    pub fn split(text: &str) -> (&str, &str) {
-        text.split_at(text.find(" (now").or_else(|| text.find(" (this run")).unwrap_or(text.len()))
+    pub fn new(text: impl Into<ConditionText>, is_met: bool) -> Condition {
+        Condition { text: text.into(), is_met }
     }
 }
 

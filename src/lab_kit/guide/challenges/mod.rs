@@ -3,6 +3,7 @@
 //! All of it loads with the tabs, and `panel` renders it into the sidebar. A `prediction` needs nothing from the lab. A
 //! `goal` is judged on the lab's run by a [`Judge`], and so is the goal of a `story_step`.
 
+mod condition_text;
 mod goal;
 mod host_goal;
 mod judge;
@@ -11,6 +12,7 @@ mod panel;
 mod prediction;
 mod story_step;
 
+pub use condition_text::ConditionText;
 pub use goal::{HINT, SHOW};
 pub use judge::{Condition, Judge};
 pub use list::{heading, onward};

@@ -29,11 +29,11 @@ pub fn condition<C: SimConfig>(name: &str, value: &str, config: &C, experiment: 
         }
         "settings" => {
             let required = C::from_query(&encode_query(value)).0;
-            (strings::SETTINGS_STAY.to_owned(), settings_key(config) == settings_key(&required))
+            (strings::SETTINGS_STAY.into(), settings_key(config) == settings_key(&required))
         }
         _ => return None,
     };
-    Some(Condition { text, is_met })
+    Some(Condition::new(text, is_met))
 }
 
 /// Returns the property named in `value`, if the run has a verdict on it.

@@ -1,7 +1,7 @@
 //! Evaluates the conditions of the goals that are set in the example.
 
 use super::settings::ExampleConfig;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::guide::challenges::{Condition, ConditionText};
 use crate::ui::format::pluralise;
 
 /// Evaluates one condition. Returns `None` if its name or value is invalid.
@@ -11,24 +11,29 @@ pub fn condition(name: &str, value: &str, config: &ExampleConfig) -> Option<Cond
     let (text, is_met) = match name {
         "server_writes_max" => {
             let (limit, now) = (number()?, outcome.servers[outcome.busiest()].writes as usize);
-            (format!("No server takes more than {limit} writes a second (now {now})"), now <= limit)
+            (ConditionText::now(format!("No server takes more than {limit} writes a second"), now), now <= limit)
         }
         "query" => {
             let (first, last) = value.split_once(' ')?;
             let is_met = config.queried().is_some_and(|ends| ends.map(|key| config.key(key)) == [first, last]);
-            (format!("Ana queries the keys from {first} to {last}"), is_met)
+            (format!("Ana queries the keys from {first} to {last}").into(), is_met)
         }
         "query_servers_max" => {
             let (limit, now) = (number()?, outcome.n_queried());
-            let state = if now == 0 { "now there is no query".to_owned() } else { format!("now {now}") };
-            (format!("The query asks at most {} ({state})", pluralise(limit, "server")), (1..=limit).contains(&now))
+            let state = if now == 0 { "there is no query".to_owned() } else { now.to_string() };
+            (
+                ConditionText::now(format!("The query asks at most {}", pluralise(limit, "server")), state),
+                (1..=limit).contains(&now),
+            )
         }
-        "hot_key" => (format!("The hot key is {value}"), config.hot().is_some_and(|key| config.key(key) == value)),
+        "hot_key" => {
+            (format!("The hot key is {value}").into(), config.hot().is_some_and(|key| config.key(key) == value))
+        }
         "lookups_max" => {
             let (limit, now) = (number()?, usize::from(config.n_sub_keys));
-            (format!("A read needs at most {} (now {now})", pluralise(limit, "lookup")), now <= limit)
+            (ConditionText::now(format!("A read needs at most {}", pluralise(limit, "lookup")), now), now <= limit)
         }
         _ => return None,
     };
-    Some(Condition { text, is_met })
+    Some(Condition::new(text, is_met))
 }

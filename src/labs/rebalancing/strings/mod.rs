@@ -12,6 +12,7 @@ use super::rule::Rule;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KeySet, RebalancingConfig, SchemeKind};
 use super::view_model::ViewModel;
+use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration};
 
 pub const VISUALISATION: &str = "The keys that move";
@@ -514,32 +515,34 @@ pub fn goal_scheme(kind: SchemeKind) -> String {
     format!("Scheme: {}{}", scheme(kind), if kind == SchemeKind::Ring { " (a ring)" } else { "" })
 }
 
-pub fn goal_keys(max: &str, now: u32) -> String {
-    format!("No server holds more than {max} keys (now {})", format_thousands(now.into()))
+pub fn goal_keys(max: &str, now: u32) -> ConditionText {
+    ConditionText::now(format!("No server holds more than {max} keys"), format_thousands(now.into()))
 }
 
-pub fn goal_moved_keys(max: &str, now: u64) -> String {
-    format!("At most {max} keys move (now {})", format_thousands(now))
+pub fn goal_moved_keys(max: &str, now: u64) -> ConditionText {
+    ConditionText::now(format!("At most {max} keys move"), format_thousands(now))
 }
 
-pub fn goal_nodes(n: &str, now: usize) -> String {
-    format!("At least {n} servers at the end (now {now})")
+pub fn goal_nodes(n: &str, now: usize) -> ConditionText {
+    ConditionText::now(format!("At least {n} servers at the end"), now)
 }
 
-pub fn goal_moved(max: &str, now: &str) -> String {
-    format!("No change moves more than {max}\u{a0}% of the keys (now {now}\u{a0}%)")
+pub fn goal_moved(max: &str, now: &str) -> ConditionText {
+    let wanted = format!("No change moves more than {max}\u{a0}% of the keys");
+    ConditionText::now(wanted, format!("{now}\u{a0}%"))
 }
 
-pub fn goal_fullest(max: &str, now: &str) -> String {
-    format!("At the end, the fullest server has at most {max} × its fair share (now {now}\u{a0}×)")
+pub fn goal_fullest(max: &str, now: &str) -> ConditionText {
+    let wanted = format!("At the end, the fullest server has at most {max} × its fair share");
+    ConditionText::now(wanted, format!("{now}\u{a0}×"))
 }
 
-pub fn goal_duration(max: &str, now: &str) -> String {
-    format!("No change takes longer than {max} (now {now})")
+pub fn goal_duration(max: &str, now: &str) -> ConditionText {
+    ConditionText::now(format!("No change takes longer than {max}"), now)
 }
 
-pub fn goal_table(max: &str, now: &str) -> String {
-    format!("The lookup table has at most {max} entries (now {now})")
+pub fn goal_table(max: &str, now: &str) -> ConditionText {
+    ConditionText::now(format!("The lookup table has at most {max} entries"), now)
 }
 
 pub fn goal_gone(node: u16) -> String {

@@ -36,7 +36,7 @@ fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<(Limit, Condi
     for goal in layout.exercises.goals() {
         if let Answer::Count { of, needed } = goal.answer.clone() {
             let is_met = unaided.iter().any(|(name, n)| *name == of && *n >= needed);
-            limits.push((Limit::Count(of, needed), Condition { text: strip_terms(&goal.prompt), is_met }));
+            limits.push((Limit::Count(of, needed), Condition::new(strip_terms(&goal.prompt), is_met)));
         }
     }
     limits
@@ -45,7 +45,7 @@ fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<(Limit, Condi
 /// Returns the limit with which a goal starts, and its task: if possible, one that the run does not meet.
 pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
     let (limit, condition) = offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met)?;
-    let task = if matches!(limit, Limit::Count(..)) { condition.text } else { MEET_CONDITIONS.to_owned() };
+    let task = if matches!(limit, Limit::Count(..)) { condition.text.to_string() } else { MEET_CONDITIONS.to_owned() };
     Some((limit, task))
 }
 
@@ -55,7 +55,7 @@ type ChangeGoal = Rc<dyn Fn(&mut StoryStep, &dyn Fn(&mut StoryStep))>;
 fn goal_changer(offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoal {
     let task = move |step: &StoryStep| {
         let count = offered.iter().find(|(limit, _)| Some(limit) == counted(step).as_ref());
-        count.map_or(MEET_CONDITIONS, |(_, it)| &it.text).to_owned()
+        count.map_or_else(|| MEET_CONDITIONS.to_owned(), |(_, it)| it.text.to_string())
     };
     Rc::new(move |step, change| {
         let is_proposed = step.say == task(step);
@@ -104,7 +104,8 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     });
     let change_goal = goal_changer(offered.clone());
     let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
-        let text = condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.clone());
+        let text =
+            condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.to_string());
         let (removed, change) = (name.clone(), change_goal.clone());
         let on_remove = editor.callback(move |editor, _| {
             editor.change_step(|step| change(step, &|step| drop(step.goal.remove(&removed))));
@@ -120,7 +121,7 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     let counted = counted(step);
     let count = offered.iter().find(|(limit, _)| Some(limit) == counted.as_ref());
     let reaches_itself = count.is_some_and(|(_, it)| it.is_met);
-    let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.clone()) }</span></li> });
+    let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.to_string()) }</span></li> });
     let is_free = |(_, (limit, _)): &(usize, &(Limit, Condition))| match limit {
         Limit::Condition(name, value) => !judged.iter().any(|it| it.0 == *name && (is_number(value) || it.1 == *value)),
         Limit::Count(..) => Some(limit) != counted.as_ref(),
@@ -129,7 +130,7 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     let options = |replaces: bool| {
         let is_listed = |limit: &Limit| replaces == (counted.is_some() || matches!(limit, Limit::Count(..)));
         let listed = offered.iter().enumerate().filter(is_free).filter(|(_, (limit, _))| is_listed(limit));
-        listed.map(|(nth, (_, it))| (nth.to_string(), it.text.clone())).collect()
+        listed.map(|(nth, (_, it))| (nth.to_string(), it.text.to_string())).collect()
     };
     let on_add = {
         let (offered, change) = (offered.clone(), change_goal.clone());

@@ -10,9 +10,9 @@
 //! no leader that can reach a quorum.
 
 pub use crate::deprecated::in_leadership::*;
+use crate::fault_state::FaultState;
 use crate::ids::Endpoint;
-use crate::network::for_each_link;
-use crate::scenario::{Action, Links};
+use crate::scenario::Action;
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
@@ -103,48 +103,30 @@ pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick)
 
 /// The replicas' connectivity and roles.
 struct Connectivity {
-    is_up: Vec<bool>,
+    faults: FaultState,
     is_leader: Vec<bool>,
-    /// For each sender, a bitmask of the receivers that it cannot reach.
-    partitioned: Vec<u32>,
 }
 
 impl Connectivity {
     fn healthy(n: usize) -> Connectivity {
-        Connectivity { is_up: vec![true; n], is_leader: vec![false; n], partitioned: vec![0; n] }
+        Connectivity { faults: FaultState::default(), is_leader: vec![false; n] }
     }
 
-    /// Applies a step's action. Unknown replicas are ignored.
+    /// Applies a step's action. Crashes and restarts of unknown replicas are ignored.
     fn apply(&mut self, action: &Action) {
-        match action {
-            Action::Crash(replica) | Action::Restart(replica) => {
-                let (at, is_up) = (usize::from(*replica), matches!(action, Action::Restart(_)));
-                if let Some(was_up) = self.is_up.get_mut(at) {
-                    self.is_leader[at] &= is_up;
-                    *was_up = is_up;
-                }
-            }
-            Action::Partition(links) => self.set_partitioned(links, true),
-            Action::Heal(Some(links)) => self.set_partitioned(links, false),
-            Action::Heal(None) => self.partitioned.fill(0),
-            _ => {}
+        if let Action::Crash(replica) | Action::Restart(replica) = action {
+            let Some(is_leader) = self.is_leader.get_mut(usize::from(*replica)) else { return };
+            *is_leader &= matches!(action, Action::Restart(_));
         }
-    }
-
-    fn set_partitioned(&mut self, links: &Links, is_partitioned: bool) {
-        for_each_link(links, &mut |from, to| {
-            let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) else { return };
-            if let Some(mask) = self.partitioned.get_mut(usize::from(from)) {
-                *mask = *mask & !(1 << to) | u32::from(is_partitioned) << to;
-            }
-        });
+        self.faults.apply(action);
     }
 
     fn has_leader_with_quorum(&self, n_needed: u8) -> bool {
-        let n = self.is_up.len();
-        let hears = |from: usize, to: usize| self.partitioned[from] >> to & 1 == 0;
-        let reaches = |leader: usize, other: usize| self.is_up[other] && hears(leader, other) && hears(other, leader);
-        let n_reached = |leader: usize| (0..n).filter(|other| leader == *other || reaches(leader, *other)).count();
-        (0..n).any(|replica| self.is_leader[replica] && n_reached(replica) >= n_needed.into())
+        let n = self.is_leader.len() as u8;
+        let reaches = |leader: u8, other: u8| {
+            self.faults.is_up(other) && !self.faults.is_link_down(Endpoint::Replica(leader), Endpoint::Replica(other))
+        };
+        let n_reached = |leader: u8| (0..n).filter(|other| leader == *other || reaches(leader, *other)).count();
+        (0..n).any(|replica| self.is_leader[usize::from(replica)] && n_reached(replica) >= n_needed.into())
     }
 }

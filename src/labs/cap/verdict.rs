@@ -4,13 +4,14 @@
 //! success only if it also began after it. A finite run tells one story, so its failures count until its end, and its
 //! earlier successes are set aside only during a partition.
 
-use faultline_model::scenario::Action;
+use faultline_model::fault_state::FaultState;
+use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
 
 use super::measures::Measures;
 use super::settings::Side;
-use crate::lab_kit::live::{Panel, Participant, UserActionKind};
-use crate::viz::cluster::actions::{UserAction, fault_labels, is_link_down};
+use crate::lab_kit::live::{Panel, UserActionKind};
+use crate::viz::cluster::actions::{UserAction, fault_labels};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::time_order::sort_by_time;
@@ -47,35 +48,37 @@ pub struct Response {
 /// What a system has done with its requests. It is the lab data of a panel.
 pub struct Responses {
     side: Side,
-    /// The server of each client of a live run. Empty for a finite run.
-    homes: &'static [u8],
+    rules: Rules,
     /// Sorted by the time of the response.
     all: Vec<Response>,
     pub measures: Measures,
 }
 
+/// The rules by which a run is judged.
+#[derive(Clone, Copy)]
+enum Rules {
+    /// With the server of each client.
+    Live {
+        homes: &'static [u8],
+    },
+    Finite,
+}
+
 impl Responses {
+    /// Wraps a system's responses. `homes` has the server of each client of a live run, and is empty for a finite run.
     pub fn lab_data(side: Side, homes: &'static [u8], mut all: Vec<Response>, measures: Measures) -> LabData {
         sort_by_time(&mut all, |response| response.returned);
-        LabData::new(Responses { side, homes, all, measures })
+        let rules = if homes.is_empty() { Rules::Finite } else { Rules::Live { homes } };
+        LabData::new(Responses { side, rules, all, measures })
     }
 
-    /// Returns the responses that count at an instant, latest first.
-    fn judged(&self, instant: &Instant) -> Vec<Response> {
-        let so_far = &self.all[..self.all.partition_point(|response| response.returned <= instant.at)];
-        if self.homes.is_empty() {
-            return so_far.iter().rev().copied().collect();
-        }
-        let mut judged: Vec<Response> = Vec::new();
-        for response in so_far.iter().rev().take_while(|response| !instant.has_changed_since(response.returned)) {
-            if judged.iter().all(|later| later.client != response.client) {
-                judged.push(*response);
-            }
-            if judged.len() == self.homes.len() {
-                break;
-            }
-        }
-        judged
+    /// Returns the responses up to and including `at`.
+    fn until(&self, at: Tick) -> &[Response] {
+        &self.all[..self.all.partition_point(|response| response.returned <= at)]
+    }
+
+    fn answers_alone(&self) -> bool {
+        matches!(self.side, Side::Ap | Side::Weak | Side::Eventual)
     }
 }
 
@@ -128,142 +131,259 @@ pub struct Verdict {
 impl Verdict {
     /// Judges the system in `panel`, which has `n_servers`. Returns `None` if the panel has no [`Responses`].
     pub fn at(instant: &Instant, panel: &Panel, n_servers: u8) -> Option<Verdict> {
-        let (responses, actions, at) = (panel.lab_data.get::<Responses>()?, &instant.run.actions[..], instant.at);
-        let judged = responses.judged(instant);
-        let is_split = is_partitioned(actions, at, n_servers);
-        let looks_back = responses.homes.is_empty() && !is_split;
-        let tested = || judged.iter().filter(|response| looks_back || !instant.has_changed_since(response.invoked));
-        // The theorem sets no time limit, so it does not count a slow server.
-        let should_answer = |it: &Response| {
-            [it.invoked, it.returned].into_iter().all(|at| {
-                is_up(actions, at, it.server)
-                    && fault_labels(actions, at, it.server).is_empty()
-                    && !is_link_down(actions, at, Participant::Client(it.client), Participant::Server(it.server))
-            })
+        let responses = panel.lab_data.get::<Responses>()?;
+        let faults = faults_at(&instant.run.actions, instant.at);
+        let network = network(&faults, n_servers);
+        let evidence = Evidence { instant, responses, n_servers, faults, network };
+        let findings = match responses.rules {
+            Rules::Live { homes } => evidence.judge_live(homes),
+            Rules::Finite => evidence.judge_finite(),
         };
-        // The gravest harm comes first.
-        let inconsistent = [Reply::LostWrite, Reply::SpentTwice, Reply::Stale, Reply::Conflicting]
-            .into_iter()
-            .find_map(|harm| judged.iter().find(|it| it.reply == harm));
-        let refused = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed));
-        let was_split = |harmed: &Response| is_partitioned(actions, harmed.invoked, n_servers);
-        // A further fault does not excuse a request that the partition had already held up.
-        let is_timeout = |it: &&Response| it.reply == Reply::TimedOut;
-        let held_up = judged.iter().filter(is_timeout).filter(|it| is_split && was_split(it));
-        let unanswered = refused.or_else(|| tested().filter(is_timeout).chain(held_up).find(|it| should_answer(it)));
-        let answered = || tested().filter(|it| it.reply != Reply::TimedOut);
-        let mut homes = (0..).zip(responses.homes).filter(|(_, home)| is_up(actions, at, **home));
-        let unserved = homes.find(|(client, _)| answered().all(|it| it.client != *client)).map(|(client, _)| client);
-        let has_answered = answered().count() > 0;
-        let is_served = has_answered && unserved.is_none();
-        // In a finite run, earlier successes say nothing about a request that meets a fault and is still waiting.
-        let last = judged.first().map_or(Tick::ZERO, |it| it.returned);
-        let is_open =
-            responses.homes.is_empty() && instant.has_changed_since(last) && instant.latest_pending().is_some();
-        let is_served = is_served && !is_open;
-        let corner = |harmed: Option<&Response>, is_tested: bool, is_given_up: bool| match harmed {
+        let corner = |harmed: Option<Response>, is_tested: bool, is_given_up: bool| match harmed {
             Some(response) => Corner::Lost(response.client, response.reply),
             None if !is_tested => Corner::Untested,
-            None if is_split && is_given_up => Corner::AtRisk,
+            None if network == Network::Partitioned && is_given_up => Corner::AtRisk,
             None => Corner::Kept,
         };
-        let answers_alone = matches!(responses.side, Side::Ap | Side::Weak | Side::Eventual);
-        // A read after the repair is still stale because of the partition, if the latest write met that partition.
-        let missed_write = |read: &Response| {
-            let is_latest = |it: &&Response| it.client != read.client;
-            let before = &responses.all[..responses.all.partition_point(|it| it.returned <= read.invoked)];
-            let write = before.iter().rfind(is_latest);
-            write.is_some_and(|it| was_split(it) || is_partitioned(actions, it.returned, n_servers))
-        };
-        let missed_partition = |it: &Response| {
-            let mut meanwhile = actions.iter().filter(|action| (it.invoked..=it.returned).contains(&action.at));
-            !was_split(it) && !meanwhile.any(|action| is_partitioned(actions, action.at, n_servers))
-        };
-        let network = network(actions, at, n_servers);
-        let is_healed = match looks_back {
-            _ if network == Network::OneSideDown => false,
-            true if inconsistent.is_none() && unanswered.is_some_and(missed_partition) => false,
-            true => judged.iter().any(was_split),
-            false => {
-                let met_partition = inconsistent.into_iter().chain(unanswered).any(was_split);
-                (met_partition || inconsistent.is_some_and(missed_write)) && !is_split
-            }
-        };
-        // Reads from before a partition say nothing about what the sides of an AP system have stored since.
-        let last_split = judged.iter().find(|it| answers_alone && looks_back && was_split(it)).map(|it| it.invoked);
-        let is_read = answered().any(|it| it.is_read && last_split.is_none_or(|at| it.invoked >= at));
-        let is_early = |it: &&Response| {
-            !looks_back
-                && is_up(actions, at, it.server)
-                && matches!(it.reply, Reply::Correct | Reply::TimedOut)
-                && instant.has_changed_since(it.invoked)
-        };
-        let so_far = || responses.all.iter().take_while(|it| it.returned <= at).map(|it| it.reply);
+        let answers_alone = responses.answers_alone();
+        let so_far = responses.until(instant.at);
         Some(Verdict {
+            network: if findings.is_healed { Network::Healed } else { network },
+            consistency: corner(findings.inconsistent, findings.is_read, answers_alone),
+            availability: corner(findings.unanswered, findings.is_served, !answers_alone),
+            early_client: findings.early_client,
+            unserved_client: findings.unserved_client,
+            has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
             was_lost: [
-                so_far().any(|it| matches!(it, Reply::Stale | Reply::SpentTwice)),
-                so_far().any(|it| it == Reply::Refused),
+                so_far.iter().any(|it| matches!(it.reply, Reply::Stale | Reply::SpentTwice)),
+                so_far.iter().any(|it| it.reply == Reply::Refused),
             ],
             answers_alone,
-            has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
-            is_lost_after_healing: is_healed && inconsistent.is_some_and(|it| !was_split(it)),
-            early_client: judged.iter().find(is_early).filter(|_| !responses.homes.is_empty()).map(|it| it.client),
-            unserved_client: unserved.filter(|_| has_answered),
-            network: if is_healed { Network::Healed } else { network },
-            consistency: corner(inconsistent, is_read, answers_alone),
-            availability: corner(unanswered, is_served, !answers_alone),
+            is_lost_after_healing: findings.is_healed
+                && findings.inconsistent.is_some_and(|it| !evidence.began_in_partition(&it)),
         })
     }
 }
 
-fn network(actions: &[UserAction], at: Tick, n_servers: u8) -> Network {
-    match (0..n_servers).filter(|server| !is_up(actions, at, *server)).count() as u8 {
-        _ if is_partitioned(actions, at, n_servers) => Network::Partitioned,
-        n_down if n_down < n_servers && connected_groups(actions, at, n_servers).len() > 1 => Network::OneSideDown,
-        0 if has_cut_link(actions, at, n_servers) => Network::CutLink,
-        0 => Network::Connected,
-        n_down => Network::Crashed(n_down),
+/// What one set of [`Rules`] finds in the responses that count.
+struct Findings {
+    /// The response that cost consistency.
+    inconsistent: Option<Response>,
+    /// The response that cost availability.
+    unanswered: Option<Response>,
+    /// Whether a read has tested consistency.
+    is_read: bool,
+    /// Whether enough requests were answered to test availability.
+    is_served: bool,
+    /// Whether the findings are due to a partition that is over.
+    is_healed: bool,
+    early_client: Option<u8>,
+    unserved_client: Option<u8>,
+}
+
+/// One system's responses and faults at one instant. Its methods take responses latest first.
+struct Evidence<'a> {
+    instant: &'a Instant<'a>,
+    responses: &'a Responses,
+    n_servers: u8,
+    faults: FaultState,
+    network: Network,
+}
+
+impl Evidence<'_> {
+    /// Judges each client's latest response since the last fault or repair.
+    fn judge_live(&self, homes: &[u8]) -> Findings {
+        let judged = self.latest_of_each_client(homes.len());
+        let tested = self.begun_since_change(&judged);
+        let answered = without_timeouts(&tested);
+        let inconsistent = gravest_inconsistency(&judged);
+        let unanswered = self.unanswered(&judged, &tested);
+        let unserved_client = if answered.is_empty() { None } else { self.unserved_client(homes, &answered) };
+        let can_be_healed = !matches!(self.network, Network::Partitioned | Network::OneSideDown);
+        let is_due_to_partition = inconsistent.is_some_and(|it| self.began_in_partition(&it) || self.missed_write(&it))
+            || unanswered.is_some_and(|it| self.began_in_partition(&it));
+        Findings {
+            inconsistent,
+            unanswered,
+            is_read: answered.iter().any(|it| it.is_read),
+            is_served: !answered.is_empty() && unserved_client.is_none(),
+            is_healed: can_be_healed && is_due_to_partition,
+            early_client: judged.iter().find(|it| self.is_early(it)).map(|it| it.client),
+            unserved_client,
+        }
+    }
+
+    /// Judges every response so far.
+    fn judge_finite(&self) -> Findings {
+        let judged: Vec<Response> = self.responses.until(self.instant.at).iter().rev().copied().collect();
+        let is_split = self.network == Network::Partitioned;
+        let tested = if is_split { self.begun_since_change(&judged) } else { judged.clone() };
+        let answered = without_timeouts(&tested);
+        let inconsistent = gravest_inconsistency(&judged);
+        let unanswered = self.unanswered(&judged, &tested);
+        let last_in_partition = judged.iter().find(|it| self.began_in_partition(it));
+        // Reads from before a partition say nothing about what the sides of an AP system have stored since.
+        let reads_count_from = match last_in_partition {
+            Some(response) if self.responses.answers_alone() && !is_split => response.invoked,
+            _ => Tick::ZERO,
+        };
+        // Earlier successes say nothing about a request that meets a fault and is still waiting.
+        let last_returned = judged.first().map_or(Tick::ZERO, |it| it.returned);
+        let is_waiting = self.instant.has_changed_since(last_returned) && self.instant.latest_pending().is_some();
+        let can_be_healed = !matches!(self.network, Network::Partitioned | Network::OneSideDown);
+        let has_other_cause = inconsistent.is_none() && unanswered.is_some_and(|it| !self.met_partition(&it));
+        Findings {
+            inconsistent,
+            unanswered,
+            is_read: answered.iter().any(|it| it.is_read && it.invoked >= reads_count_from),
+            is_served: !answered.is_empty() && !is_waiting,
+            is_healed: can_be_healed && last_in_partition.is_some() && !has_other_cause,
+            early_client: None,
+            unserved_client: None,
+        }
+    }
+
+    /// Returns each client's latest response, if it came after the last fault or repair.
+    fn latest_of_each_client(&self, n_clients: usize) -> Vec<Response> {
+        let mut latest: Vec<Response> = Vec::new();
+        for response in self.responses.until(self.instant.at).iter().rev() {
+            if latest.len() == n_clients || self.instant.has_changed_since(response.returned) {
+                break;
+            }
+            if latest.iter().all(|later| later.client != response.client) {
+                latest.push(*response);
+            }
+        }
+        latest
+    }
+
+    /// Returns the responses to requests that began after the last fault or repair.
+    fn begun_since_change(&self, judged: &[Response]) -> Vec<Response> {
+        judged.iter().filter(|it| !self.instant.has_changed_since(it.invoked)).copied().collect()
+    }
+
+    /// Finds a refusal, or else a timeout at a server that should have answered.
+    fn unanswered(&self, judged: &[Response], tested: &[Response]) -> Option<Response> {
+        if let Some(refused) = judged.iter().find(|it| matches!(it.reply, Reply::Refused | Reply::Failed)) {
+            return Some(*refused);
+        }
+        let is_timeout = |it: &&Response| it.reply == Reply::TimedOut;
+        let is_split = self.network == Network::Partitioned;
+        // A further fault does not excuse a request that the partition had already held up.
+        let held_up = judged.iter().filter(is_timeout).filter(|it| is_split && self.began_in_partition(it));
+        tested.iter().filter(is_timeout).chain(held_up).find(|it| self.should_answer(it)).copied()
+    }
+
+    /// Returns whether the server was healthy and within its client's reach, at both ends of the request.
+    fn should_answer(&self, response: &Response) -> bool {
+        [response.invoked, response.returned].into_iter().all(|at| {
+            let faults = faults_at(self.actions(), at);
+            // The theorem sets no time limit, so it does not count a slow server.
+            faults.is_up(response.server)
+                && fault_labels(self.actions(), at, response.server).is_empty()
+                && !faults.is_link_down(Endpoint::Client(response.client), Endpoint::Replica(response.server))
+        })
+    }
+
+    /// Finds a client that has had no answer, although its server is up.
+    fn unserved_client(&self, homes: &[u8], answered: &[Response]) -> Option<u8> {
+        let has_answer = |client: u8| answered.iter().any(|it| it.client == client);
+        let unserved = (0..).zip(homes).find(|(client, home)| self.faults.is_up(**home) && !has_answer(*client));
+        unserved.map(|(client, _)| client)
+    }
+
+    /// Returns whether a response does not count, because its request began before the last fault or repair.
+    fn is_early(&self, response: &Response) -> bool {
+        self.faults.is_up(response.server)
+            && matches!(response.reply, Reply::Correct | Reply::TimedOut)
+            && self.instant.has_changed_since(response.invoked)
+    }
+
+    /// Returns whether the latest write before a read met a partition, which can make the read stale after the repair.
+    fn missed_write(&self, read: &Response) -> bool {
+        let write = self.responses.until(read.invoked).iter().rfind(|it| it.client != read.client);
+        write.is_some_and(|it| self.began_in_partition(it) || self.was_partitioned(it.returned))
+    }
+
+    /// Returns whether there was a partition at any time during a request.
+    fn met_partition(&self, response: &Response) -> bool {
+        let duration = response.invoked..=response.returned;
+        let mut meanwhile = self.actions().iter().filter(|action| duration.contains(&action.at));
+        self.began_in_partition(response) || meanwhile.any(|action| self.was_partitioned(action.at))
+    }
+
+    fn began_in_partition(&self, response: &Response) -> bool {
+        self.was_partitioned(response.invoked)
+    }
+
+    fn was_partitioned(&self, at: Tick) -> bool {
+        is_partitioned(self.actions(), at, self.n_servers)
+    }
+
+    fn actions(&self) -> &[UserAction] {
+        &self.instant.run.actions
     }
 }
 
+fn without_timeouts(responses: &[Response]) -> Vec<Response> {
+    responses.iter().filter(|it| it.reply != Reply::TimedOut).copied().collect()
+}
+
+fn gravest_inconsistency(judged: &[Response]) -> Option<Response> {
+    let gravest_first = [Reply::LostWrite, Reply::SpentTwice, Reply::Stale, Reply::Conflicting];
+    gravest_first.into_iter().find_map(|harm| judged.iter().find(|it| it.reply == harm)).copied()
+}
+
+fn network(faults: &FaultState, n_servers: u8) -> Network {
+    let n_down = (0..n_servers).filter(|server| !faults.is_up(*server)).count() as u8;
+    if faults.is_partitioned(n_servers) {
+        Network::Partitioned
+    } else if n_down < n_servers && groups(faults, n_servers).len() > 1 {
+        Network::OneSideDown
+    } else if n_down > 0 {
+        Network::Crashed(n_down)
+    } else if is_any_link_cut(faults, n_servers) {
+        Network::CutLink
+    } else {
+        Network::Connected
+    }
+}
+
+/// Returns the crashes and cut links that are in force at `at`.
+fn faults_at(actions: &[UserAction], at: Tick) -> FaultState {
+    let so_far = actions.iter().filter(|action| action.at <= at);
+    FaultState::after(so_far.filter_map(|action| match &action.kind {
+        UserActionKind::Step(step) => Some(step),
+        UserActionKind::Set(..) => None,
+    }))
+}
+
+fn is_any_link_cut(faults: &FaultState, n_servers: u8) -> bool {
+    let servers = || (0..n_servers).map(Endpoint::Replica);
+    servers().any(|sender| servers().any(|receiver| faults.is_cut(sender, receiver)))
+}
+
+fn groups(faults: &FaultState, n_servers: u8) -> Vec<u32> {
+    faults.groups((1 << n_servers) - 1)
+}
+
 pub fn is_up(actions: &[UserAction], at: Tick, server: u8) -> bool {
-    let latest = actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match action.kind {
-        UserActionKind::Step(Action::Crash(target)) if target == server => Some(false),
-        UserActionKind::Step(Action::Restart(target)) if target == server => Some(true),
-        _ => None,
-    });
-    latest.unwrap_or(true)
+    faults_at(actions, at).is_up(server)
 }
 
 /// Returns whether any link between servers is cut at `at`.
 pub fn has_cut_link(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
-    let servers = || (0..n_servers).map(Participant::Server);
-    servers().any(|one| servers().any(|other| is_link_down(actions, at, one, other)))
+    is_any_link_cut(&faults_at(actions, at), n_servers)
 }
 
 /// Returns whether some running servers cannot reach each other by any route at `at`.
 pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
-    groups_of((0..n_servers).filter(|server| is_up(actions, at, *server)).collect(), actions, at).len() > 1
+    faults_at(actions, at).is_partitioned(n_servers)
 }
 
 /// Returns the sets of servers that the links connect at `at`, whether they are up or not. S1 is in the first.
 pub fn connected_groups(actions: &[UserAction], at: Tick, n_servers: u8) -> Vec<u32> {
-    groups_of((0..n_servers).collect(), actions, at)
-}
-
-fn groups_of(mut unreached: Vec<u8>, actions: &[UserAction], at: Tick) -> Vec<u32> {
-    let mut groups = Vec::new();
-    while !unreached.is_empty() {
-        let (mut group, mut frontier) = (0, vec![unreached.remove(0)]);
-        while let Some(from) = frontier.pop() {
-            let is_linked =
-                |to: &mut u8| !is_link_down(actions, at, Participant::Server(from), Participant::Server(*to));
-            frontier.extend(unreached.extract_if(.., is_linked));
-            group |= 1 << from;
-        }
-        groups.push(group);
-    }
-    groups
+    groups(&faults_at(actions, at), n_servers)
 }
 
 #[cfg(test)]

@@ -2,9 +2,7 @@
 
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
-use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{EventKind, Recording};
 
 use super::run::{AllRuns, SideRun};
 use super::settings::CapConfig;
@@ -13,7 +11,6 @@ use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::format::duration_against;
-use crate::viz::fault_state::ClusterState;
 
 /// Evaluates one condition, or returns `None` if it is unknown.
 pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) -> Option<Condition> {
@@ -68,8 +65,8 @@ fn count(subject: &str, config: &CapConfig, runs: &AllRuns) -> Option<(&'static 
     let (text, n) = match subject {
         "nodes" => (strings::NODES, usize::from(config.nodes)),
         "operations" => (strings::GOAL_OPERATIONS, runs.ap.stats.operations().len()),
-        "cut_ms" => (strings::GOAL_PARTITION, (Partitions::from_run(&runs.ap).length().0 / 1_000) as usize),
-        "requests_in_cut" => (strings::GOAL_IN_PARTITION, Partitions::from_run(&runs.ap).n_requests(&runs.ap)),
+        "cut_ms" => (strings::GOAL_PARTITION, partition_ms(&runs.ap)),
+        "requests_in_cut" => (strings::GOAL_IN_PARTITION, n_requests_in_partition(&runs.ap)),
         "cp_refused" => (strings::GOAL_CP_REFUSED, runs.cp.stats.n_refused()),
         "ap_refused" => (strings::GOAL_AP_REFUSED, runs.ap.stats.n_refused()),
         "cp_answered" => {
@@ -92,50 +89,24 @@ fn ms(text: &str) -> Option<Tick> {
     u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok().map(Tick)
 }
 
-/// The intervals during which some link between replicas was partitioned.
-#[derive(Debug)]
-struct Partitions(Vec<(Tick, Tick)>);
-
-impl Partitions {
-    fn from_run(run: &SideRun) -> Partitions {
-        let recording = &*run.stats.experiment.recording;
-        let mut intervals = Vec::new();
-        let mut since = None;
-        for event in recording.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
-            match (since, is_partitioned(recording, event.at)) {
-                (None, true) => since = Some(event.at),
-                (Some(start), false) => {
-                    intervals.push((start, event.at));
-                    since = None;
-                }
-                _ => {}
-            }
-        }
-        intervals.extend(since.map(|start| (start, recording.end())));
-        Partitions(intervals)
-    }
-
-    /// Returns their total duration.
-    fn length(&self) -> Tick {
-        self.0.iter().fold(Tick::ZERO, |sum, (start, end)| sum + (*end - *start))
-    }
-
-    /// Returns how many requests reached a replica during a partition.
-    fn n_requests(&self, run: &SideRun) -> usize {
-        let is_in = |at: &Tick| self.0.iter().any(|(start, end)| (start..end).contains(&at));
-        run.stats.operations().iter().filter(|operation| operation.received.as_ref().is_some_and(is_in)).count()
-    }
+/// Returns how many requests reached a replica during a partition.
+fn n_requests_in_partition(run: &SideRun) -> usize {
+    let partitions = run.partitions();
+    let is_in = |at: Tick| partitions.iter().any(|partition| partition.contains(&at));
+    run.stats.operations().iter().filter(|operation| operation.received.is_some_and(is_in)).count()
 }
 
-fn is_partitioned(recording: &dyn Recording, at: Tick) -> bool {
-    let state = ClusterState::at(recording, at);
-    let replicas = || (0..recording.n_replicas()).map(Endpoint::Replica);
-    replicas().any(|from| replicas().any(|to| state.is_cut(from, to)))
+/// Returns the total duration of the partitions, in whole milliseconds.
+fn partition_ms(run: &SideRun) -> usize {
+    let total: u64 = run.partitions().iter().map(|partition| (partition.end - partition.start).0).sum();
+    (total / 1_000) as usize
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::live::unaided_counts;
+    use crate::lab_kit::page_state::scene;
     use crate::lab_kit::settings::setting::Config;
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
@@ -182,10 +153,29 @@ mod tests {
     #[test]
     fn an_unhealed_partition_lasts_to_the_end() {
         check(
-            "do=0 partition r0 > r1;5 write c0 x=1",
+            "do=0 partition r0 > r1 r2;5 write c0 x=1",
             &[("cut_ms_min", "100", true), ("requests_in_cut_min", "1", true)],
         );
         check("do=0 partition r0 > c1;5 write c0 x=1", &[("cut_ms_min", "1", false)]);
+    }
+
+    #[test]
+    fn a_cut_link_with_a_way_round_is_not_a_partition() {
+        let partitioned = |is_met| [("cut_ms_min", "1", is_met), ("requests_in_cut_min", "1", is_met)];
+        check("do=0 partition r0 | r2;5 write c0 x=1", &partitioned(false));
+        check("do=0 partition r0 > r1;5 write c0 x=1", &partitioned(false));
+        check("do=0 partition r0 | r2;0 crash r1;5 write c0 x=1", &partitioned(true));
+    }
+
+    #[test]
+    fn a_live_goal_counts_no_request_as_partitioned_by_one_cut_link() {
+        let n_successes = |steps: &str| {
+            let query = format!("live=50ms&side=cp&workload=value&lat=3ms&timeout=14ms&do={steps}");
+            let counts = unaided_counts(&scene::parse::<CapConfig>(&query));
+            counts.into_iter().find(|(name, _)| *name == "cp_successes_in_partition").expect("the lab counts them").1
+        };
+        assert_eq!(n_successes("49 partition r0 | r2"), 0);
+        assert!(n_successes("49 partition r0 r2 | r1") >= 3);
     }
 
     #[test]

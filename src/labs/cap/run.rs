@@ -1,14 +1,17 @@
 //! Runs a configuration: the same requests, faults and RNG seed under each system.
 
+use std::ops::Range;
+
 use faultline_model::checks::{Finding, Property};
 use faultline_model::counterexample::SearchSpec;
+use faultline_model::fault_state::FaultState;
 use faultline_model::history::{Command, Operation};
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::leaderless::Conflicts;
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
-use faultline_model::trace::DeliveryStatus;
+use faultline_model::trace::{DeliveryStatus, EventKind};
 
 use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
@@ -46,7 +49,9 @@ pub struct CapProperties {
     pub is_consistent: Finding,
     /// Whether every request that reached a replica which stayed up was answered.
     pub is_available: bool,
-    /// Whether a partition dropped any message.
+    /// Whether a cut link dropped any message.
+    pub was_cut: bool,
+    /// Whether the network was partitioned at any time.
     pub was_partitioned: bool,
 }
 
@@ -120,7 +125,27 @@ impl SideRun {
         SideRun { side, stats }
     }
 
-    /// Returns how many messages a partition dropped.
+    /// Returns the intervals during which the network was partitioned, as [`FaultState`] defines it.
+    pub fn partitions(&self) -> Vec<Range<Tick>> {
+        let recording = &*self.stats.experiment.recording;
+        let mut intervals = Vec::new();
+        let mut since = None;
+        for event in recording.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
+            let is_partitioned = FaultState::at(recording.steps(), event.at).is_partitioned(recording.n_replicas());
+            match (since, is_partitioned) {
+                (None, true) => since = Some(event.at),
+                (Some(start), false) => {
+                    intervals.push(start..event.at);
+                    since = None;
+                }
+                _ => {}
+            }
+        }
+        intervals.extend(since.map(|start| start..recording.end()));
+        intervals
+    }
+
+    /// Returns how many messages the cut links dropped.
     pub fn n_dropped(&self) -> usize {
         self.stats.experiment.recording.journeys().iter().filter(|record| record.fate == DeliveryStatus::Cut).count()
     }
@@ -141,7 +166,8 @@ impl SideRun {
         CapProperties {
             is_consistent: finding(Property::Linearizable),
             is_available: finding(Property::Available) == Finding::Holds,
-            was_partitioned: self.n_dropped() > 0,
+            was_cut: self.n_dropped() > 0,
+            was_partitioned: !self.partitions().is_empty(),
         }
     }
 

@@ -49,7 +49,7 @@ pub const EXACT: &str = "By formula";
 
 pub const LEVELS: &str = "Weak, eventual and strong consistency";
 pub const LEVELS_HINT: &str = "The same requests run under three consistency models. Weak: servers that missed a write never catch up. Eventual: they catch up later. Strong: a majority agrees first.";
-pub const RUN_LEVELS: &str = "Run the three side by side";
+pub const RUN_LEVELS: &str = "Compare all three";
 pub const TIMES: &str = "Time";
 pub const LEVEL_COLUMNS: [&str; 6] = ["Model", "Stale reads", "Answered", "Conflicts", "Median latency", "Converged"];
 
@@ -158,7 +158,7 @@ pub fn bank_heading(side: Side) -> &'static str {
 /// Returns the drop-down label for a choice of systems.
 pub fn show(show: Show) -> &'static str {
     match show {
-        Show::Both => "CP and AP side by side",
+        Show::Both => "CP and AP together",
         Show::Only(Side::Cp) => "CP: refuses if unsure",
         Show::Only(Side::Ca) => "“CA”: writes wait for every server",
         Show::Only(_) => "AP: always answers",
@@ -258,9 +258,8 @@ pub fn cap_summary(run: &SideRun) -> String {
         Finding::Undecided => "consistency not decided",
     };
     let available = if properties.is_available { "available" } else { "not available" };
-    let partition =
-        if properties.was_partitioned { "while the network was cut" } else { "and the network was never cut" };
-    format!("{consistent}, {available}, {partition}")
+    let network = if properties.was_cut { "while the network was cut" } else { "and the network was never cut" };
+    format!("{consistent}, {available}, {network}")
 }
 
 fn requests(n: usize) -> String {
@@ -317,7 +316,9 @@ pub fn delay(config: &CapConfig, all: &AllRuns) -> String {
 
 /// Returns the run's evidence on C, A and P, for the definitions table.
 pub fn cap_evidence(run: &SideRun) -> [String; 3] {
-    let consistent = match run.properties().is_consistent {
+    let properties = run.properties();
+    let cause = if properties.was_cut && !properties.was_partitioned { "a cut link" } else { "the partition" };
+    let consistent = match properties.is_consistent {
         Finding::Holds => "linearizable",
         Finding::Violated => "not linearizable",
         Finding::Undecided => "not decided",
@@ -331,7 +332,7 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
             counts.n_received,
             answered(&run.stats)
         ),
-        format!("{} lost to the partition", pluralise(run.n_dropped(), "message")),
+        format!("{} lost to {cause}", pluralise(run.n_dropped(), "message")),
     ]
 }
 
@@ -410,6 +411,13 @@ mod tests {
                 1 request got no answer, and the other answers do not match a single copy.
                 The servers differ, because some writes reached only one side."#]],
         );
+    }
+
+    #[test]
+    fn a_cut_link_with_a_way_round_is_not_called_a_partition() {
+        let (_, all) = all("do=0 partition r0 | r2;5 write c0 r0 x=1");
+        assert!(!ca(&all.ca).contains("is partitioned"));
+        assert!(cap_evidence(&all.ca)[2].ends_with("lost to a cut link"));
     }
 
     #[test]

@@ -401,7 +401,7 @@
     const title = document.title.replace(/ · Faultline$/, "");
     if (next === "panic") tell("error", { message: panic.querySelector("pre").textContent });
     else if (next === "failed") tell("error", { message: document.getElementById("boot").textContent });
-    else if (title === "Page not found") tell("error", { message: `there is no page at ${location.pathname}` });
+    else if ("notFound" in root.dataset) tell("error", { message: `there is no page at ${location.pathname}` });
     else tell("ready", { page: pagePath(), title, version: VERSION });
   }
 

@@ -163,7 +163,11 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
         let counters = counters.clone();
         use_effect_with(state.navigation_id, move |id| counters.shown.set(*id));
     }
-    use_effect_with(state.location.route.clone(), |route| browser::set_title(&route.document_title()));
+    use_effect_with(state.location.route.clone(), |route| {
+        browser::set_title(&route.document_title());
+        // `frame.js` reports a missing page to the host of an embed.
+        browser::set_root_attribute("data-not-found", matches!(route, Route::NotFound(_)).then_some(""));
+    });
     use_effect_with((), |()| browser::set_root_attribute("data-app", Some("ready")));
     Site {
         root,

@@ -843,8 +843,8 @@ mod replication_log {
     use faultline_model::replication_log::{
         Applied, BadLine, Cause, Cell, Change, Column, Condition, Difference, Entry, FOLLOWERS_MAX, LINES_MAX, Line,
         LogKind, LogLine, NUMBER_MAX, OLDER_ID, Operator, Options, Outcome, Remark, ReplayOutcome, Replication, Row,
-        STORAGE_VERSION, Script, Set, Setting, Statement, StatementError, Substitutes, Table, Term, parse_script,
-        replicate, run, time_of_day,
+        STORAGE_VERSION, Script, Set, Setting, Statement, StatementError, Substitutes, Table, Term, WalText,
+        parse_script, replicate, run, time_of_day,
     };
 }
 

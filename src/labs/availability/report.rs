@@ -15,11 +15,27 @@ use super::solution::{ErrorBudget, Solution};
 use super::strings::{self, component_label, hidden_shortfall, interval, is_met, nines, target, weakest};
 use crate::ui::format::{self, pluralise, significant};
 
+/// A named result: a line of the report, or a row of a table.
+pub struct Figure {
+    pub label: String,
+    pub value: String,
+}
+
+impl Figure {
+    fn new(label: &str, value: String) -> Figure {
+        Figure { label: label.to_owned(), value }
+    }
+
+    fn line(&self) -> String {
+        format!("{}: {}", self.label, self.value)
+    }
+}
+
 /// Formats the report.
 pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
     let mut lines = vec![format!("Diagram: {}", config.diagram)];
     match (&run.mission, &run.exact) {
-        (Some(mission), _) => lines.extend(mission_lines(config, mission)),
+        (Some(mission), _) => lines.extend(mission_figures(config, mission).iter().map(Figure::line)),
         (None, Ok(exact)) => lines.extend(exact_lines(config, exact)),
         (None, Err(error)) if config.mission.is_some() => lines.push(format!("Reliability: not computed, {error}")),
         (None, Err(error)) => lines.push(format!("Availability: not computed, {error}")),
@@ -38,7 +54,7 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         let state = if survives(&config.diagram, &config.crashed) { "up" } else { "down" };
         format!("Crashed: {}; the system is {state}", config.crashed.join(", "))
     }));
-    lines.extend(analysis_lines(config, run));
+    lines.extend(analysis_figures(config, run).iter().map(Figure::line));
     let equations = full_working(config, run).into_iter().filter_map(|step| step.equation);
     lines
         .extend((1..).zip(equations).map(|(n, it)| format!("Step {n}: {}; {}{}", it.title, it.left_side(), it.result)));
@@ -51,27 +67,27 @@ fn hours_or_none(hours: Option<f64>) -> String {
     hours.map_or_else(|| "none".to_owned(), |hours| format!("{} h", six_digits(hours)))
 }
 
-/// Returns the lines about a mission without repair.
-pub fn mission_lines(config: &AvailabilityConfig, mission: &MissionRun) -> Vec<String> {
+/// Returns the figures about a mission without repair.
+pub fn mission_figures(config: &AvailabilityConfig, mission: &MissionRun) -> Vec<Figure> {
     let crossover = mission.model.crossover(config.life(&reference_component(config, None)));
-    let mut lines = vec![
-        format!("Mission time: {}", hours_or_none(Some(mission.hours))),
-        format!("Reliability: {}", precise_percent(mission.reliability)),
-        format!("MTTF: {}", hours_or_none(mission.mttf)),
-        format!("Crossover: {}", hours_or_none(crossover)),
+    let mut figures = vec![
+        Figure::new("Mission time", hours_or_none(Some(mission.hours))),
+        Figure::new("Reliability", precise_percent(mission.reliability)),
+        Figure::new("MTTF", hours_or_none(mission.mttf)),
+        Figure::new("Crossover", hours_or_none(crossover)),
     ];
     if config.target.is_some() {
-        lines.push(target_line(config, mission.reliability));
-        lines.push(format!("Time to target: {}", hours_or_none(mission.model.time_to(target(config)))));
+        figures.push(target_figure(config, mission.reliability));
+        figures.push(Figure::new("Time to target", hours_or_none(mission.model.time_to(target(config)))));
     }
-    lines
+    figures
 }
 
-/// Returns the lines about the uptime, the minimal sets, the error budget and the component to solve for.
-pub fn analysis_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<String> {
+/// Returns the figures about the uptime, the minimal sets, the error budget and the component to solve for.
+pub fn analysis_figures(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Figure> {
     let availability = run.system().filter(|_| config.mission.is_none());
-    let mut lines = Vec::new();
-    lines.extend(availability.map(|_| format!("Mean uptime between outages: {}", hours_or_none(run.mean_uptime()))));
+    let mut figures = Vec::new();
+    figures.extend(availability.map(|_| Figure::new("Mean uptime between outages", hours_or_none(run.mean_uptime()))));
     let structure = config.diagram.structure();
     let set = |set: &Vec<usize>| {
         format!("{{{}}}", set.iter().map(|i| structure.instances[*i].id.as_str()).collect::<Vec<_>>().join(", "))
@@ -80,27 +96,29 @@ pub fn analysis_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec
         Some(sets) => [sets.cuts, sets.paths].map(|sets| sets.iter().map(set).collect::<Vec<_>>().join(" ")),
         None => [(); 2].map(|()| format!("not listed for more than {ENUMERATED_MAX} components")),
     };
-    lines.extend([format!("Minimal cut sets: {cuts}"), format!("Minimal path sets: {paths}")]);
+    figures.extend([Figure::new("Minimal cut sets", cuts), Figure::new("Minimal path sets", paths)]);
     if let Some(budget) = availability.and_then(|system| ErrorBudget::new(config, system)) {
-        lines.push(format!("Error budget per month: {} min", six_digits(budget.allowed)));
-        lines.push(format!("Error budget left: {} min", six_digits(budget.left)));
+        figures.push(Figure::new("Error budget per month", format!("{} min", six_digits(budget.allowed))));
+        figures.push(Figure::new("Error budget left", format!("{} min", six_digits(budget.left))));
     }
     let name = Some(config.solved_component()).filter(|name| config.solve.as_ref() == Some(name));
     if let Some((solution, name)) = name.and_then(|name| Solution::new(config, run, &name).zip(Some(name))) {
         let impossible =
             || format!("impossible; the system reaches at most {}", precise_percent(solution.requirement.best));
         let needed = solution.requirement.needed.map_or_else(impossible, precise_percent);
-        lines.push(format!("Needed {} of {name}: {needed}", strings::measure(config)));
-        lines.extend(solution.mttf.map(|mttf| format!("Needed MTTF of {name}: {}", hours_or_none(Some(mttf)))));
+        figures.push(Figure::new(&format!("Needed {} of {name}", strings::measure(config)), needed));
+        figures.extend(
+            solution.mttf.map(|mttf| Figure::new(&format!("Needed MTTF of {name}"), hours_or_none(Some(mttf)))),
+        );
     }
-    lines
+    figures
 }
 
-fn target_line(config: &AvailabilityConfig, system: Probability) -> String {
+fn target_figure(config: &AvailabilityConfig, system: Probability) -> Figure {
     let verdict = if is_met(system, config) { "met" } else { "missed" };
     let shortfall = hidden_shortfall(system, target(config)).filter(|_| config.mission.is_none());
     let by = shortfall.map(|shortfall| format!(" by {shortfall}")).unwrap_or_default();
-    format!("Target: {} % is {verdict}{by}", config.target_or_default())
+    Figure::new("Target", format!("{} % is {verdict}{by}", config.target_or_default()))
 }
 
 fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
@@ -126,7 +144,7 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         let groups = pluralise(exact.groups.len(), "redundant group");
         lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
     }
-    lines.push(target_line(config, system));
+    lines.push(target_figure(config, system).line());
     lines
 }
 

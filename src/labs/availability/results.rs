@@ -1,11 +1,11 @@
-//! The results in the tab "This run": the expected downtime per period, and the further lines of the report.
+//! The results in the tab "This run": the expected downtime per period, and the further figures of the report.
 
 use faultline_model::tick::Period;
 use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::downtime_days::DowntimeCalendar;
-use super::report::{analysis_lines, mission_lines};
+use super::report::{Figure, analysis_figures, mission_figures};
 use super::run::{AvailabilityRun, shared_components};
 use super::strings;
 use crate::ui::table::{head, row, table};
@@ -32,12 +32,12 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
     panel("results", strings::DOWNTIME, parts)
 }
 
-/// Renders the report's lines about the mission, the minimal sets, the error budget and the component to solve for.
+/// Renders the report's figures about the mission, the minimal sets, the error budget and the component to solve for.
 pub fn analysis(context: &EditorContext, run: &AvailabilityRun) -> Html {
     const TITLE: &str = "Further figures";
     let config = &context.session.config;
-    let mission = run.mission.iter().flat_map(|mission| mission_lines(config, mission));
-    let row = |line: String| line.split_once(": ").map(|(name, value)| row(name.to_owned(), vec![value.to_owned()]));
-    let rows = mission.chain(analysis_lines(config, run)).filter_map(row).collect();
+    let mission = run.mission.iter().flat_map(|mission| mission_figures(config, mission));
+    let row = |figure: Figure| row(figure.label, vec![figure.value]);
+    let rows = mission.chain(analysis_figures(config, run)).map(row).collect();
     panel("results analysis", TITLE, vec![table(TITLE, &head(&["Quantity", "Value"]), rows)])
 }

@@ -118,6 +118,11 @@ pub fn timestamp(stamp: &Timestamp, kind: Stamp) -> String {
     }
 }
 
+/// Formats a timestamp without its unit, for a narrow picture.
+pub fn short_timestamp(stamp: &Timestamp, kind: Stamp) -> String {
+    if kind == Stamp::Wall { stamp.wall_ms.to_string() } else { timestamp(stamp, kind) }
+}
+
 /// Returns what an event does, such as "sends m1".
 pub fn action(scene: &Scene, event: usize) -> String {
     let verb = match scene.diagram.events()[event].kind {

@@ -253,10 +253,9 @@ impl Picture<'_> {
         let (scene, Geometry { radius, is_narrow, size, .. }) = (self.scene, self.geometry);
         let (events, arrows, mut is_flipped) = (scene.diagram.events(), scene.diagram.arrows(), false);
         let timestamp = |event: usize| {
-            let (mut words, [x, y]) = (strings::timestamp(&scene.stamps[event], scene.stamp), self.at(event));
-            if is_narrow {
-                words = words.replace(" ms", "");
-            }
+            let format = if is_narrow { strings::short_timestamp } else { strings::timestamp };
+            let words = format(&scene.stamps[event], scene.stamp);
+            let [x, y] = self.at(event);
             let (process, width) = (events[event].process, words.len() as i32 * if is_narrow { 6 } else { 7 });
             is_flipped =
                 !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width + 4;

@@ -3,7 +3,7 @@
 use faultline_model::two_phase_commit::Participant::{A, B};
 use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, Resolution, Verdict};
 
-use super::strings::{blocked_banks, crash_time, letter, message, verb};
+use super::strings::{crash_time, letter, message, only_blocked_bank, verb};
 use super::view_model::{PictureVm, Reveal};
 
 /// Explains the run in one or two sentences, which may have bold text and link to the glossary.
@@ -49,7 +49,7 @@ fn blocked(run: &Execution, is_view_of_b: bool) -> String {
         };
         return format!("B sees PREPARE, then silence. It cannot tell that {unseen}.");
     }
-    let banks = blocked_banks(run).replace("both", "Both banks");
+    let banks = only_blocked_bank(run).unwrap_or("Both banks");
     format!("{banks} voted yes and heard no decision. A bank *in doubt* must keep its lock.")
 }
 

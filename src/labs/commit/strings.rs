@@ -111,10 +111,15 @@ pub fn crash_point(crash: Option<usize>) -> String {
 
 /// Names the banks that are still in doubt: `A`, `B` or `both`.
 pub fn blocked_banks(run: &Execution) -> &'static str {
+    only_blocked_bank(run).unwrap_or("both")
+}
+
+/// Names the one bank that is still in doubt. Returns `None` if both are.
+pub fn only_blocked_bank(run: &Execution) -> Option<&'static str> {
     match (run.outcome(Participant::A), run.outcome(Participant::B)) {
-        (None, None) => "both",
-        (None, _) => "A",
-        _ => "B",
+        (None, None) => None,
+        (None, _) => Some("A"),
+        _ => Some("B"),
     }
 }
 

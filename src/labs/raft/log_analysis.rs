@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use faultline_model::protocols::raft::{EntryOutlook, ImpossibleLogs, InitialLogs, SafetyRules};
 
 use super::narration::name;
-use super::settings::EXAMPLES;
+use super::settings::{FIGURE_7, FIGURE_8C, FIGURE_8E};
 use crate::lab_kit::live::server_list;
 use crate::ui::format::join_words;
 
@@ -33,13 +33,12 @@ pub fn summary(logs: &InitialLogs) -> String {
 
 /// Returns the name that the Raft paper gives a server, if the logs are one of its figures.
 pub fn paper_name(logs: &InitialLogs, server: u8) -> Option<String> {
-    let text = logs.to_string();
-    let (_, title) = EXAMPLES.iter().find(|(example, title)| *example == text && title.starts_with("Raft paper"))?;
-    Some(match server {
-        _ if !title.ends_with('7') => format!("S{}", server + 1),
-        0 => "the leader".to_owned(),
-        _ => format!("({})", char::from(b'a' + server - 1)),
-    })
+    match logs.to_string().as_str() {
+        FIGURE_7 if server == 0 => Some("the leader".to_owned()),
+        FIGURE_7 => Some(format!("({})", char::from(b'a' + server - 1))),
+        FIGURE_8C | FIGURE_8E => Some(format!("S{}", server + 1)),
+        _ => None,
+    }
 }
 
 /// Gives the paper's names for one of its figures, and otherwise says which checks the logs get. A warning
@@ -113,6 +112,7 @@ pub fn blamed_entries(problem: ImpossibleLogs) -> Vec<(u8, u32)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::labs::raft::settings::EXAMPLES;
     use expect_test::expect;
 
     #[test]

@@ -27,16 +27,18 @@ pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | 
 /// The keys of the safety rules, in the order of their switches.
 pub const RULES: &[&str] = &["majority", "newest", "own", "first", "match", "log", "vote"];
 
+/// The logs in figures of the Raft paper.
+pub const FIGURE_7: &str = "1 1 1 4 4 5 5 6 6 6;1 1 1 4 4 5 5 6 6;1 1 1 4;1 1 1 4 4 5 5 6 6 6 6;\
+                            1 1 1 4 4 5 5 6 6 6 7 7;1 1 1 4 4 4 4;1 1 1 2 2 2 3 3 3 3 3";
+pub const FIGURE_8C: &str = "1 2 4;1 2;1 2;1;1 3";
+pub const FIGURE_8E: &str = "1 2 4;1 2 4;1 2 4;1;1 3";
+
 /// The log editor's examples: the logs and their name.
 pub const EXAMPLES: &[(&str, &str)] = &[
     ("1 1 2 2;1 1 2;1 1 2;1 1 1 1 1;1", "A typical exam question"),
-    (
-        "1 1 1 4 4 5 5 6 6 6;1 1 1 4 4 5 5 6 6;1 1 1 4;1 1 1 4 4 5 5 6 6 6 6;1 1 1 4 4 5 5 6 6 6 7 7;1 1 1 4 4 4 4;\
-         1 1 1 2 2 2 3 3 3 3 3",
-        "Raft paper, Figure 7",
-    ),
-    ("1 2 4;1 2;1 2;1;1 3", "Raft paper, Figure 8 (c)"),
-    ("1 2 4;1 2 4;1 2 4;1;1 3", "Raft paper, Figure 8 (e)"),
+    (FIGURE_7, "Raft paper, Figure 7"),
+    (FIGURE_8C, "Raft paper, Figure 8 (c)"),
+    (FIGURE_8E, "Raft paper, Figure 8 (e)"),
     ("1 1 2 3;1 2 2 3;1 1;1 1 2;1", "Logs that cannot occur"),
 ];
 

@@ -251,9 +251,9 @@ fn entry_text(format: LogFormat, entry: &Entry, n_records: u64) -> Option<[Strin
     }
     let [head, contents] = match format {
         LogFormat::WriteAhead => {
-            let (address, bytes) = entry.records.first()?.split_once(": ")?;
-            let bytes = if n_records > 1 { "…" } else { bytes };
-            [format!("{address}, format {STORAGE_VERSION}:"), bytes.to_owned()]
+            let record = entry.wal_records.first()?;
+            let bytes = if n_records > 1 { "…" } else { &record.contents };
+            [format!("{}, format {STORAGE_VERSION}:", record.address), bytes.to_owned()]
         }
         _ => row_record(entry.leader.changes.first()?),
     };

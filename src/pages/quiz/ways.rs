@@ -46,7 +46,6 @@ const PAPER: Sketch = Sketch {
 };
 /// The number of questions and the minutes of each exam on offer.
 const EXAMS: [(u8, u8); 3] = [(6, 10), (20, 30), (40, 60)];
-const CUSTOM_EXAM: &str = "Custom exam";
 const ABOUT_CARDS: &str = "Up to ten quick questions, each explained straight away.";
 
 /// An entry of a menu, and where it leads.
@@ -61,11 +60,22 @@ struct Offer {
     needs_topics: bool,
     /// Whether there is anything to start. If not, `about` says why.
     is_available: bool,
+    /// Whether the student sets its size in a form.
+    is_custom: bool,
 }
 
 impl Offer {
     fn new(name: String, about: &str, route: Route, query: String) -> Offer {
-        Offer { name, about: about.to_owned(), verb: "Start", route, query, needs_topics: true, is_available: true }
+        Offer {
+            name,
+            about: about.to_owned(),
+            verb: "Start",
+            route,
+            query,
+            needs_topics: true,
+            is_available: true,
+            is_custom: false,
+        }
     }
 }
 
@@ -118,7 +128,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
         change(&mut edited.borrow_mut());
         rerender.force_update();
     };
-    let exam_form = (exam_offer.name == CUSTOM_EXAM).then(|| size_fields(&custom.borrow(), on_edit));
+    let exam_form = exam_offer.is_custom.then(|| size_fields(&custom.borrow(), on_edit));
     html! {
         <div class="ways">
             { way(sketches::flashcards(), "Cards", card_offer, card_menu, None) }
@@ -212,7 +222,7 @@ fn exam_offers(
         let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
         new(name, ExamConfig { n, minutes, ..ExamConfig::default() })
     });
-    let custom = new(CUSTOM_EXAM.to_owned(), custom.clone());
+    let custom = Offer { is_custom: true, ..new("Custom exam".to_owned(), custom.clone()) };
     unfinished.into_iter().chain(sized).chain([custom]).chain(result).collect()
 }
 

@@ -3,7 +3,7 @@
 use super::LogKind;
 use super::execute::PinnedValues;
 use super::leader::{Execution, clock};
-use super::log::{Logged, statements};
+use super::log::{Logged, WalText, statements};
 use super::statement::Statement;
 use super::table::Change;
 
@@ -20,6 +20,8 @@ pub struct Entry {
     pub logged_sql: Option<String>,
     /// The text of its lines in the log. The older rows share one line.
     pub records: Vec<String>,
+    /// The parts of each of those lines, if the log is a write-ahead log.
+    pub wal_records: Vec<WalText>,
     /// Its size in the log.
     pub n_bytes: u64,
     pub leader: Applied,
@@ -52,6 +54,7 @@ pub(super) fn entries(execution: &Execution, kind: LogKind, log: &[Logged], foll
             LogKind::Row | LogKind::WriteAhead => None,
         },
         records: logged.lines.iter().map(|line| line.text.clone()).collect(),
+        wal_records: logged.wal_records.clone(),
         n_bytes: logged.n_bytes,
         leader: Applied { at: clock(executed.line), changes: executed.changes.clone() },
         committed_at: transaction.at,

@@ -35,9 +35,20 @@ pub struct LogLine {
     pub text: String,
 }
 
+/// The two parts of a write-ahead log record, as text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WalText {
+    /// The page and the slot.
+    pub address: String,
+    /// The slot's new bytes in hexadecimal, or `free`.
+    pub contents: String,
+}
+
 /// What the leader has logged for one statement.
 pub(super) struct Logged {
     pub lines: Vec<LogLine>,
+    pub wal_records: Vec<WalText>,
     pub n_bytes: u64,
 }
 
@@ -45,7 +56,7 @@ pub(super) struct Logged {
 pub(super) fn write(execution: &Execution, kind: LogKind) -> Vec<Logged> {
     let mut pages = Pages::of(&execution.options.initial_table());
     let log = |(transaction, executed): (&Transaction, &ExecutedStatement)| {
-        let mut logged = Logged { lines: Vec::new(), n_bytes: 0 };
+        let mut logged = Logged { lines: Vec::new(), wal_records: Vec::new(), n_bytes: 0 };
         let mut add = |text: String, n_bytes: usize, n_records: u32| {
             let text = if n_records > 1 { format!("{text} (and {} more like it)", n_records - 1) } else { text };
             logged.lines.push(LogLine { line: executed.line, transaction: transaction.number, text });
@@ -60,7 +71,9 @@ pub(super) fn write(execution: &Execution, kind: LogKind) -> Vec<Logged> {
             LogKind::Row => changes.for_each(|(change, n_rows)| add(row_line(change), row_record_size(change), n_rows)),
             LogKind::WriteAhead => changes.for_each(|(change, n_rows)| {
                 let record = pages.write(change);
-                add(record.text(execution.options.n_older_rows), ADDRESS_BYTES + record.bytes.len(), n_rows);
+                let text = record.text(execution.options.n_older_rows);
+                add(format!("{}: {}", text.address, text.contents), ADDRESS_BYTES + record.bytes.len(), n_rows);
+                logged.wal_records.push(text);
             }),
         }
         logged
@@ -212,19 +225,19 @@ impl Pages {
 }
 
 impl WalRecord {
-    fn text(&self, n_older_rows: u32) -> String {
+    fn text(&self, n_older_rows: u32) -> WalText {
         let address = self.slot + if self.slot > 0 { n_older_rows.saturating_sub(1) as usize } else { 0 };
         let (page, slot) = (address / SLOTS, address % SLOTS);
-        let mut text = format!("page {page} slot {slot}:");
+        let mut contents = String::new();
         if self.bytes.is_empty() {
-            text.push_str(" free");
+            contents.push_str("free");
         }
         for (i, byte) in self.bytes.iter().enumerate() {
             // Separate the fields with spaces.
-            let is_start = matches!(i, 0 | 1 | 2 | 6 | 10);
-            text.push_str(&format!("{}{byte:02x}", if is_start { " " } else { "" }));
+            let is_start = matches!(i, 1 | 2 | 6 | 10);
+            contents.push_str(&format!("{}{byte:02x}", if is_start { " " } else { "" }));
         }
-        text
+        WalText { address: format!("page {page} slot {slot}"), contents }
     }
 }
 

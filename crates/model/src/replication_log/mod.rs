@@ -32,7 +32,7 @@ pub use crate::deprecated::in_replication_log::*;
 pub use compare::{Cause, Difference};
 pub use entry::{Applied, Entry};
 pub use leader::Remark;
-pub use log::LogLine;
+pub use log::{LogLine, WalText};
 pub use script::{BadLine, LINES_MAX, Line, Script, parse_script};
 pub use sql::time_of_day;
 pub use statement::{Condition, NUMBER_MAX, Operator, Set, Statement, StatementError, Term};
